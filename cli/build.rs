@@ -83,7 +83,7 @@ fn parse(path: &str) -> Vec<Record> {
         match (line.strip_prefix("    "), fields.last_mut(), line.split_once(": ")) {
             (Some(continued), Some((_, value)), _) => value.extend(["\n", continued]),
             (None, _, Some((key, value))) if KEYS.contains(&key) => {
-                fields.push((key.to_owned(), value.to_owned()))
+                fields.push((key.to_owned(), value.to_owned()));
             }
             _ => panic!("{path}:{number}: expected `KEY: VALUE` with one of {KEYS:?}"),
         }

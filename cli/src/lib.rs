@@ -200,8 +200,7 @@ fn ignore_value_case(command: clap::Command) -> clap::Command {
 
 /// Prints clap's message: help and version to standard output, and usage errors to standard error.
 fn print_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> Exit {
-    let styled = usage.render();
-    let mut text = if io.colour { styled.ansi().to_string() } else { styled.to_string() };
+    let mut text = usage.render().ansi().to_string();
     // Arguments are escaped, because a shell wildcard can turn any file name into one.
     for argument in arguments.iter().map(|argument| argument.to_string_lossy()) {
         for part in argument.split(['=', ',']) {
@@ -209,6 +208,10 @@ fn print_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> 
                 text = text.replace(part, &shown);
             }
         }
+    }
+    // Styles are removed last: an argument with an escape sequence would not be found afterwards.
+    if !io.colour {
+        text = anstream::adapter::strip_str(&text).to_string();
     }
     let is_result = !usage.use_stderr();
     let written = if is_result { write!(io.out, "{text}") } else { write!(io.err, "{text}") };

@@ -65,6 +65,7 @@ pub struct RunOptions {
 
 impl Outcome {
     /// Reads and simulates a scenario. Returns the validation report as the error if the file cannot be read.
+    #[expect(clippy::result_large_err, reason = "the signature is released")]
     pub fn of(files: &dyn Files, path: &str, options: RunOptions) -> Result<Outcome, Report> {
         let (report, stage) = stage(files, path);
         let expected = match &stage {

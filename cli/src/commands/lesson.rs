@@ -72,13 +72,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     match args.format() {
         LessonFormat::Html => write_lab(name, &lesson, io)?,
         LessonFormat::Json => {
-            write_json(&LessonV1::whole(name, &lesson, &answers(name, &lesson)?, args.answers), io.out)?
+            write_json(&LessonV1::whole(name, &lesson, &answers(name, &lesson)?, args.answers), io.out)?;
         }
         LessonFormat::Text => {
             let (answers, mut writer) = (answers(name, &lesson)?, LessonWriter::new(io.out, io.width));
             match io.asked.as_mut().filter(|_| !args.answers) {
                 Some(input) => {
-                    Dialog { writer, input, pauses: io.width.is_some() }.teach(&lesson, &answers)?
+                    Dialog { writer, input, pauses: io.width.is_some() }.teach(&lesson, &answers)?;
                 }
                 None => writer.page(&lesson, &answers, args.answers)?,
             }

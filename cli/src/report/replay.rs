@@ -34,7 +34,7 @@ pub(super) struct SimulatedRun<'a> {
     pub(super) seed: Option<u64>,
 }
 
-/// The course of one what-if.
+/// The timeline of one what-if.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct ReplayV1 {
     /// The answer of `what-if` to the same question.

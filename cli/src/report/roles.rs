@@ -51,7 +51,8 @@ pub(super) fn kind(estate: &Estate, role: GroupId) -> String {
         match service.kind {
             ResourceKind::SqlServer { .. } => "SQL Server".to_owned(),
             _ if service.is_availability_group() => "availability group".to_owned(),
-            _ if estate.intended(id).is_some() => "SSIS".to_owned(),
+            _ if estate.intended(id).is_some() && service.name == "SSIS" => "SSIS".to_owned(),
+            _ if estate.intended(id).is_some() => format!("SSIS {}", name(&service.name)),
             ResourceKind::GenericService { .. } => "service".to_owned(),
             _ => service.type_name.to_lowercase(),
         }

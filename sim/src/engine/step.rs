@@ -165,7 +165,7 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::ServiceRecoveryDue(service) => services::on_service_recovery_due(cx, service),
         Event::CheckpointSaveDue(checkpoint) => checkpoints::on_checkpoint_save_due(cx, checkpoint),
         Event::HeartbeatsMissedOneWay(observer, node) => {
-            heartbeats::notice_missed_peers(cx, &[(observer, node)])
+            heartbeats::notice_missed_peers(cx, &[(observer, node)]);
         }
         Event::ClusterServiceRestartDue(node) => cluster_service::on_restart_due(cx, node),
         Event::VotesDue => votes::recount(cx, Reason::WitnessChanged),

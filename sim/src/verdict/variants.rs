@@ -258,7 +258,7 @@ impl AlternativeValue {
             AlternativeValue::VetoesMoves => resource.vetoes_moves = true,
             AlternativeValue::NoRestarts => resource.restart_threshold = 0,
             AlternativeValue::WitnessOffline => {
-                (resource.starts_online, resource.persistent_state) = (false, false)
+                (resource.starts_online, resource.persistent_state) = (false, false);
             }
             AlternativeValue::SynchronizedOnlyOn(nodes) => {
                 for replica in estate.replicas.ids() {

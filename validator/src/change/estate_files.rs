@@ -193,7 +193,7 @@ impl EstateWriter<'_> {
         for (key, value) in name.into_iter().chain(rest) {
             match TableKind::Resource.key(key).zip(notes) {
                 Some((Key::DependsOn, _)) if value[0].is_array() => {
-                    self.write_line(key, &format_dependencies(value))
+                    self.write_line(key, &format_dependencies(value));
                 }
                 Some((Key::DiskFolders, notes)) => {
                     let listed: Vec<Json> = items(value)

@@ -78,7 +78,7 @@ fn normalize_scenario_value(key: &str, value: &mut Tree) {
         "store" => normalize_keyword(value, &[&["msdb"], &["file-system"]]),
         "how" => normalize_keyword(value, START_AND_STOP_MODES),
         "failback" => {
-            normalize_keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]])
+            normalize_keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]]);
         }
         "property" => normalize_string(value, &keywords::key),
         "validate" => map_items(value, &split_list),
@@ -117,7 +117,7 @@ fn normalize_text(meaning: Meaning, value: &mut Tree) {
         Meaning::ResourceType => normalize_word(value, &resource_types::display_name),
         Meaning::WindowsRelease => normalize_word(value, &|written| Some(releases::windows(written)?.name())),
         Meaning::SqlRelease => {
-            normalize_word(value, &|written| Some(releases::sql_server(written)?.literals().name))
+            normalize_word(value, &|written| Some(releases::sql_server(written)?.literals().name));
         }
         Meaning::Verb => normalize_word(value, &|written| {
             VERBS.iter().map(|verb| verb.name).find(|verb| keywords::same_word(verb, written))

@@ -50,7 +50,7 @@ impl<'a> InstanceLookup<'a> {
                     clustered.entry(folded(virtual_server_name)).or_default().push(id);
                 }
                 ResourceKind::GenericService { network_name, .. } => {
-                    service_network_names.extend(*network_name)
+                    service_network_names.extend(*network_name);
                 }
                 _ => {}
             }

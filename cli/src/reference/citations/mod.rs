@@ -106,7 +106,7 @@ pub(crate) fn without_ids(sentence: &str) -> String {
     for part in parts {
         match part.split_once(')') {
             Some((ids, rest)) if ids.split(", ").all(|id| id.contains(':') && of(id).is_some()) => {
-                text += rest
+                text += rest;
             }
             _ => text.extend([" (", part]),
         }

@@ -21,7 +21,7 @@ impl Dice {
 
     /// Sets a key to one of `values` in one of `odds` cases.
     fn sometimes(&mut self, odds: u8, table: &mut Value, key: &str, values: &[Value]) {
-        if self.0.next().unwrap() % odds == 0 {
+        if self.0.next().unwrap().is_multiple_of(odds) {
             table[key] = self.pick(values);
         }
     }

@@ -418,7 +418,11 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     );
     // The sample is of an earlier collector, which did not ask for these.
     let mut estate = fs::read_to_string(path("prod/estate.toml")).unwrap();
-    for (line, count) in [("subnet-mask = \"255.255.255.0\"\n", 8), ("embedded-failure-action = 2\n", 28)] {
+    for (line, count) in [
+        ("subnet-mask = \"255.255.255.0\"\n", 8),
+        ("embedded-failure-action = 2\n", 28),
+        ("ms-ds-supported-encryption-types = 0\n", 3),
+    ] {
         assert_eq!(estate.matches(line).count(), count);
         estate = estate.replace(line, "");
     }

@@ -18,7 +18,7 @@ fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
         "No, if server SQL1 fails Replay Everything looks fine again within 47.6 s, but \"Import service\" runs with the wrong",
         "No, if the whole site \"Head office\" fails Replay All 3 roles stay offline until somebody acts.",
         "Do this first Fix the setup of \"Import service\": it breaks if SQL1 loses power.",
-        "Data can be lost",
+        "Would we lose data? Yes, we can",
     ] {
         assert!(first_screen(&page).contains(expected), "{expected}\n{}", first_screen(&page));
     }
@@ -39,7 +39,7 @@ fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
     let shown = first_screen(&page);
     assert!(
         shown.contains("Unknown: facts about this cluster are missing")
-            && shown.contains("Data loss is unknown"),
+            && shown.contains("Would we lose data? Unknown"),
         "{shown}"
     );
     assert!(

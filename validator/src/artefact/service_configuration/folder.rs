@@ -111,7 +111,7 @@ impl ConfigurationParser {
             let message = format_args!("`{}` is not a folder type", Excerpt(&written.value));
             match nearest(&written.value, &known) {
                 Some(near) => {
-                    self.report_invalid(&written.at, message, format_args!("did you mean `{near}`?"))
+                    self.report_invalid(&written.at, message, format_args!("did you mean `{near}`?"));
                 }
                 None => {
                     let help = format_args!("write `{}` or `{}`", known[0], known[1]);

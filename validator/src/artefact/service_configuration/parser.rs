@@ -123,7 +123,7 @@ impl ConfigurationParser {
         match self.open.last() {
             Some(ElementContext::Value(_)) => self.value.text.push_str(content),
             Some(ElementContext::Configuration | ElementContext::Folders | ElementContext::Folder) => {
-                self.report_stray_text(content, at)
+                self.report_stray_text(content, at);
             }
             Some(ElementContext::Skipped) | None => {}
         }
@@ -295,7 +295,11 @@ impl ConfigurationParser {
                         folder.misspelt.push(MisspelledElement { at, name, near });
                     }
                     None => {
-                        self.report_suspicious(&element.at, message, format_args!("did you mean `<{near}>`?"))
+                        self.report_suspicious(
+                            &element.at,
+                            message,
+                            format_args!("did you mean `<{near}>`?"),
+                        );
                     }
                 }
             }

@@ -108,7 +108,7 @@ impl FieldList {
         match field.column {
             Column::Date => field.value.clone_into(&mut self.date),
             Column::TimeOfDay => {
-                Column::Date.store(&format!("{} {}", self.date, field.value), &mut self.record)
+                Column::Date.store(&format!("{} {}", self.date, field.value), &mut self.record);
             }
             _ => {}
         }

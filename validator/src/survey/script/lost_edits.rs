@@ -84,7 +84,7 @@ impl<'a> CheckpointTracker<'a> {
                 let data = data.as_ref().map(|data| data.value.clone());
                 match &mut self.saved_path {
                     Some(saved_path) if self.at.is_online && Some(*node) == self.at.owner => {
-                        *saved_path = data
+                        *saved_path = data;
                     }
                     Some(_) if Some(*node) == self.at.owner => self.unsaved.push((line.place, data)),
                     _ => {}

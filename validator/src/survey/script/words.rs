@@ -137,7 +137,7 @@ impl LineReader<'_, '_> {
                     self.reader.report("SYN002", info.name, place, message).help(help);
                 }
                 None if info.required.contains(&key) => {
-                    self.report_missing(key, &self.spelling.missing_key_help(info))
+                    self.report_missing(key, &self.spelling.missing_key_help(info));
                 }
                 _ => {}
             }
