@@ -21,6 +21,7 @@ pub(crate) mod redact;
 mod risks;
 pub(crate) mod runs;
 pub(crate) mod sample;
+pub(crate) mod shared_volumes;
 pub(crate) mod sweep;
 pub(crate) mod timeline;
 pub(crate) mod uncertainty;

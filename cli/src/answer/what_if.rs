@@ -67,13 +67,7 @@ pub(crate) fn of(
 /// Says what is not simulated about the Cluster Shared Volumes that the run interrupts.
 fn interrupted_shared_volumes(estate: &Estate, outcome: &ChainOutcome, report: &Report) -> Option<String> {
     let interrupted = outcome.run.outages.iter().map(|outage| &estate.resources[outage.resource].name);
-    let volumes: BTreeSet<&String> =
-        interrupted.filter(|disk| report.shared_volumes.contains(disk)).collect();
-    let (first, more) = (name(volumes.first()?), volumes.len() - 1);
-    let others = if more == 0 { String::new() } else { format!(" and {more} more") };
-    Some(format!(
-        "Not simulated: the paused or redirected I/O of the roles that use Cluster Shared Volume {first}{others}."
-    ))
+    super::shared_volumes::note(interrupted.filter(|disk| report.shared_volumes.contains(disk)))
 }
 
 /// Explains that the value of a `set` action takes effect only at the resource's next start, if that is so.

@@ -270,6 +270,7 @@ fn qualified_answer(sweep: &SweepResult, result: &SweepV1, report: &Report) -> A
     let mut answer = answer::sweep::of(sweep, result);
     answer::uncertainty::qualify_sweep(&mut answer, estate, &sweep.evidence);
     answer::add_problems_with(&mut answer, &sweep.path, estate, report, &sweep.evidence.unread);
+    answer.sentences.extend(answer::shared_volumes::note(&report.shared_volumes));
     answer
 }
 

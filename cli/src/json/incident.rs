@@ -41,7 +41,7 @@ pub(crate) struct IncidentV1 {
     /// The questions that these logs leave open.
     pub(crate) cannot_tell: Vec<&'static str>,
     /// The next step.
-    pub(crate) to_do: &'static str,
+    pub(crate) to_do: String,
     /// A command that simulates the same fault on a shipped estate.
     pub(crate) rehearse: Option<String>,
     /// The date and time zone, for people.

@@ -65,7 +65,7 @@ impl LogView {
         for question in &incident.cannot_tell {
             layout.paragraph("", Style::new(), &format!("{subject} can't tell {question}."))?;
         }
-        layout.paragraph("To do: ", Style::new().bold(), incident.to_do)?;
+        layout.paragraph("To do: ", Style::new().bold(), &incident.to_do)?;
         if let Some(command) = &incident.rehearse {
             writeln!(layout.out, "To rehearse it (then with your own estate and names):\n    {command}")?;
         }

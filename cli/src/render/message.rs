@@ -6,6 +6,7 @@ use callboard_validator::rules::by_code;
 
 use super::layout::Layout;
 use crate::reference::messages::find::Lookup;
+use crate::reference::messages::heading::heading;
 use crate::reference::messages::{Code, Entry, SECTIONS};
 use crate::reference::{ABOUT_COMMANDS, citations};
 use crate::text::phrases::cut;
@@ -64,22 +65,22 @@ fn pages(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result
         if position > 0 {
             writeln!(layout.out)?;
         }
-        entry_page(entry, layout)?;
+        entry_page(query, entry, layout)?;
     }
     Ok(())
 }
 
 /// Shows the known messages of a log below its incidents: the best in full, the others by their titles.
-pub(crate) fn in_log(entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+pub(crate) fn in_log(log: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
     let Some((best, others)) = entries.split_first() else { return Ok(()) };
-    writeln!(layout.out, "\nKnown messages in these lines:\n\n{} · {}", best.id, best.title)?;
+    writeln!(layout.out, "\nKnown messages in these lines:\n\n{} · {}", heading(best, log), best.title)?;
     labeled("cause", [best.cause.to_owned()], layout)?;
     labeled("fix", [best.fix.to_owned()], layout)?;
     titles("\nAlso:", others, layout)
 }
 
-fn entry_page(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
-    writeln!(layout.out, "{} · {}\n", entry.id, entry.title)?;
+fn entry_page(query: &str, entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
+    writeln!(layout.out, "{} · {}\n", heading(entry, query), entry.title)?;
     cause_and_fix(entry, layout)?;
     labeled("message", entry.texts.iter().take(MAX_TEXTS).map(|text| cut(text, MAX_TEXT_LENGTH)), layout)?;
     let codes: Vec<String> = entry.codes.iter().map(|code| spelled(*code)).collect();

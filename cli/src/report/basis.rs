@@ -78,10 +78,16 @@ impl BasisV1 {
         let untimed = estate.resources.iter().filter(|one| one.times_are_assumed);
         let times: BTreeMap<&String, u64> =
             untimed.map(|one| (&one.type_name, one.online_time.nominal().0)).collect();
+        let volumes = answer::shared_volumes::not_simulated(&report.shared_volumes);
         BasisV1 {
             not_checked: shortened(checked.unknown),
             not_simulated: shortened(
-                result.not_modelled.iter().rev().chain(types).map(|text| sentence(text)).collect(),
+                volumes
+                    .iter()
+                    .chain(result.not_modelled.iter().rev())
+                    .chain(types)
+                    .map(|text| sentence(text))
+                    .collect(),
             ),
             assumptions: (swept.found.knobs.iter())
                 .map(|one| AssumptionV1 {

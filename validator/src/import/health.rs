@@ -3,6 +3,7 @@
 use super::inventory::{Inventory, Thing};
 use super::notes::Notes;
 use super::record::Kind;
+use super::states::DOWN_REASON;
 use crate::words::names::same_name;
 
 /// For each checked state: the kind, its name in messages, the fact, and the healthy values.
@@ -35,11 +36,12 @@ pub(super) fn report(inventory: &Inventory, notes: &mut Notes) {
     for (kind, word, key, healthy) in HEALTHY {
         for thing in inventory.all(kind) {
             if let Some(state) = thing.text(key).filter(|state| !healthy.contains(state)) {
-                notes.find(
-                    &thing.facts[key].at,
-                    format!("{word} `{}` is {state}", thing.names.join("` in `")),
-                );
-                if is_stated(inventory, thing, key, state) {
+                let reason = thing.text(DOWN_REASON).filter(|_| state == "Down");
+                let said = reason
+                    .map_or_else(|| state.to_owned(), |reason| format!("{reason} (Down in the estate)"));
+                notes
+                    .find(&thing.facts[key].at, format!("{word} `{}` is {said}", thing.names.join("` in `")));
+                if reason.is_none() && is_stated(inventory, thing, key, state) {
                     notes.stated.extend(notes.findings.last().cloned());
                 }
             }

@@ -9,6 +9,7 @@ use super::names::Names;
 use super::notes::Notes;
 use super::read::directory::is_account;
 use super::record::{Export, Kind, Property, Record, Value, column, is_guid};
+use super::states::{DOWN_REASON, down_reason};
 use super::{keys, replicas};
 use crate::words::names::computer;
 
@@ -393,6 +394,13 @@ impl FileMerger<'_> {
             }
             return;
         };
+        if let (Kind::Node, "State", Value::Text(state)) = (kind, key, value) {
+            let reason = down_reason(state);
+            self.set_down_reason(names, reason, *line);
+            if reason.is_some() {
+                return self.state(kind, names, key, Setting::text("Down"), *line);
+            }
+        }
         match keys::read(key, form, value, &|kind, text| self.names.of(kind, text)) {
             Ok(None) => {}
             Ok(Some(setting)) => {
@@ -414,6 +422,19 @@ impl FileMerger<'_> {
             }
             Err(_) => self.skip(*line, format!("`{name}`, whose value is not one that it can have")),
         }
+    }
+
+    /// Keeps the reason from the latest state of a node, or removes an earlier one.
+    fn set_down_reason(&mut self, names: &[&str], reason: Option<&str>, line: usize) {
+        let has_reason = self.inventory.get(Kind::Node, names).is_some_and(|node| node.has(DOWN_REASON));
+        if self.is_gone(Kind::Node, names) || reason.is_none() && !has_reason {
+            return;
+        }
+        let at = self.at(line);
+        let facts = &mut self.inventory.entry(Kind::Node, names, &at).facts;
+        facts.remove(DOWN_REASON);
+        facts
+            .extend(reason.map(|reason| (DOWN_REASON.to_owned(), Fact { value: Setting::text(reason), at })));
     }
 
     fn state(&mut self, kind: Kind, names: &[&str], key: &str, value: Setting, line: usize) {

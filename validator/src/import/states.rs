@@ -30,6 +30,12 @@ pub(super) const RESOURCE: Enumeration = &[
 pub(super) const NETWORK: Enumeration = &[("Unavailable", 0), ("Down", 1), ("Partitioned", 2), ("Up", 3)];
 pub(super) const INTERFACE: Enumeration = &[("Unavailable", 0), ("Failed", 1), ("Unreachable", 2), ("Up", 3)];
 
+/// Words that Windows shows in place of Down, and that say why the node is down.
+const NODE_DOWN_REASONS: [&str; 2] = ["Quarantined", "Isolated"];
+
+/// The fact that keeps such a word.
+pub(super) const DOWN_REASON: &str = "DownReason";
+
 /// Other spellings and translations of a state, in the form that [`plain`] gives them.
 const SPELLINGS: [(&str, &[&str]); 7] = [
     ("online", &["enligne", "enlínea", "オンライン", "联机", "線上", "온라인"]),
@@ -48,6 +54,11 @@ pub(super) fn normalize(text: &str) -> String {
         .iter()
         .find(|(_, others)| others.contains(&&*word))
         .map_or(word, |(english, _)| (*english).to_owned())
+}
+
+/// Returns the reason if the state of a node is one that stands for Down.
+pub(super) fn down_reason(state: &str) -> Option<&'static str> {
+    NODE_DOWN_REASONS.into_iter().find(|reason| reason.eq_ignore_ascii_case(state))
 }
 
 fn is_in(words: Enumeration, word: &str) -> bool {

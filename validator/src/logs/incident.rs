@@ -1,6 +1,6 @@
 //! Groups observations into incidents, and chooses the first cause of each.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use super::Diagnosis;
@@ -47,8 +47,8 @@ pub(super) fn find(timeline: &Timeline, diagnosis: &mut Diagnosis) {
             diagnosis.incidents.push(incident);
         }
     }
-    let unused =
-        all.iter().zip(is_used).filter(|(one, is_used)| !is_used && one.evidence != Evidence::Context);
+    let is_warning = |one: &Observation| !matches!(one.evidence, Evidence::Context | Evidence::ErrorCode(_));
+    let unused = all.iter().zip(is_used).filter(|(one, is_used)| !is_used && is_warning(one));
     diagnosis.warnings.extend(unused.map(|(one, _)| one.clone()));
 }
 
@@ -80,8 +80,8 @@ struct Group<'a> {
     all: &'a [Observation],
     /// The causes that a record shows without doubt.
     proven: BTreeSet<Cause>,
-    /// The resources that failed, in lower case.
-    failed: BTreeSet<String>,
+    /// The resources that failed, in lower case, each with the time of its last failure.
+    failed: BTreeMap<String, i64>,
 }
 
 impl<'a> Group<'a> {
@@ -91,14 +91,22 @@ impl<'a> Group<'a> {
             _ => None,
         });
         let failures = all.iter().filter(|one| one.evidence == Evidence::Failure);
-        let failed = failures.filter_map(|one| Some(one.names.resource.as_ref()?.to_lowercase()));
+        let failed =
+            failures.filter_map(|one| Some((one.names.resource.as_ref()?.to_lowercase(), millis(one))));
         Group { all, proven: proven.collect(), failed: failed.collect() }
     }
 
     /// Whether the resource of an observation failed; `None` if the names are missing.
     fn has_failed(&self, observation: &Observation) -> Option<bool> {
         let resource = observation.names.resource.as_ref().filter(|_| !self.failed.is_empty())?;
-        Some(self.failed.contains(&resource.to_lowercase()))
+        Some(self.failed.contains_key(&resource.to_lowercase()))
+    }
+
+    /// Whether the resource of an observation failed at its time or later.
+    fn precedes_failure(&self, observation: &Observation) -> bool {
+        let resource = observation.names.resource.as_ref();
+        let failed_at = resource.and_then(|resource| self.failed.get(&resource.to_lowercase()));
+        failed_at.is_some_and(|failed_at| millis(observation) <= failed_at + TIE_MS)
     }
 
     /// The cause that an observation shows, given the others.
@@ -123,7 +131,11 @@ impl<'a> Group<'a> {
                 };
                 fits.then_some(cause)
             }
-            Evidence::Forewarning(_) | Evidence::Failure | Evidence::Context | Evidence::Noise => None,
+            Evidence::Forewarning(_)
+            | Evidence::Failure
+            | Evidence::ErrorCode(_)
+            | Evidence::Context
+            | Evidence::Noise => None,
         }
     }
 
@@ -166,11 +178,19 @@ impl<'a> Group<'a> {
             Evidence::Suspicion(other) | Evidence::Forewarning(other @ Cause::NameFailed) => {
                 other == cause || self.cause_of(one).is_some()
             }
+            Evidence::ErrorCode(_) => self.precedes_failure(one),
             _ => true,
         };
         let is_new = |one: &&'a Observation| {
             let names = &one.names;
-            seen.insert((one.description, &names.node, &names.role, &names.resource, &names.peer))
+            seen.insert((
+                one.description,
+                one.error_code(),
+                &names.node,
+                &names.role,
+                &names.resource,
+                &names.peer,
+            ))
         };
         self.all.iter().filter(is_relevant).filter(is_new).cloned().collect()
     }

@@ -7,7 +7,7 @@ use super::clock::{Clock, ClockFacts};
 use super::lines::for_each_line;
 use super::pattern::{Names, clean_name, quoted};
 use super::read::{LogKind, Record, RecordReader};
-use super::signs::{self, Evidence};
+use super::signs::{self, Evidence, resource_error};
 use super::timestamp::{DateFormat, Timestamp};
 
 /// The most observations that are kept of one file, counted separately for those that can begin an incident and for
@@ -41,7 +41,16 @@ pub struct Observation {
 impl Observation {
     /// Whether it shows a cause or a failure, rather than a warning or the circumstances.
     pub fn is_sign(&self) -> bool {
-        self.evidence.begins_incident() || matches!(self.evidence, Evidence::Suspicion(_))
+        self.evidence.begins_incident()
+            || matches!(self.evidence, Evidence::Suspicion(_) | Evidence::ErrorCode(_))
+    }
+
+    /// The error code that a resource reported before it failed, unless the record shows a cause.
+    pub fn error_code(&self) -> Option<u32> {
+        match self.evidence {
+            Evidence::ErrorCode(code) => Some(code),
+            _ => None,
+        }
     }
 }
 
@@ -91,8 +100,12 @@ impl LogFile {
             self.clock.read(&record.text);
             self.node = self.node.take().or_else(|| own_node(&record.text));
         }
-        let Some((sign, names)) = signs::recognize(record) else { return };
-        let begins_incident = sign.evidence.begins_incident();
+        let by_table = signs::recognize(record).map(|(sign, names)| (sign.evidence, sign.description, names));
+        let Some((evidence, description, names)) = by_table.or_else(|| resource_error::recognize(record))
+        else {
+            return;
+        };
+        let begins_incident = evidence.begins_incident();
         let others = self.observations.len() - self.incident_signs;
         if begins_incident && self.incident_signs == MAX_OBSERVATIONS {
             self.summary.truncated_at.get_or_insert(record.line);
@@ -104,10 +117,10 @@ impl LogFile {
                 time: record.time,
                 clock: Clock::Unstated,
                 kind: self.last_kind.unwrap_or(LogKind::Events),
-                description: sign.description,
+                description,
                 names,
                 logged_by: record.computer.clone(),
-                evidence: sign.evidence,
+                evidence,
                 sort_key: None,
             });
         }

@@ -114,7 +114,12 @@ impl Survey {
             None => self.sql.map(profile_of),
         };
         if document.windows_server.0.is_none() && callers::has_cluster(document) {
-            let help = "add the release, for example `windows-server = \"2012 R2\"`; heartbeats, quorum and defaults depend on it";
+            let is_imported = document.unknown.iter().any(|key| key.value == "windows-server");
+            let help = if is_imported {
+                "run `callboard import` again with the release, as in `--windows-server 2019`; heartbeats, quorum and defaults depend on it"
+            } else {
+                "add the release, for example `windows-server = \"2012 R2\"`; heartbeats, quorum and defaults depend on it"
+            };
             reader
                 .report("SYN005", "windows-server", self.place, "the estate has no `windows-server`")
                 .help(help);

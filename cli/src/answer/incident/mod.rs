@@ -1,6 +1,7 @@
 //! Puts the incidents of logs into words.
 
 mod advice;
+mod resource_error;
 
 use std::collections::BTreeSet;
 
@@ -11,6 +12,7 @@ use callboard_validator::logs::{
 use crate::json::incident::{IncidentV1, LogsV1, PlaceV1, RecordV1};
 use crate::text::phrases::{host, name, sentence};
 use advice::Advice;
+use resource_error::ResourceError;
 
 /// The name and size of each log.
 type Files = [(String, LogSummary)];
@@ -29,6 +31,7 @@ pub(crate) fn describe(diagnosis: &Diagnosis, files: &Files) -> LogsV1 {
 
 fn incident(incident: &Incident, files: &Files) -> IncidentV1 {
     let advice = Advice::of(incident.cause);
+    let error = ResourceError::behind(incident);
     IncidentV1 {
         cause: incident.cause.name(),
         certain: incident.is_certain,
@@ -41,10 +44,14 @@ fn incident(incident: &Incident, files: &Files) -> IncidentV1 {
         },
         node: incident.node.clone(),
         role: incident.role.clone(),
-        summary: summary(incident),
+        summary: match (&error, incident.cause) {
+            (None, _) => summary(incident),
+            (Some(error), Cause::Unknown) => error.summary(),
+            (Some(error), _) => format!("{} {}", summary(incident), error.summary()),
+        },
         timeline: incident.timeline.iter().map(|one| record(one, files)).collect(),
-        cannot_tell: open_questions(incident),
-        to_do: advice.to_do,
+        cannot_tell: open_questions(incident, error.is_some()),
+        to_do: error.as_ref().map_or_else(|| advice.to_do.to_owned(), ResourceError::to_do),
         rehearse: advice.rehearsal.map(|arguments| format!("callboard {arguments}")),
         date: date(&incident.first),
         is_fault: !incident.cause.is_planned() && incident.cause != Cause::Unknown,
@@ -70,7 +77,7 @@ fn summary(incident: &Incident) -> String {
     if node.as_ref().is_some_and(|node| text.starts_with(node)) { text + "." } else { sentence(&text) }
 }
 
-fn open_questions(incident: &Incident) -> Vec<&'static str> {
+fn open_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str> {
     let is_error_log_only = incident.timeline.iter().all(|one| one.kind == LogKind::ErrorLog);
     let by_error_log = match incident.cause {
         Cause::Unknown => Some("whether this was a planned move or a failed health check; cluster.log can"),
@@ -81,7 +88,9 @@ fn open_questions(incident: &Incident) -> Vec<&'static str> {
     if let Some(question) = by_error_log.filter(|_| is_error_log_only) {
         return vec![question];
     }
-    let mut questions = vec![Advice::of(incident.cause).cannot_tell];
+    let cause = incident.cause;
+    let mut questions =
+        vec![if has_error_code { ResourceError::cannot_tell(cause) } else { Advice::of(cause).cannot_tell }];
     if !incident.is_certain && incident.cause != Cause::Unknown {
         questions.push("whether this came first or only came with the failure; read the minutes before it");
     }
@@ -109,7 +118,8 @@ fn fill(template: &str, names: &Names) -> String {
 }
 
 fn record(observation: &Observation, files: &Files) -> RecordV1 {
-    let text = fill(observation.description, &observation.names);
+    let text = ResourceError::of(observation)
+        .map_or_else(|| fill(observation.description, &observation.names), |error| error.row());
     RecordV1 { place: place(observation, files), text, is_sign: observation.is_sign() }
 }
 

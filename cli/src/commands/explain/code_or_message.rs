@@ -128,7 +128,7 @@ fn messages_and_incidents(input: Input, args: &Args, io: &mut Io<'_>) -> Result<
             let layout = &mut Layout::of(io);
             LogView { is_verbose: args.verbose, has_several_files: files.len() > 1 }.render(&logs, layout)?;
             if logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name()) {
-                render::message::in_log(&found.matches, layout)?;
+                render::message::in_log(&text, &found.matches, layout)?;
             }
         }
         Format::Text => {

@@ -24,7 +24,10 @@ const MIN_BARE_NUMBER: u32 = 100;
 /// An HRESULT or NTSTATUS in decimal is at least this large.
 const MIN_DECIMAL_STATUS: u32 = 1 << 24;
 /// The upper half of an HRESULT that wraps a Win32 error.
-const FROM_WIN32: u32 = 0x8007_0000;
+pub(super) const FROM_WIN32: u32 = 0x8007_0000;
+
+/// The components that write the errors of resources to cluster.log.
+const TRACE_COMPONENTS: [&str; 5] = ["RES", "RHS", "RCM", "sqsrvres", "hadrag"];
 
 /// The kind of a number, according to the words around it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -73,6 +76,8 @@ pub(super) struct CodeQuery {
     /// The number of words that are not numbers.
     other_words: usize,
     mentions_cluster: bool,
+    /// Whether it has the tag of a component of cluster.log, such as `[RES]`.
+    is_cluster_trace: bool,
     /// Whether a known text was found in the query, which makes its numbers more likely to be known too.
     has_known_text: bool,
 }
@@ -103,8 +108,10 @@ impl CodeQuery {
             }
         }
         let mentions_cluster = words.iter().any(|word| word.text.to_ascii_lowercase().contains("clus"));
+        let is_cluster_trace =
+            words.iter().any(|word| word.separator.ends_with('[') && word.is_one_of(&TRACE_COMPONENTS));
         let keys = words.iter().map(|word| word.key).collect();
-        CodeQuery { numbers, keys, other_words, mentions_cluster, has_known_text: false }
+        CodeQuery { numbers, keys, other_words, mentions_cluster, is_cluster_trace, has_known_text: false }
     }
 
     /// Whether any number of the query is a code of the entry, in whatever sense.
@@ -155,6 +162,7 @@ impl CodeQuery {
                 let is_ours = is_short
                     || self.has_known_text
                     || self.mentions_cluster
+                    || self.is_cluster_trace && matches!(code, Code::Win32(_))
                     || value >= MIN_DISTINCTIVE_ERROR;
                 Some(if is_ours { Confidence::Labeled } else { Confidence::Guess })
             }

@@ -46,7 +46,7 @@ pub(crate) fn look_up(query: &str) -> Lookup {
     if !named.is_empty() {
         return Lookup::of(named, &words, &(0..words.len()).collect::<Vec<_>>());
     }
-    let exact = by_text_and_code(&words);
+    let mut exact = by_text_and_code(&words);
     if exact.matches.iter().any(|entry| !entry.wraps) || words.len() > MAX_CORRECTED_WORDS {
         return exact;
     }
@@ -59,6 +59,10 @@ pub(crate) fn look_up(query: &str) -> Lookup {
     let typed = corrected.filter(|corrected| corrected.len() > 2).unwrap_or(words);
     let by_keywords = if exact.matches.is_empty() { keywords::search(&typed) } else { Vec::new() };
     if by_keywords.is_empty() {
+        if exact.matches.is_empty() {
+            exact.guesses.extend(keywords::guesses(&typed));
+            remove_repeated(&mut exact.guesses, MAX_GUESSES);
+        }
         exact
     } else {
         Lookup::of(by_keywords, &typed, &(0..typed.len()).collect::<Vec<_>>())

@@ -1,5 +1,6 @@
 //! Searches for a few typed words, and corrects typing errors.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
@@ -15,6 +16,12 @@ const MAX_KEYWORDS: usize = 6;
 const MAX_RESULTS: usize = 12;
 /// Shorter words are near to too many others to be corrected.
 const MIN_CORRECTED_LENGTH: usize = 4;
+
+/// A title is guessed although the query has this many other words, such as names, between its words.
+const MAX_INSERTED_WORDS: usize = 2;
+
+/// Words that people leave out of a title, or add to it.
+const FILLERS: [&str; 11] = ["a", "an", "the", "is", "are", "was", "were", "has", "have", "been", "got"];
 
 /// The words of all known texts and symbolic names, in lower case.
 static VOCABULARY: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
@@ -43,10 +50,43 @@ pub(super) fn search(query: &[Word<'_>]) -> Vec<&'static Entry> {
         });
         found.extend(openings.map(|text| text.entry));
     }
+    if found.is_empty() {
+        let wanted = significant(query);
+        found.extend(entries().filter(|entry| is_in_title(&wanted, &significant(&words(entry.title)))));
+    }
     let mut titles = BTreeSet::new();
     found.retain(|entry| titles.insert(entry.title));
     found.sort_by_key(|entry| (!entry.refines.is_empty(), entry.refinements().next().is_none()));
     if found.len() > MAX_RESULTS { Vec::new() } else { found }
+}
+
+/// The keys of the words that are not fillers.
+fn significant(words: &[Word<'_>]) -> Vec<u64> {
+    words.iter().filter(|word| !word.is_one_of(&FILLERS)).map(|word| word.key).collect()
+}
+
+/// Whether a title has several words side by side, in any order.
+fn is_in_title(wanted: &[u64], title: &[u64]) -> bool {
+    wanted.len() > 1 && title.windows(wanted.len()).any(|part| has_all(part, wanted) && has_all(wanted, part))
+}
+
+fn has_all(keys: &[u64], wanted: &[u64]) -> bool {
+    wanted.iter().all(|key| keys.contains(key))
+}
+
+/// Finds the entries whose whole title a message has, nearly side by side. The longest title comes first.
+pub(super) fn guesses(query: &[Word<'_>]) -> Vec<&'static Entry> {
+    let query = significant(query);
+    let length_if_found = |entry: &'static Entry| {
+        let title = significant(&words(entry.title));
+        let window = (title.len() + MAX_INSERTED_WORDS).min(query.len()).max(1);
+        let is_found = title.len() > 1 && query.windows(window).any(|part| has_all(part, &title));
+        is_found.then_some((title.len(), entry))
+    };
+    let mut found: Vec<(usize, &Entry)> = entries().filter_map(length_if_found).collect();
+    found.sort_by_key(|(length, _)| Reverse(*length));
+    let mut titles = BTreeSet::new();
+    found.into_iter().map(|(_, entry)| entry).filter(|entry| titles.insert(entry.title)).collect()
 }
 
 /// Replaces unknown words by the nearest known ones. Returns `None` if nothing changes.

@@ -5,6 +5,7 @@
 mod codes;
 mod contexts;
 pub mod find;
+pub(crate) mod heading;
 mod index;
 mod keywords;
 mod texts;
@@ -141,4 +142,14 @@ pub const SECTIONS: [(&str, &[Entry]); 11] = include!(concat!(env!("OUT_DIR"), "
 /// Every entry, in the order of the sections.
 pub fn entries() -> impl Iterator<Item = &'static Entry> {
     SECTIONS.into_iter().flat_map(|(_, entries)| entries)
+}
+
+/// The general entry for a Win32 error, an HRESULT or an NTSTATUS.
+pub(crate) fn by_status(value: u32) -> Option<&'static Entry> {
+    let is_meant = |code: &Code| match *code {
+        Code::Win32(known) => value == known || value == known | codes::FROM_WIN32,
+        Code::Hresult(known) | Code::NtStatus(known) => value == known,
+        _ => false,
+    };
+    entries().find(|entry| entry.refines.is_empty() && entry.codes.iter().any(is_meant))
 }

@@ -478,11 +478,41 @@ fn what_follows_a_table_is_listed_and_becomes_no_name() {
 }
 
 #[test]
-fn a_node_in_quarantine_is_down() {
-    assert_has(
-        &imported(&pasted(&nodes_of("PROD", "SQ1  1  Up\nSQ2  2  Quarantined"))),
-        &[("node/SQ2/state", "Down")],
-    );
+fn a_quarantined_or_isolated_node_is_down_and_the_finding_says_why() {
+    for state in ["Quarantined", "Isolated"] {
+        let found = imported(&pasted(&nodes_of("PROD", &format!("SQ1  1  Up\nSQ2  2  {state}"))));
+        assert_has(&found, &[("node/SQ2/state", "Down")]);
+        assert_eq!(found.notes.findings[0].text, format!("node `SQ2` is {state} (Down in the estate)"));
+    }
+}
+
+#[test]
+fn a_remark_behind_a_value_of_a_list_is_dropped() {
+    for remark in ["   (we never changed it)", " (default)", " <- too low?", " # see ticket 12"] {
+        let list = format!(
+            "\nPS> Get-Cluster | fl *\nName                : PROD\nSameSubnetThreshold : 7{remark}\n"
+        );
+        let found = imported(&pasted(&(nodes_of("PROD", "SQ1  1  Up") + &list)));
+        assert_has(&found, &[("cluster/same-subnet-threshold", "7")]);
+    }
+}
+
+#[test]
+fn an_imported_estate_without_a_release_points_to_the_option() {
+    let estate = b"unknown = ['windows-server']\n[[node]]\nname = 'N1'\n".to_vec();
+    let files = callboard_tests::Overlay(BTreeMap::from([("-".to_owned(), estate)]));
+    let out = callboard_tests::callboard_on(files, &["validate", "-"]).out;
+    assert!(out.contains("--windows-server"), "{out}");
+}
+
+#[test]
+fn a_sweep_says_that_shared_volumes_are_not_simulated() {
+    let paste = "Name,Id,State,NodeWeight\nN1,1,Up,1\nN2,2,Up,1\nN3,3,Up,1\nPS> Get-ClusterSharedVolume\n\
+                 Name           State  Node\n----           -----  ----\nCluster Disk 1 Online N2\n";
+    let estate = text(&imported(&pasted(paste))).into_bytes();
+    let files = callboard_tests::Overlay(BTreeMap::from([("-".to_owned(), estate)]));
+    let out = callboard_tests::callboard_on(files, &["sweep", "-", "--typical"]).out;
+    assert!(out.contains("Not simulated: the paused or redirected I/O"), "{out}");
 }
 
 #[test]

@@ -430,3 +430,30 @@ fn standard_input_may_hold_anything() {
     assert_eq!(explain_input(&[0xff; 1000]).code, 4);
     assert_eq!(explain_input(b"").code, 4);
 }
+
+#[test]
+fn the_words_of_a_title_are_found_without_its_fillers() {
+    for query in ["node quarantined", "quarantined node", "the node was quarantined"] {
+        assert_eq!(ids(query).first(), Some(&"event 1672"), "{query}");
+    }
+    let reworded =
+        "The node 'HV03' has been quarantined and will not be allowed to join the cluster until 14:32.";
+    let said = callboard(&["explain", reworded]);
+    assert!(said.code == 4 && said.out.contains("event 1672 · a node is quarantined"), "{}", said.out);
+}
+
+#[test]
+fn an_answer_is_headed_by_the_number_that_was_pasted() {
+    for (query, heading) in [
+        ("Msg 1412, Level 16", "SQL error 1412 · the secondary copy"),
+        ("Msg 1408, Level 16", "SQL error 1408 · the secondary copy"),
+        ("system error 1069", "error 1069 · a service could not log on"),
+        (
+            "Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'. (Microsoft SQL Server, Error: 18456) on a linked server",
+            "SQL error 18456 · double hop: a linked server",
+        ),
+    ] {
+        let out = callboard(&["explain", query]).out;
+        assert!(out.lines().any(|line| line.starts_with(heading)), "{out}");
+    }
+}

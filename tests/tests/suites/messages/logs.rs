@@ -173,3 +173,35 @@ fn a_log_may_be_cut_anywhere() {
         Target::ExportLog.hold(&text.as_bytes()[text.len() / 5..text.len() * 4 / 5]);
     }
 }
+
+const FAILED_START: &str = "\
+00000a10.00001b20::2026/03/10-03:10:08.000 ERR   [RES] Generic Service <Other>: Failed to open the service, error 5.
+00000a10.00001b20::2026/03/10-03:10:09.310 ERR   [RES] SQL Server <SQL Server>: [sqsrvres] Failed to start service with error 1069. Please try again
+00000a10.00001b20::2026/03/10-03:10:09.311 ERR   [RHS] Online for resource SQL Server failed.
+";
+
+#[test]
+fn the_error_code_of_the_failed_resource_is_explained() {
+    let threshold = "00000a10.00001b20::2026/03/10-03:10:09.400 WARN  [RCM] Not failing over group SQL, failoverCount 2\n";
+    let logon = ": a service could not log on with its account";
+    for (end, cause, code, said, advice) in [
+        (threshold, "threshold-used-up", "1069", format!("1069{logon}"), "Set the password again"),
+        ("", "unknown", "0x8007042d", format!("0x8007042D{logon}"), "Set the password again"),
+        ("", "unknown", "1060", "1060: the computer has no service with this name".to_owned(), "service"),
+        ("", "unknown", "4321", "4321".to_owned(), "certutil -error 4321"),
+    ] {
+        let answer = json_of((FAILED_START.replace("1069", code) + end).into_bytes());
+        let incident = &answer["incidents"][0];
+        let text = |field: &str| incident[field].as_str().unwrap();
+        assert_eq!(text("cause"), cause);
+        assert_eq!(incident["timeline"][0]["text"], format!("resource \"SQL Server\" reports error {said}"));
+        assert!(text("summary").ends_with(&format!("failed after error {said}.")), "{incident}");
+        assert!(text("to_do").contains(advice), "{incident}");
+    }
+}
+
+#[test]
+fn an_error_code_without_a_failure_is_a_message_and_no_incident() {
+    let answer = json_of(FAILED_START.lines().nth(1).unwrap().into());
+    assert_eq!((&answer["matches"][0]["id"], &answer["incidents"]), (&json!("event 7038"), &json!([])));
+}

@@ -17,6 +17,21 @@ fn is_padded(line: &Line<'_>) -> bool {
     line.text.split_once(':').is_some_and(|(name, _)| name.ends_with([' ', '\t']))
 }
 
+/// Removes a remark that somebody typed behind a value, as in `5   (we never changed it)` or `Up <- since Monday`.
+fn without_remark(value: &str) -> &str {
+    const MARKS: [&str; 5] = [" (", " #", " <-", " <=", " //"];
+    let is_remark = |at: &usize| {
+        let (before, remark) = value.split_at(*at);
+        // Names have such marks too, as in `SQL Server (INST1)`. A remark behind one has a gap and several words.
+        let is_set_off = before.ends_with(' ') && remark.trim().contains(' ') && !remark.contains('[');
+        let before = before.trim_end();
+        let is_number = !before.is_empty() && before.bytes().all(|byte| byte.is_ascii_digit());
+        is_set_off || is_number || remark.starts_with(" <-")
+    };
+    let starts = MARKS.iter().filter_map(|mark| value.find(mark));
+    starts.filter(is_remark).min().map_or(value, |at| value[..at].trim_end())
+}
+
 /// Reads one object, and returns the number of its lines.
 pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
     let (first, _) = property(lines[0].text)?;
@@ -44,7 +59,7 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
             (_, Some((name, value)))
                 if taken == 0 || name != first && (is_padded(line) || !is_padded(&lines[0])) =>
             {
-                found.push((name, value.to_owned(), line.number));
+                found.push((name, without_remark(value).to_owned(), line.number));
             }
             _ => break,
         }

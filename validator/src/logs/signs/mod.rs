@@ -5,6 +5,7 @@
 mod cluster_log;
 mod error_log;
 mod events;
+pub(super) mod resource_error;
 
 use std::sync::LazyLock;
 
@@ -31,6 +32,8 @@ pub(super) enum Evidence {
     Forewarning(Cause),
     /// Something failed or changed its node, and the record does not say why.
     Failure,
+    /// A resource reports this error code. It is shown only if that resource then fails.
+    ErrorCode(u32),
     /// It is only shown in the timeline.
     Context,
     /// It is harmless, although a later row would match it.
@@ -48,7 +51,7 @@ impl Evidence {
             | Evidence::Likely(cause)
             | Evidence::Suspicion(cause)
             | Evidence::Forewarning(cause) => Some(cause),
-            Evidence::Failure | Evidence::Context | Evidence::Noise => None,
+            Evidence::Failure | Evidence::ErrorCode(_) | Evidence::Context | Evidence::Noise => None,
         }
     }
 }
