@@ -118,10 +118,10 @@ fn messages_and_incidents(input: Input, args: &Args, io: &mut Io<'_>) -> Result<
     let shows_logs = is_log || found.matches.is_empty() && has_incidents;
     match args.format {
         Format::Json => {
-            let query = if is_log { args.words.join(" ") } else { text };
+            let query = if is_log { &args.words.join(" ") } else { &text };
             let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
             let result =
-                ExplainV1::matches(&query, found.matches.iter().copied()).with_guesses(&found.guesses);
+                ExplainV1::matches(query, found.matches.iter().copied()).with_guesses(&found.guesses);
             write_json(&result.with_logs(has_records.then_some(logs)), io.out)?;
         }
         Format::Text if shows_logs => {
