@@ -146,6 +146,12 @@ fn to_do(chain: &ChainV1) -> Vec<String> {
     lines
 }
 
+/// The advice for an answer below which all fixes are printed; `None` if the worst chain has none.
+pub(crate) fn reference_to_fixes(chains: &[ChainV1]) -> Option<String> {
+    let worst = *worst_first(chains).first().filter(|worst| !worst.fixes.is_empty())?;
+    Some(format!("Apply Fix 1 for {}, below.", path(worst.path.iter().map(String::as_str))))
+}
+
 /// A further fix in one line, without the steps at its start that it shares with the first.
 fn alternative(chain: &ChainV1, first: &FixV1, fix: &FixV1) -> String {
     let shared =
@@ -184,13 +190,16 @@ pub(crate) fn hop_table(chain: &ChainV1) -> TableV1 {
     let row = |(index, hop): (usize, &ChainHopV1)| {
         let is_reached = index == 0
             || chain.hops[index - 1].arrives_as.is_some() && chain.failing_hop.is_none_or(|at| index < at);
+        let has_no_session = chain.opens_no_session && chain.failing_hop == Some(index + 1);
         let arrives_as = match (&hop.arrives_as, chain.arrival) {
+            _ if has_no_session => "no session".to_owned(),
             (Some(account), _) => short_arrival(account),
             (None, ChainVerdict::Unknown) => "unknown".to_owned(),
             (None, _) if is_reached => "refused".to_owned(),
             (None, _) => "not reached".to_owned(),
         };
         let protocol = match hop.protocol {
+            _ if has_no_session => "-",
             "ntlm" if hop.local => "local",
             "kerberos" => "Kerberos",
             "ntlm" => "NTLM",
@@ -214,6 +223,7 @@ fn chain_table(ranked: &[&ChainV1]) -> TableV1 {
     let has_roles = ranked.iter().any(|chain| chain.placement.is_some());
     let row = |chain: &&ChainV1| {
         let result = match (chain.arrival, chain.failing_hop) {
+            (_, Some(hop)) if chain.opens_no_session => format!("no session at hop {hop}"),
             (ChainVerdict::Anonymous, Some(hop)) => format!("ANONYMOUS LOGON at hop {hop}"),
             (_, Some(hop)) => format!("refused at hop {hop}"),
             _ => chain

@@ -52,6 +52,8 @@ pub enum AccountChange {
     ResetPassword,
     /// Sets `msDS-SupportedEncryptionTypes`.
     SetEncryptionTypes(EncTypes),
+    /// Turns unconstrained delegation off.
+    ClearUnconstrained,
 }
 
 /// A change in the configuration of a service.
@@ -76,6 +78,8 @@ pub enum CallChange {
     Authenticate(Authentication),
     /// Connects under this account.
     ActAs(ActsAs),
+    /// Replaces the CNAME of the host name with an A record (`chains:C-11`).
+    UseARecord,
 }
 
 /// A change in the client program.
@@ -122,7 +126,7 @@ impl Change {
 
     /// Whether the change takes back an earlier one.
     pub(super) fn reverses(&self, earlier: &Change) -> bool {
-        use AccountChange::{AddSpn, RemoveSpn};
+        use AccountChange::{AddSpn, ClearUnconstrained, RemoveSpn, TrustForDelegation};
         match (self, earlier) {
             (Change::Call(call, CallChange::ActAs(new)), Change::Call(other, CallChange::ActAs(old))) => {
                 call == other && new != old
@@ -130,6 +134,10 @@ impl Change {
             (Change::Account(name, AddSpn(new)), Change::Account(other, RemoveSpn(old)))
             | (Change::Account(name, RemoveSpn(new)), Change::Account(other, AddSpn(old))) => {
                 name.eq_ignore_ascii_case(other) && spn::same(new, old)
+            }
+            (Change::Account(name, ClearUnconstrained), Change::Account(other, TrustForDelegation))
+            | (Change::Account(name, TrustForDelegation), Change::Account(other, ClearUnconstrained)) => {
+                name.eq_ignore_ascii_case(other)
             }
             _ => false,
         }
@@ -174,6 +182,9 @@ impl AccountChange {
             AccountChange::TrustForDelegation => {
                 account.flags = flags.with(UserAccountControl::TRUSTED_FOR_DELEGATION);
             }
+            AccountChange::ClearUnconstrained => {
+                account.flags = flags.without(UserAccountControl::TRUSTED_FOR_DELEGATION);
+            }
             AccountChange::JoinAuthorizationAccessGroup => {
                 account.groups.push(AUTHORIZATION_ACCESS_GROUP.to_owned());
             }
@@ -202,6 +213,7 @@ impl CallChange {
     fn apply(&self, call: &mut Call) {
         match self {
             CallChange::UseHost(host) => (call.host, call.cname_of) = (Some(host.clone()), None),
+            CallChange::UseARecord => call.cname_of = None,
             CallChange::IncludePort => call.include_port_in_spn = true,
             CallChange::Authenticate(protocol) => call.authentication = Some(*protocol),
             CallChange::ActAs(acts_as) => call.acts_as = Some(acts_as.clone()),

@@ -129,10 +129,7 @@ impl Connection<'_> {
         let kind = if self.from.is_none() { StepKind::FrontAccept } else { StepKind::BackAccept };
         let accepted = self.exchanges.present(kind, holder, ticket, &keys);
         self.assume_spns(owner, &ticket.service);
-        if to.decrypts_in_kernel() && to.has_domain_account() && to.service.use_app_pool_credentials.is_none()
-        {
-            self.assumptions.push(ChainAssumption::KernelMode(to.service.name.clone()));
-        }
+        self.assume_kernel_mode();
         accepted.map_err(|_| match to.identity {
             Identity::NotStated(_) => self.uncertain(Uncertainty::AccountNotStated(to.service.name.clone())),
             _ => {
@@ -174,6 +171,10 @@ impl Connection<'_> {
         self.outcome.rules.extend(self.call.cname_of.as_ref().map(|_| "chains:C-11"));
         if self.spn_problem(&spn).is_some() {
             self.assume_if_unlisted(&key, ChainAssumption::NoFurtherSpns);
+            if let (Identity::Domain { name, .. }, true) = (self.to.identity, self.to.decrypts_in_kernel()) {
+                self.assume_if_unlisted(name, ChainAssumption::NoFurtherSpns);
+            }
+            self.assume_kernel_mode();
         }
         Ok(spn)
     }
@@ -195,6 +196,15 @@ impl Connection<'_> {
             Some(NtlmBar::Service)
         } else {
             (self.route.policy.ntlm == NtlmPolicy::Blocked).then_some(NtlmBar::Domain)
+        }
+    }
+
+    /// Under a domain account, this default decides which account must have the SPN (`chains:C-12`).
+    fn assume_kernel_mode(&mut self) {
+        let to = self.to;
+        if to.decrypts_in_kernel() && to.has_domain_account() && to.service.use_app_pool_credentials.is_none()
+        {
+            self.assumptions.push(ChainAssumption::KernelMode(to.service.name.clone()));
         }
     }
 

@@ -2,14 +2,14 @@
 //!
 //! The first fix takes the safest remedy at every step. Each further fix takes another approach at the first
 //! step that offers it, so the number of simulations grows with the length of the chain and not with the
-//! combinations.
+//! combinations. A remedy that later ones make unnecessary is taken out again.
 
 use std::collections::BTreeMap;
 
-use super::change::Change;
+use super::change::{CallChange, Change};
 use super::follow::follow;
 use super::outcome::ChainOutcome;
-use super::remedies::{Approach, remedies};
+use super::remedies::{Approach, Remedy, remedies};
 use super::route::Route;
 use crate::delegation::mode::Mode;
 use crate::second_hop::placement::Placement;
@@ -41,36 +41,53 @@ pub(super) fn fixes(
 ) -> Vec<Fix> {
     let wants_user = follow(route, placements[0], mode).verdict.works();
     let mut search = Search { placements, mode, wants_user, offered: BTreeMap::new() };
-    let start = Draft { approach: Approach::Repair, changes: Vec::new(), route: route.clone() };
-    let mut drafts = Vec::from_iter(search.complete(start, None));
+    let mut drafts = Vec::from_iter(search.complete(Draft::new(route), None));
     for (approach, draft) in std::mem::take(&mut search.offered) {
         drafts.extend(search.complete(draft, Some(approach)));
     }
     let mut all: Vec<Fix> = Vec::new();
-    for Draft { approach, changes, route } in drafts {
+    for draft in drafts {
+        let Draft { remedies, changes, route } = search.pruned(route, draft);
         if !all.iter().any(|known| known.changes.iter().all(|change| changes.contains(change))) {
+            let approach = remedies.iter().map(|remedy| remedy.approach).max().unwrap_or(Approach::Repair);
             let (outcome, breaks) = (follow(&route, placements[0], mode), broken_by(&changes, working, mode));
             all.push(Fix { approach, changes, route, outcome, breaks });
         }
     }
-    all.sort_by_key(|fix| (fix.approach.weakens_security(), !fix.breaks.is_empty(), fix.approach));
+    let renames =
+        |fix: &Fix| fix.changes.iter().any(|change| renames_for_users(route, placements[0], change));
+    all.sort_by_key(|fix| {
+        (fix.approach.weakens_security(), !fix.breaks.is_empty(), renames(fix), fix.approach)
+    });
     all
+}
+
+/// Whether users must give up the host name that they type. An IP address is no name, and never gets a ticket.
+fn renames_for_users(route: &Route, placement: &Placement, change: &Change) -> bool {
+    let call = &route.legs[0].call;
+    matches!(change, Change::Call(position, CallChange::UseHost(_)) if *position == call.position)
+        && route.endpoint(0, placement).spn(call).is_some()
 }
 
 /// A fix under construction.
 #[derive(Clone)]
 struct Draft {
-    approach: Approach,
+    remedies: Vec<Remedy>,
+    /// The changes of all remedies, each once.
     changes: Vec<Change>,
     route: Route,
 }
 
 impl Draft {
+    fn new(route: &Route) -> Draft {
+        Draft { remedies: Vec::new(), changes: Vec::new(), route: route.clone() }
+    }
+
     /// Applies the changes that were not made yet. `None` if there are none or one reverses an earlier
     /// change, because the search then runs in a circle.
-    fn with(mut self, approach: Approach, changes: &[Change]) -> Option<Draft> {
+    fn with(mut self, remedy: &Remedy) -> Option<Draft> {
         let before = self.changes.len();
-        for change in changes {
+        for change in &remedy.changes {
             if self.changes.iter().any(|earlier| change.reverses(earlier)) {
                 return None;
             }
@@ -79,7 +96,7 @@ impl Draft {
                 self.changes.push(change.clone());
             }
         }
-        self.approach = self.approach.max(approach);
+        self.remedies.push(remedy.clone());
         (self.changes.len() > before).then_some(self)
     }
 }
@@ -115,12 +132,38 @@ impl Search<'_> {
             let chosen = chosen.map(|at| remedies.remove(at));
             for other in remedies.iter().filter(|_| preferred.is_none()) {
                 if !self.offered.contains_key(&other.approach) {
-                    let alternative = draft.clone().with(other.approach, &other.changes);
+                    let alternative = draft.clone().with(other);
                     self.offered.extend(alternative.map(|alternative| (other.approach, alternative)));
                 }
             }
-            let chosen = chosen?;
-            draft = draft.with(chosen.approach, &chosen.changes)?;
+            draft = draft.with(&chosen?)?;
+        }
+    }
+
+    /// Takes out each remedy without which the result is the same. The changes of one remedy stay together,
+    /// because some serve callers that are not on this route.
+    fn pruned(&self, original: &Route, mut draft: Draft) -> Draft {
+        loop {
+            let outcome = |placement: &&Placement| follow(&draft.route, placement, self.mode);
+            let wanted: Vec<ChainOutcome> = self.placements.iter().map(outcome).collect();
+            let without = |skipped: usize| {
+                let mut kept = draft.remedies.iter().enumerate().filter(|(at, _)| *at != skipped);
+                kept.try_fold(Draft::new(original), |shorter, (_, remedy)| shorter.with(remedy))
+            };
+            let is_as_good = |shorter: &Draft| {
+                self.placements.iter().zip(&wanted).all(|(placement, wanted)| {
+                    let outcome = follow(&shorter.route, placement, self.mode);
+                    self.is_goal(&outcome)
+                        && outcome.behaves_like(wanted)
+                        && (wanted.uses_forwarded_tgt() || !outcome.uses_forwarded_tgt())
+                })
+            };
+            // The last remedy is the one that reached the goal.
+            let shorter = (0..draft.remedies.len().saturating_sub(1)).filter_map(without).find(is_as_good);
+            match shorter {
+                Some(shorter) => draft = shorter,
+                None => return draft,
+            }
         }
     }
 }

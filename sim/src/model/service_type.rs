@@ -135,6 +135,8 @@ pub struct ServiceTypeRow {
     /// Whether it connects anonymously when it gets no ticket for its caller (`delegation:D-41`,
     /// `chains:C-73`).
     pub falls_back_to_ntlm: bool,
+    /// Whether a caller without credentials gets as far as a logon, as ANONYMOUS LOGON.
+    pub sees_anonymous_logon: bool,
     /// Whether it can be set up to make a call under its own account.
     pub can_call_as_itself: bool,
     /// Whether it can be set up to make a call with a stored login.
@@ -180,6 +182,7 @@ const OTHER: ServiceTypeRow = ServiceTypeRow {
     accepts_under_domain_account: None,
     impersonates: true,
     falls_back_to_ntlm: true,
+    sees_anonymous_logon: true,
     can_call_as_itself: true,
     can_store_login: true,
     has_sql_logins: false,
@@ -236,6 +239,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         spn_suffix: SpnSuffix::PortOnRequest(5985),
         registers: Some("WSMAN"),
         credssp_class: Some("WSMAN"),
+        sees_anonymous_logon: false,
         key: TicketKey::Computer,
         can_call_as_itself: false,
         limits: &[

@@ -2,6 +2,7 @@
 
 use super::names;
 use crate::decisions::clients::RequestedStore;
+use crate::model::availability_group::Instance;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
@@ -22,12 +23,14 @@ pub enum Target {
 }
 
 impl Target {
-    /// Every msdb, and every folder that a configuration names.
+    /// Every msdb, and every folder that a configuration names. The msdb of a stand-alone instance that hosts
+    /// an availability replica counts only if a configuration names it too.
     pub fn all(estate: &Estate) -> Vec<Target> {
         let mut targets = Vec::new();
         for (store, info) in estate.stores.pairs() {
             let is_meant = match info.kind {
-                StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) => true,
+                StoreKind::ClusteredMsdb(_) => true,
+                StoreKind::LocalMsdb(service) => !is_beside_ssis(estate, service) || is_named(estate, store),
                 StoreKind::Folder { exists, .. } => exists && is_named(estate, store),
             };
             if is_meant {
@@ -108,14 +111,30 @@ fn path(estate: &Estate, store: StoreId) -> &str {
     }
 }
 
+/// Whether an instance is there for an availability group, in an estate that also has SSIS.
+fn is_beside_ssis(estate: &Estate, service: ServiceId) -> bool {
+    estate
+        .replicas
+        .iter()
+        .any(|replica| matches!(replica.instance, Instance::StandAlone(one) if one == service))
+        && estate.services.ids().any(|one| estate.is_ssis(one))
+}
+
 fn is_named(estate: &Estate, store: StoreId) -> bool {
     let names = |folder: &FolderStore| match folder {
         FolderStore::FileSystem { folder: Some(path), .. } => {
             estate.cluster.nodes.ids().any(|node| path.on(node) == store)
         }
-        _ => false,
+        FolderStore::FileSystem { folder: None, .. } => false,
+        FolderStore::SqlServer { on_node, on_network_name, .. } => {
+            let mut instances = on_node.iter().chain(on_network_name.iter().map(|(_, instance)| instance));
+            instances.any(|instance| instance.store() == Some(store))
+        }
     };
-    let is_intended = estate.intended.iter().any(|intended| intended.store == Some(store));
+    let is_intended = estate
+        .intended
+        .iter()
+        .any(|intended| [intended.store, intended.sql.and_then(SqlTarget::store)].contains(&Some(store)));
     // What setup's own files name matters only where nothing says which file is meant.
     let files: Vec<FileId> =
         estate.intended.iter().filter_map(|intended| intended.configuration_file).collect();

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use callboard_sim::call_chain::{self, MAX_SIMULATIONS, Query, Route};
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::Mode;
 use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::model::estate::Estate;
@@ -23,7 +24,7 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
-use crate::json::hops::HopsV1;
+use crate::json::hops::{HopV1, HopsV1};
 use crate::render;
 use crate::render::hops::{CHAIN_SECTIONS, SECTIONS, SSIS_SECTIONS};
 use crate::render::layout::Layout;
@@ -50,7 +51,7 @@ pub struct Args {
     mode: Kdc,
     #[command(flatten)]
     change: DomainChange,
-    /// End with exit code 1 if a chain has this result in any placement of its roles
+    /// End with exit code 1 if a chain, or a client's SSIS request, has this result in any placement of the roles
     #[arg(long, value_enum, value_name = "RESULT", value_delimiter = ',')]
     fail_on: Vec<FailOn>,
     /// Output format
@@ -60,13 +61,25 @@ pub struct Args {
     view: View,
 }
 
-/// The results of a chain that a pipeline can fail on.
+/// The results of a chain or an SSIS request that a pipeline can fail on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum FailOn {
-    /// Nobody or ANONYMOUS LOGON arrives.
+    /// Nobody or ANONYMOUS LOGON arrives, or SSIS refuses a client.
     Broken,
     /// No source settles the result, or a fact is missing.
     Unknown,
+}
+
+impl FailOn {
+    fn of_chain(chain: &ChainV1) -> Option<FailOn> {
+        let failure = if chain.arrival.is_broken() { FailOn::Broken } else { FailOn::Unknown };
+        (!chain.arrival.works()).then_some(failure)
+    }
+
+    fn of_request(hop: &HopV1) -> Option<FailOn> {
+        let is_unknown = hop.verdict == RequestVerdict::Unknown.name();
+        (!answer::hops::works(hop)).then_some(if is_unknown { FailOn::Unknown } else { FailOn::Broken })
+    }
 }
 
 /// The output formats of `hop`.
@@ -89,8 +102,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let name = inputs::estate(path, io)?;
     let (mut estate, report) = with_or_without_cluster(&name, io)?;
     let baseline = args.change.apply(&mut estate);
+    let has_ssis = estate.services.ids().any(|one| estate.is_ssis(one));
     // Without SSIS, an estate with calls has nobody who could open a package store.
-    let has_stores = estate.calls.calls.is_empty() || estate.services.ids().any(|one| estate.is_ssis(one));
+    let has_stores = estate.calls.calls.is_empty() || has_ssis;
+    let stated_clients: Vec<String> = estate.clients.iter().map(|client| client.name.clone()).collect();
     let estate = if has_stores { with_client_on_each_node(estate) } else { estate };
     let chosen = Chosen::of(&estate, has_stores, &args.clients, &args.targets)?;
     let rows = store_rows(&estate, &chosen, args, &name)?;
@@ -119,16 +134,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         hops.assumed.clone_from(&answer.assumed);
     }
     write(args, &name, &hops, (of_chains, of_stores), io)?;
-    if hops.chains.is_empty() && !args.fail_on.is_empty() {
-        writeln!(io.err, "warning: --fail-on looks only at chains of calls, and there is none here")?;
+    // The users that stand in on the nodes are not the estate's own, so they fail no pipeline.
+    let requests: Vec<&HopV1> =
+        hops.hops.iter().filter(|hop| has_ssis && stated_clients.contains(&hop.client)).collect();
+    if hops.chains.is_empty() && requests.is_empty() && !args.fail_on.is_empty() {
+        writeln!(
+            io.err,
+            "warning: --fail-on found no chain of calls and no SSIS request of a [[client]] to check"
+        )?;
     }
-    let fails = |chain: &ChainV1| match chain.arrival {
-        arrival if arrival.works() => false,
-        arrival => {
-            args.fail_on.contains(if arrival.is_broken() { &FailOn::Broken } else { &FailOn::Unknown })
-        }
-    };
-    Ok(if hops.chains.iter().any(fails) { Exit::Failed } else { Exit::Ok })
+    let of_requests = requests.into_iter().filter_map(FailOn::of_request);
+    let mut results = hops.chains.iter().filter_map(FailOn::of_chain).chain(of_requests);
+    Ok(if results.any(|result| args.fail_on.contains(&result)) { Exit::Failed } else { Exit::Ok })
 }
 
 fn store_rows(estate: &Estate, chosen: &Chosen, args: &Args, name: &str) -> Result<Vec<Row>, Error> {
@@ -160,6 +177,10 @@ fn chain_answer(
     baseline: Option<DomainPolicy>,
 ) -> AnswerV1 {
     let mut answer = answer::chains::of(name, &hops.chains, args.change.phrase().as_deref());
+    let prints_fixes = args.format == HopsFormat::Text && args.view.shows("fixes");
+    if let Some(reference) = answer::chains::reference_to_fixes(&hops.chains).filter(|_| prints_fixes) {
+        answer.to_do = vec![reference];
+    }
     answer.unknown.extend(baseline.and_then(|policy| args.change.caveat(estate, policy)));
     answer
 }

@@ -94,17 +94,18 @@ impl View {
         if self.verbose || !self.show.is_empty() { &[] } else { names }
     }
 
+    /// Whether a section is requested.
+    pub(crate) fn shows(&self, section: &str) -> bool {
+        self.verbose || self.show.iter().any(|shown| shown.eq_ignore_ascii_case(section))
+    }
+
     pub(crate) fn write_sections(
         &self,
         names: &[&str],
         section: Section<'_>,
         io: &mut Io<'_>,
     ) -> Result<(), Error> {
-        let wanted: Vec<&str> = names
-            .iter()
-            .copied()
-            .filter(|name| self.verbose || self.show.iter().any(|shown| shown.eq_ignore_ascii_case(name)))
-            .collect();
+        let wanted: Vec<&str> = names.iter().copied().filter(|name| self.shows(name)).collect();
         let mut text = Vec::new();
         render::sections(&wanted, section, &mut text)?;
         if text.is_empty() && !self.show.is_empty() {

@@ -1,6 +1,7 @@
 //! The sentence for each cause of a failure.
 
 use callboard_sim::call_chain::{Cause, Fault, HopProtocol, MissingTicket, NoKerberos, NtlmBar, Uncertainty};
+use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::Mismatch;
 use callboard_sim::delegation::forwarded_tgt::Withheld;
 
@@ -20,7 +21,12 @@ impl Wording<'_> {
             Fault::WrongKey { owner, key } => self.wrong_key(*hop, owner, key),
             Fault::NoEncryptionType { account, mismatch } => self.no_encryption_type(account, *mismatch),
             Fault::NotAllowedToDelegate { account, has_list: false } => {
-                about(account, "is not allowed to delegate")
+                let stated = self.route.directory.account(account);
+                if stated.is_some_and(Account::is_trusted_for_delegation) {
+                    about(account, "has no constrained delegation, which would work without the TGT")
+                } else {
+                    about(account, "is not allowed to delegate")
+                }
             }
             Fault::NotAllowedToDelegate { account, has_list: true } => {
                 about(account, &format!("is allowed to delegate, but {} is not on its list", self.spn(*hop)))

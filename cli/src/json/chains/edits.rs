@@ -66,6 +66,7 @@ fn of_account(account: &Account, change: &AccountChange) -> (Key, Value) {
         AccountChange::AcceptDelegationFrom(_) => (Key::AllowedToAct, json!(account.allowed_to_act)),
         AccountChange::AllowAnyProtocol
         | AccountChange::TrustForDelegation
+        | AccountChange::ClearUnconstrained
         | AccountChange::ClearSensitive
         | AccountChange::Enable => {
             let flags = UserAccountControl::NAMED.into_iter();
@@ -94,6 +95,7 @@ fn of_call(route: &Route, change: &CallChange) -> Vec<(Key, Value)> {
     let acts_as = |word: &str, login: Value| vec![(Key::CallAs, json!(word)), (Key::CallLogin, login)];
     match change {
         CallChange::UseHost(host) => vec![(Key::CallHost, json!(host)), (Key::CnameOf, Value::Null)],
+        CallChange::UseARecord => vec![(Key::CnameOf, Value::Null)],
         CallChange::IncludePort => vec![(Key::IncludePortInSpn, json!(true))],
         CallChange::Authenticate(protocol) => vec![(Key::OfferedAuthentication, json!(protocol.name()))],
         CallChange::ActAs(ActsAs::Caller) => acts_as("caller", Value::Null),

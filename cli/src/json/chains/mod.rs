@@ -62,6 +62,9 @@ pub struct ChainV1 {
     /// `verdict` as a type.
     #[serde(skip)]
     pub(crate) arrival: ChainVerdict,
+    /// Whether the verdict is `anonymous` at a service that opens no session for such a caller.
+    #[serde(skip)]
+    pub(crate) opens_no_session: bool,
 }
 
 /// One call of a chain.
@@ -185,6 +188,7 @@ impl ChainV1 {
             assumed: outcome.assumptions.iter().map(|one| wording.assumption(one)).collect(),
             before: None,
             arrival: outcome.verdict,
+            opens_no_session: wording.opens_no_session(),
         }
     }
 }

@@ -72,6 +72,10 @@ impl<'a> FixedChain<'a> {
             AccountChange::TrustForDelegation => {
                 step(format!("Trust {who} for unconstrained delegation."), control("-TrustedForDelegation $true"))
             }
+            AccountChange::ClearUnconstrained => step(
+                format!("Turn off unconstrained delegation for {who}. Every other server that it delegates to then needs an entry on its list."),
+                control("-TrustedForDelegation $false"),
+            ),
             AccountChange::JoinAuthorizationAccessGroup => step(
                 format!("Add {who} to {AUTHORIZATION_ACCESS_GROUP}."),
                 [format!("Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members {identity}")],
@@ -141,6 +145,11 @@ impl<'a> FixedChain<'a> {
             CallChange::UseHost(new) => {
                 format!("Let {from} call {service} as {} (an A record in DNS).", identifier(new))
             }
+            CallChange::UseARecord => format!(
+                "Replace the CNAME {} with an A record in DNS, so that {from} asks for the SPN of that name. Run ipconfig /flushdns on {}.",
+                identifier(&to.typed_host(&self.route.legs[hop].call)),
+                host(self.computer_before(hop))
+            ),
             CallChange::IncludePort => {
                 let command = format!(
                     "Enter-PSSession -ComputerName {typed} -SessionOption (New-PSSessionOption -IncludePortInSPN)"
@@ -167,7 +176,12 @@ impl<'a> FixedChain<'a> {
             }
             CallChange::Authenticate(_) => format!("Let {from} use Negotiate for {service}."),
             CallChange::ActAs(ActsAs::Caller) => {
-                format!("Let {from} impersonate its caller when it calls {service}.")
+                let caller = hop.checked_sub(1).map(|before| self.endpoint(before).service.service_type);
+                let how = match caller {
+                    Some(ServiceType::AspNetCore) => ": wrap the call in WindowsIdentity.RunImpersonated",
+                    _ => "",
+                };
+                format!("Let {from} impersonate its caller when it calls {service}{how}.")
             }
             CallChange::ActAs(ActsAs::Service) => {
                 format!("Let {from} call {service} with its own account, and give that account access.")

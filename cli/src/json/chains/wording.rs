@@ -58,6 +58,13 @@ impl Wording<'_> {
                 format!("{client} reaches {end} as {arrival}, the account of a service, not as the user.")
             }
             ChainVerdict::AsStoredLogin => format!("{client} reaches {end} as {arrival}, a stored login."),
+            ChainVerdict::Anonymous if self.opens_no_session() => {
+                let reason = match is_service_anonymous {
+                    true => "has no credentials for the network",
+                    false => "cannot pass the user's credentials on (double hop)",
+                };
+                format!("{client} gets no session on {to}: {from} {reason}.")
+            }
             ChainVerdict::Anonymous if is_service_anonymous => {
                 format!("{client} reaches {to} as {arrival}: {from} has no credentials for the network.")
             }
@@ -72,6 +79,12 @@ impl Wording<'_> {
                 )
             }
         }
+    }
+
+    /// Whether the verdict is `anonymous`, but the target never sees ANONYMOUS LOGON.
+    pub(super) fn opens_no_session(self) -> bool {
+        let sees_it = |hop: usize| self.route.legs[hop].service.service_type.row().sees_anonymous_logon;
+        self.outcome.verdict == ChainVerdict::Anonymous && !self.outcome.ends_at.is_some_and(sees_it)
     }
 
     pub(super) fn assumption(self, assumption: &ChainAssumption) -> String {

@@ -2,7 +2,8 @@
 
 use super::spns::move_spns;
 use super::{Approach, FailingHop, Remedy, on_account, remedy, run_as_computer};
-use crate::call_chain::change::{AccountChange, CallChange, ClientChange};
+use crate::call_chain::change::{AccountChange, CallChange, Change, ClientChange};
+use crate::delegation::account::UserAccountControl;
 use crate::delegation::forwarded_tgt::{Forwarding, Withheld};
 use crate::delegation::hop::ImpersonationLevel;
 use crate::delegation::spn;
@@ -23,12 +24,20 @@ impl FailingHop<'_> {
             listed.extend((!self.is_registered(&browser)).then_some(register));
             listed.push(on_account(account, AccountChange::AllowDelegationTo(browser)));
         }
+        listed.extend(self.end_unconstrained(account));
         let accept =
             |target: String| on_account(&target, AccountChange::AcceptDelegationFrom(account.to_owned()));
         vec![
             remedy(Approach::Repair, listed),
             remedy(Approach::ResourceBased, self.stated_key_account().map(accept)),
         ]
+    }
+
+    /// Turns unconstrained delegation off, if `account` has it. A domain controller needs it.
+    fn end_unconstrained(self, account: &str) -> Option<Change> {
+        let one = self.route.directory.account(account)?;
+        (one.is_trusted_for_delegation() && !one.flags.has(UserAccountControl::SERVER_TRUST_ACCOUNT))
+            .then(|| on_account(account, AccountChange::ClearUnconstrained))
     }
 
     pub(super) fn for_withheld_tgt(self, reason: Option<Withheld>) -> Vec<Remedy> {
@@ -57,13 +66,14 @@ impl FailingHop<'_> {
             account.allowed_to_delegate_to.iter().any(|listed| spn::same(listed, &self.spn()))
         });
         let list = (!listed).then(|| on_account(computer, AccountChange::AllowDelegationTo(self.spn())));
-        all.push(remedy(Approach::AnyProtocol, list.into_iter().chain([any_protocol])));
+        let changes = list.into_iter().chain([any_protocol]).chain(self.end_unconstrained(computer));
+        all.push(remedy(Approach::AnyProtocol, changes));
         if let Some(from) = self.caller().filter(|from| from.service.role.is_none()) {
             // The SPNs must move with the service, or the previous hop breaks.
             let old = from.network_account().unwrap_or_default();
             let spns = from.default_spns().into_iter().filter(|spn| self.is_registered_for(spn, &old));
             let changes = [run_as_computer(from)].into_iter().chain(move_spns(spns, &old, computer));
-            all.push(remedy(Approach::Repair, changes));
+            all.push(remedy(Approach::ChangeAccount, changes));
         }
         all
     }
@@ -81,7 +91,13 @@ impl FailingHop<'_> {
         if !would_forward {
             return vec![remedy(Approach::Repair, [forwardable])];
         }
-        let keep_tgt = self.on_client(ClientChange::Forward(Forwarding::Never));
+        let follows_trust = self.route.client.credentials.forwarding == Forwarding::IfTrusted;
+        let end_trust = self
+            .target()
+            .key_account()
+            .filter(|_| follows_trust)
+            .and_then(|key| self.end_unconstrained(&key));
+        let keep_tgt = end_trust.unwrap_or_else(|| self.on_client(ClientChange::Forward(Forwarding::Never)));
         vec![
             remedy(Approach::Repair, [forwardable.clone(), keep_tgt]),
             remedy(Approach::ForwardTgt, [forwardable]),

@@ -22,6 +22,8 @@ pub enum Approach {
     MoveSpn,
     /// Resource-based constrained delegation.
     ResourceBased,
+    /// Runs the service under another account, which then needs all its permissions.
+    ChangeAccount,
     /// Gives the service a host name of its own.
     OwnHostName,
     /// Constrained delegation with protocol transition.

@@ -6,7 +6,7 @@ use crate::call_chain::change::{AccountChange, CallChange, Change, ServiceChange
 use crate::call_chain::endpoint::Endpoint;
 use crate::call_chain::fault::NoKerberos;
 use crate::delegation::spn;
-use crate::model::call::{Authentication, Identity, short_name};
+use crate::model::call::{ActsAs, Authentication, Call, Identity, short_name};
 use crate::model::service_type::{SpnHost, SpnSuffix, TicketKey};
 use crate::second_hop::names::full_name;
 
@@ -16,7 +16,8 @@ impl FailingHop<'_> {
         let changes = match reason {
             NoKerberos::SpnNotRegistered => self.register(&self.spn()),
             NoKerberos::SpnDuplicate(owners) => {
-                let (spn, key) = (self.route.owners_of(&self.spn()).0, to.key_account().unwrap_or_default());
+                let (spn, key) =
+                    (self.route.owners_of(&self.spn()).0, self.spn_account().unwrap_or_default());
                 let others = owners.iter().filter(|owner| !owner.eq_ignore_ascii_case(&key));
                 others.map(|owner| on_account(owner, AccountChange::RemoveSpn(spn.clone()))).collect()
             }
@@ -27,7 +28,40 @@ impl FailingHop<'_> {
             NoKerberos::ServiceAcceptsNtlm => vec![on_service(to, ServiceChange::AcceptNegotiate)],
             NoKerberos::ServiceHasNoKey => vec![run_as_computer(to)],
         };
-        vec![remedy(Approach::Repair, changes)]
+        let is_about_spn = matches!(reason, NoKerberos::SpnNotRegistered);
+        let a_record = self.a_record().filter(|remedy| is_about_spn && remedy.approach == Approach::Repair);
+        a_record.into_iter().chain([remedy(Approach::Repair, changes)]).collect()
+    }
+
+    /// The account that should have the target's SPNs. An application pool under a domain account that calls
+    /// on needs `useAppPoolCredentials`, so they belong on that account even while the kernel still decrypts
+    /// as the computer (`chains:C-12`).
+    fn spn_account(self) -> Option<String> {
+        let to = self.target();
+        let calls_on =
+            self.route.legs.get(self.hop + 1).is_some_and(|next| {
+                next.call.acts_as.as_ref().is_none_or(|acts_as| *acts_as == ActsAs::Caller)
+            });
+        match to.identity {
+            Identity::Domain { name, .. } if calls_on && to.decrypts_in_kernel() => Some(name.clone()),
+            _ => to.key_account(),
+        }
+    }
+
+    /// Makes the caller ask for the alias that it types instead of the name behind the CNAME (`chains:C-11`).
+    /// That is a plain repair if the alias has its SPN already.
+    fn a_record(self) -> Option<Remedy> {
+        let (to, call) = (self.target(), &self.route.legs[self.hop].call);
+        let spn = to.spn(&Call { cname_of: None, ..call.clone() })?;
+        if call.cname_of.is_none() || spn::same(&spn, &self.spn()) {
+            return None;
+        }
+        let change = self.on_call(CallChange::UseARecord);
+        Some(if self.is_registered_for(&spn, &self.spn_account()?) {
+            remedy(Approach::Repair, [change])
+        } else {
+            remedy(Approach::OwnHostName, [change].into_iter().chain(self.register(&spn)))
+        })
     }
 
     pub(super) fn for_wrong_key(self, owner: &str, key: &str) -> Vec<Remedy> {
@@ -45,6 +79,8 @@ impl FailingHop<'_> {
             }
             _ => {}
         }
+        let account = self.spn_account();
+        let key = account.as_deref().unwrap_or(key);
         let removals = spellings(&spn, to)
             .into_iter()
             .filter(|spn| self.is_registered_for(spn, owner))
@@ -57,13 +93,12 @@ impl FailingHop<'_> {
             moved.extend(spns.map(|spn| on_account(key, AccountChange::AddSpn(spn))));
         }
         let mut all = vec![remedy(Approach::MoveSpn, moved)];
-        if matches!(to.row().spn_suffix, SpnSuffix::PortOnRequest(_)) {
-            all.push(if to.row().key == TicketKey::Computer {
-                self.with_port()
-            } else {
-                self.own_host_name()
-            });
-        }
+        let is_http = matches!(to.row().spn_suffix, SpnSuffix::PortOnRequest(_));
+        all.extend(match self.a_record() {
+            Some(a_record) => Some(a_record),
+            None if is_http && to.row().key == TicketKey::Computer => Some(self.with_port()),
+            None => is_http.then(|| self.own_host_name()),
+        });
         all
     }
 
@@ -101,23 +136,23 @@ impl FailingHop<'_> {
 
     /// Registers an SPN for the target, in each spelling that nobody has yet.
     fn register(self, spn: &str) -> Vec<Change> {
-        let Some(key) = self.stated_key_account() else { return Vec::new() };
+        let Some(key) = self.stated_key_account().and(self.spn_account()) else { return Vec::new() };
         let free = spellings(spn, self.target()).into_iter().filter(|spn| !self.is_registered(spn));
         free.map(|spn| on_account(&key, AccountChange::AddSpn(spn))).collect()
     }
 
     /// Registers the SPN of the calling service, because an account needs one to delegate (`chains:C-07`).
     /// The name of the computer is avoided where another service may rely on it.
-    pub(super) fn any_spn(self, account: &str) -> Option<Change> {
-        let from = self.caller()?;
+    pub(super) fn any_spn(self, account: &str) -> Vec<Change> {
+        let Some(from) = self.caller() else { return Vec::new() };
         let own = FailingHop { hop: self.hop - 1, ..self }.spn();
-        let is_free = self.route.owners_of(&own).1.is_empty();
-        let spn = if is_free {
-            own
+        let is_free = |spn: &String| self.route.owners_of(spn).1.is_empty();
+        let spns = if is_free(&own) {
+            spellings(&own, from).into_iter().filter(is_free).collect()
         } else {
-            format!("{}/{}", from.service.service_class, account.trim_end_matches('$'))
+            vec![format!("{}/{}", from.service.service_class, account.trim_end_matches('$'))]
         };
-        Some(on_account(account, AccountChange::AddSpn(spn)))
+        spns.into_iter().map(|spn| on_account(account, AccountChange::AddSpn(spn))).collect()
     }
 
     pub(super) fn is_registered(self, spn: &str) -> bool {

@@ -3,7 +3,12 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_sim::call_chain::{
+    AccountChange, ChainAnswer, Change, Fix, Query, ServiceChange, answers, follow,
+};
+use callboard_sim::delegation::mode::Mode;
 use callboard_sim::model::service_type::SERVICE_TYPES;
+use callboard_sim::second_hop::placement::Placement;
 use callboard_sim::sweep::coupling::Coupling;
 use callboard_tests::chains::{ESTATE, ask, chains, edited, estate, rule_cases, text};
 use callboard_tests::{Overlay, callboard_on, drawn};
@@ -123,11 +128,76 @@ fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_fir
                     wrong.push(format!("{} gives {}\n{}", fix["change"], after[0]["causes"], text(&estate)));
                 }
                 let commands = fix["powershell"].as_str().unwrap_or_default();
-                let weakens =
-                    ["-TrustedForDelegation", "CredSSP", "Protected Users", "-AccountNotDelegated", "= 28"];
+                let weakens = [
+                    "-TrustedForDelegation $true",
+                    "CredSSP",
+                    "Protected Users",
+                    "-AccountNotDelegated",
+                    "= 28",
+                ];
                 let is_marked = fix["weakens_security"] == true
                     && fix["cautions"].to_string().contains("weakens security");
                 assert!(is_marked || !weakens.iter().any(|word| commands.contains(word)), "{commands}");
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{} of {tried}:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(tried > 300, "{tried}");
+}
+
+/// Whether a change is there for a reason that the chain does not show: it ends unconstrained delegation, serves
+/// the browser service, or moves an SPN along with its service.
+fn is_beyond_the_chain(change: &Change, fix: &Fix) -> bool {
+    let Change::Account(_, change) = change else { return false };
+    let moves_service =
+        fix.changes.iter().any(|one| matches!(one, Change::Service(_, ServiceChange::RunAs(_))));
+    let is_for_browser = |spn: &str| {
+        SERVICE_TYPES.iter().filter_map(|row| row.browser_class).any(|class| spn.starts_with(class))
+    };
+    *change == AccountChange::ClearUnconstrained
+        || change.spn().is_some_and(is_for_browser)
+        || moves_service && matches!(change, AccountChange::AddSpn(_) | AccountChange::RemoveSpn(_))
+}
+
+/// The steps of a fix without which the verdict, the protocols and the use of a TGT are the same everywhere.
+fn needless_steps<'a>(answer: &ChainAnswer, fix: &'a Fix, placements: &[Placement]) -> Vec<&'a [Change]> {
+    let is_one_step = |first: &Change, second: &Change| {
+        matches!((first, second), (Change::Account(one, first), Change::Account(other, second))
+            if one == other && std::mem::discriminant(first) == std::mem::discriminant(second))
+    };
+    let is_needless = |step: &&[Change]| {
+        let mut route = answer.route.clone();
+        fix.changes
+            .iter()
+            .filter(|change| !step.contains(change))
+            .for_each(|change| change.apply(&mut route));
+        placements.iter().all(|placement| {
+            let [with, without] = [&fix.route, &route].map(|route| follow(route, placement, Mode::Windows));
+            with.behaves_like(&without) && with.uses_forwarded_tgt() == without.uses_forwarded_tgt()
+        })
+    };
+    fix.changes
+        .chunk_by(is_one_step)
+        .filter(|step| !is_beyond_the_chain(&step[0], fix))
+        .filter(is_needless)
+        .collect()
+}
+
+#[test]
+fn no_fix_has_a_step_that_can_be_dropped() {
+    let (mut tried, mut wrong) = (0, Vec::new());
+    for written in estates() {
+        let files = Overlay([(ESTATE.to_owned(), text(&written).into_bytes())].into());
+        let report = check::estate(&files, ESTATE);
+        let estate = report.any_estate().unwrap();
+        for answer in answers(estate, Query::default()).unwrap() {
+            let placements = Placement::all_for(estate, &answer.route.roles(), 64).unwrap();
+            for fix in answer.fixes.iter().flatten() {
+                tried += 1;
+                let needless = needless_steps(&answer, fix, &placements);
+                if !needless.is_empty() {
+                    wrong.push(format!("{needless:?} in {:?}\n{written}", fix.changes));
+                }
             }
         }
     }
