@@ -120,6 +120,8 @@ impl<'a> Group<'a> {
                     [Cause::SqlStopped, Cause::NodeStopped].iter().any(|stop| self.proven.contains(stop));
                 (!is_orderly).then_some(cause)
             }
+            // A warning that points to no cause must not hide a later sign, or be reported as a certain cause.
+            Evidence::Forewarning(Cause::Unknown) => None,
             Evidence::Suspicion(cause) | Evidence::Forewarning(cause) if has_failed == Some(true) => {
                 Some(cause)
             }
