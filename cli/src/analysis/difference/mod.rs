@@ -19,7 +19,7 @@ use callboard_sim::model::availability_group::DataLoss;
 
 #[deprecated(note = "renamed to `EndState`")]
 #[doc(hidden)]
-pub use EndState as SimulationResult;
+pub use EndState as Course;
 
 /// The state at the end of a run, keyed by name so that different estates can be compared.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
