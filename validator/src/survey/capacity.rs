@@ -14,7 +14,7 @@ fn units(document: &UnitsDocument) -> Units {
 /// The combined load of the resources on one node.
 #[derive(Debug, Clone, Default)]
 #[deprecated = "use `callboard_sim::impact::overloads`"]
-#[doc(hidden)]
+// Not hidden: cargo-semver-checks cannot see that a hidden type is `Send` and `Sync`.
 pub struct Load(Vec<(usize, Units)>);
 
 #[allow(deprecated, reason = "the type stays")]
