@@ -6,7 +6,7 @@
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::record::{Record, Step};
+use callboard_sim::record::{Record, StepOutput};
 use callboard_sim::step::step_into;
 use callboard_sim::world::World;
 use callboard_tests::peers::{Layout, estate, problem};
@@ -57,7 +57,7 @@ fn measure(span: Millis, rounds: usize) {
 
 /// The log, and how many steps it took.
 fn played(scenario: &Scenario, mut world: World) -> (Vec<Record>, u64) {
-    let (mut told, mut log, mut steps) = (Step::default(), Vec::new(), 0);
+    let (mut told, mut log, mut steps) = (StepOutput::default(), Vec::new(), 0);
     while step_into(scenario, &mut world, &mut Nominal, &mut told) {
         log.append(&mut told.records);
         steps += 1;

@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use callboard_sim::canonical::canonical;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
-use callboard_sim::record::{Detail, Step};
+use callboard_sim::record::{Detail, StepOutput};
 use callboard_sim::step::step_into;
 use callboard_sim::sweep::exhaustive::Exhaustive;
 use callboard_sim::sweep::path::starts;
@@ -180,7 +180,7 @@ impl Losses {
 
     fn struck(&self, course: &mut SweepRun<'_>) -> State {
         if self.mode == Mode::Settled || self.lost(&course.world) >= self.faults {
-            course.come_to_rest().expect("it comes to rest");
+            course.run_until_settled().expect("it comes to rest");
             return self.state(&course.world, FaultTiming::AtRest);
         }
         self.state(&course.world, FaultTiming::AtOnce)
@@ -303,7 +303,7 @@ impl Model for Steps {
                 Some(self.stepped(&course))
             }
             (Next::Moment, _) => {
-                let mut told = Step::with_detail(Detail::Nothing);
+                let mut told = StepOutput::with_detail(Detail::Nothing);
                 step_into(&losses.scenario, &mut course.world, &mut course.choices, &mut told);
                 Some(self.stepped(&course))
             }

@@ -131,7 +131,7 @@ fn survey(files: &MemoryFiles, document: EstateDocument) -> Survey {
 
 fn rehearse(report: &Report, table: &mut Table) {
     let estate = report.estate.as_deref().expect("the estate makes sense").clone();
-    let scenario = Scenario::of_nothing(estate);
+    let scenario = Scenario::without_script(estate);
     table.time("rehearsal", || callboard_sim::run::run(&scenario, &mut Nominal));
 }
 

@@ -13,7 +13,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::record::{Detail, Step};
+use callboard_sim::record::{Detail, StepOutput};
 use callboard_sim::step::{simulate_line_at, step_into};
 use callboard_sim::sweep::vocabulary;
 use callboard_sim::world::World;
@@ -55,7 +55,7 @@ fn phases(problem: &Problem, rounds: usize) {
             table.turn("playing", || chain::simulate(&chain, &mut Nominal)).expect("one verb overtakes none");
         table.turn("telling", || {
             let mut out = Vec::with_capacity(1 << 16);
-            let told = json::what_if::asked(&asked, &chain, &played);
+            let told = json::what_if::requested_actions(&asked, &chain, &played);
             render::what_if::render(&chain, &told, &played, &mut out).expect("memory is writable");
             black_box(out)
         });
@@ -74,7 +74,7 @@ fn measure(problem: &Problem, rounds: usize) {
     let horizon = SimTime::START + Millis::minutes(30);
     let losses = vocabulary::scenario(&estate, &[FaultClass::Nodes]).expect("there are few");
     let scenario = Scenario { horizon, ..losses };
-    let mut told = Step::with_detail(Detail::Nothing);
+    let mut told = StepOutput::with_detail(Detail::Nothing);
     let start = settled(&scenario, &mut told);
     assert_moves(problem, &estate, &scenario, &start);
     let nodes = problem.size.nodes;
@@ -102,7 +102,7 @@ fn measure(problem: &Problem, rounds: usize) {
 }
 
 /// The world just before the loss.
-fn settled(scenario: &Scenario, told: &mut Step) -> World {
+fn settled(scenario: &Scenario, told: &mut StepOutput) -> World {
     let mut world = World::unscripted(scenario);
     while world.queue.next_due().is_some_and(|due| due < AT) {
         step_into(scenario, &mut world, &mut Nominal, told);
@@ -111,7 +111,7 @@ fn settled(scenario: &Scenario, told: &mut Step) -> World {
 }
 
 /// The steps after the loss of a node.
-fn what_if(scenario: &Scenario, world: &mut World, node: usize, told: &mut Step) -> usize {
+fn what_if(scenario: &Scenario, world: &mut World, node: usize, told: &mut StepOutput) -> usize {
     let line = u16::try_from(node).expect("there are 64 at most");
     simulate_line_at(scenario, world, (line, AT), &mut Nominal, told);
     let mut steps = 1;
@@ -125,6 +125,6 @@ fn what_if(scenario: &Scenario, world: &mut World, node: usize, told: &mut Step)
 fn assert_moves(problem: &Problem, estate: &Estate, scenario: &Scenario, start: &World) {
     let node = problem.size.nodes - 1;
     let mut world = start.clone();
-    what_if(scenario, &mut world, node, &mut Step::with_detail(Detail::Nothing));
+    what_if(scenario, &mut world, node, &mut StepOutput::with_detail(Detail::Nothing));
     assert_eq!(estate::moved(estate, &world), estate::moves(estate, node), "{problem}");
 }

@@ -1,4 +1,5 @@
-//! Lets commands take exports of a real cluster instead of an estate. They are imported in memory, and nothing is written.
+//! Lets commands take exports of a real cluster instead of an estate. They are imported in memory, and
+//! nothing is written.
 
 use std::path::Path;
 
@@ -6,14 +7,15 @@ use callboard_validator::check;
 use callboard_validator::files::{Files, MemoryFiles, OpenFile, Origin, SHIPPED, resolve};
 use callboard_validator::import::{self, ESTATE, ImportError, Imported, Options};
 
-use crate::disk::{DiskFiles, files_below, name_of, path_of, read_to_end};
+use crate::disk::{DiskFiles, files_below, name_of, path_from_name, read_to_end};
 use crate::error::Error;
 use crate::io::Io;
-use crate::text::phrases::argument;
+use crate::text::phrases::quote_argument;
 use crate::text::printable;
 
-/// The suffix that distinguishes the in-memory estate from its export, whose line numbers differ.
-const IMPORTED: &str = "as-imported";
+/// The last path component in the name of an estate that was imported in memory. It distinguishes the estate
+/// from its export, whose line numbers differ.
+const IMPORTED_ESTATE_SUFFIX: &str = "as-imported";
 const MAX_WARNINGS: usize = 5;
 
 impl From<ImportError> for Error {
@@ -25,63 +27,71 @@ impl From<ImportError> for Error {
     }
 }
 
-/// Returns the file at a path, or the files below a folder that could be exports.
-pub(crate) fn files_of(path: &Path) -> Vec<(String, Origin)> {
-    files_with(path, &import::EXTENSIONS)
+/// Returns the file at a path, or the files below a folder whose extension a cluster export can have.
+pub(crate) fn list_export_candidates(path: &Path) -> Vec<(String, Origin)> {
+    list_files_with_extensions(path, &import::EXPORT_EXTENSIONS)
 }
 
-fn files_with(path: &Path, endings: &[&str]) -> Vec<(String, Origin)> {
-    let path = path_of(&name_of(path));
+fn list_files_with_extensions(path: &Path, extensions: &[&str]) -> Vec<(String, Origin)> {
+    let path = path_from_name(&name_of(path));
     if path.is_dir() {
-        files_below(&path, endings).iter().map(|file| (name_of(file), Origin::Named)).collect()
+        files_below(&path, extensions).iter().map(|file| (name_of(file), Origin::Named)).collect()
     } else {
         vec![(name_of(&path), Origin::Typed)]
     }
 }
 
-/// Lists the SSIS configuration files and node registry exports in a folder of exports, which the estate may not include.
-pub(crate) fn artefacts_beside(path: &Path, io: &Io<'_>) -> Vec<String> {
+/// Lists the SSIS configuration files and node registry exports in a folder of exports, which the estate may
+/// not include.
+pub(crate) fn list_supporting_files(path: &Path, io: &Io<'_>) -> Vec<String> {
     let is_artefact = |(name, origin): &(String, Origin)| {
         *origin == Origin::Named
             && !import::is_export(io.files.as_ref(), name, *origin)
-            && io.files.read_named(name).is_ok_and(|bytes| check::is_ours(name, bytes))
+            && io.files.read_named(name).is_ok_and(|bytes| check::is_input_file(name, bytes))
     };
-    files_with(path, &["xml", "reg"]).into_iter().filter(is_artefact).map(|(name, _)| name).collect()
+    list_files_with_extensions(path, &["xml", "reg"])
+        .into_iter()
+        .filter(is_artefact)
+        .map(|(name, _)| name)
+        .collect()
 }
 
 /// Imports a path in memory if it is an export or a folder of exports, and returns its name with the result.
-pub(crate) fn imported(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, Error> {
+pub(crate) fn import_if_export(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, Error> {
     let typed = name_of(path);
     // Answers print commands with the estate's name, so that name must be accepted as input too.
-    let name =
-        typed.strip_suffix(&format!("/{IMPORTED}")).filter(|_| !path.exists()).unwrap_or(&typed).to_owned();
-    let is_ours = name.starts_with(SHIPPED)
+    let name = typed
+        .strip_suffix(&format!("/{IMPORTED_ESTATE_SUFFIX}"))
+        .filter(|_| !path.exists())
+        .unwrap_or(&typed)
+        .to_owned();
+    let is_estate_input = name.starts_with(SHIPPED)
         || name.to_lowercase().ends_with(".toml")
-        || path_of(&name).is_dir() && !files_below(&path_of(&name), &["toml"]).is_empty();
-    if is_ours {
+        || path_from_name(&name).is_dir() && !files_below(&path_from_name(&name), &["toml"]).is_empty();
+    if is_estate_input {
         return Ok(None);
     }
     io.keep_input();
-    let files = files_of(Path::new(&name));
+    let files = list_export_candidates(Path::new(&name));
     if !files.iter().any(|(file, origin)| import::is_export(io.files.as_ref(), file, *origin)) {
         return Ok(None);
     }
     Ok(Some((name, import_in_memory(&files, io)?)))
 }
 
-/// Imports files without merging an earlier import.
+/// Imports cluster exports into an in-memory estate, without merging an earlier import.
 pub(crate) fn import_in_memory(files: &[(String, Origin)], io: &Io<'_>) -> Result<Imported, Error> {
     let options = Options { windows: io.windows, ..Options::default() };
     Ok(import::import(io.files.as_ref(), files, &options, &|_| Ok(None))?)
 }
 
 /// Returns the notes from importing a path; they are empty if it is not an export.
-pub(crate) fn notes(path: &Path, io: &mut Io<'_>) -> Result<import::Notes, Error> {
-    Ok(imported(path, io)?.map(|(_, imported)| imported.notes).unwrap_or_default())
+pub(crate) fn read_import_notes(path: &Path, io: &mut Io<'_>) -> Result<import::Notes, Error> {
+    Ok(import_if_export(path, io)?.map(|(_, imported)| imported.notes).unwrap_or_default())
 }
 
-/// Whether an import would take anything from a file.
-pub(crate) fn is_recognized(bytes: &[u8]) -> bool {
+/// Returns true if the bytes are in a format that `import` recognizes.
+pub(crate) fn is_recognized_export(bytes: &[u8]) -> bool {
     let file = MemoryFiles([(String::new(), bytes.to_vec())].into());
     match import::import(&file, &[(String::new(), Origin::Named)], &Options::default(), &|_| Ok(None)) {
         Ok(imported) => imported.is_recognized,
@@ -89,52 +99,57 @@ pub(crate) fn is_recognized(bytes: &[u8]) -> bool {
     }
 }
 
-/// Imports an export or a folder of exports, and returns the name under which [`Io::files`] serves the estate.
-pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
-    let Some((name, imported)) = imported(path, io)? else { return Ok(None) };
-    let (estate, notes) = mount(&name, imported, io)?;
+/// Imports an export or a folder of exports, and returns the name under which [`Io::files`] serves the
+/// estate.
+pub(crate) fn import_and_mount(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
+    let Some((name, imported)) = import_if_export(path, io)? else { return Ok(None) };
+    let (estate, notes) = mount_imported_estate(&name, imported, io)?;
     for finding in notes.findings.iter().take(MAX_WARNINGS) {
         writeln!(io.err, "warning: {}", printable(&format!("{}: {}", finding.place, finding.text)))?;
     }
     if let more @ 1.. = notes.findings.len().saturating_sub(MAX_WARNINGS) {
-        writeln!(io.err, "warning: {more} more: callboard import {}", printable(&argument(&name)))?;
+        writeln!(io.err, "warning: {more} more: callboard import {}", printable(&quote_argument(&name)))?;
     }
     Ok(Some(estate))
 }
 
-/// Makes an imported estate readable through [`Io::files`], and returns its name there with the notes of the import.
-pub(crate) fn mount(
+/// Makes an imported estate readable through [`Io::files`], and returns its name there with the notes of the
+/// import.
+pub(crate) fn mount_imported_estate(
     name: &str,
     imported: Imported,
     io: &mut Io<'_>,
 ) -> Result<(String, import::Notes), Error> {
-    let lacks = |why: &str| Err(Error::Unreadable { name: name.to_owned(), why: why.to_owned() });
+    let incomplete = |why: &str| Err(Error::Unreadable { name: name.to_owned(), why: why.to_owned() });
     if imported.counts[0] == 0 || imported.files.0.is_empty() {
-        return lacks(
+        return incomplete(
             "it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder",
         );
     }
     if imported.unknown.contains("windows-server") {
-        return lacks("it does not name the release of Windows Server; add it, as in --windows-server 2019");
+        return incomplete(
+            "it does not name the release of Windows Server; add it, as in --windows-server 2019",
+        );
     }
     for assumption in &imported.notes.assumptions {
         writeln!(io.err, "callboard: assumed: {}", printable(assumption))?;
     }
-    let name = format!("{}/{IMPORTED}", name.trim_end_matches('/'));
-    let beside = |file: String| if file == ESTATE { name.clone() } else { resolve(&name, &file) };
+    let name = format!("{}/{IMPORTED_ESTATE_SUFFIX}", name.trim_end_matches('/'));
+    let mounted_name = |file: String| if file == ESTATE { name.clone() } else { resolve(&name, &file) };
     let files =
-        MemoryFiles(imported.files.0.into_iter().map(|(file, bytes)| (beside(file), bytes)).collect());
+        MemoryFiles(imported.files.0.into_iter().map(|(file, bytes)| (mounted_name(file), bytes)).collect());
     let others = std::mem::replace(&mut io.files, Box::new(DiskFiles));
-    io.files = Box::new(WithImported { imported: files, others });
+    io.files = Box::new(ImportOverlayFiles { imported: files, fallback: others });
     Ok((name, imported.notes))
 }
 
-struct WithImported<'a> {
+/// A file reader that serves the files of an in-memory import, and all others from a fallback reader.
+struct ImportOverlayFiles<'a> {
     imported: MemoryFiles,
-    others: Box<dyn Files + 'a>,
+    fallback: Box<dyn Files + 'a>,
 }
 
-impl Files for WithImported<'_> {
+impl Files for ImportOverlayFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         read_to_end(self, name, Origin::Typed)
     }
@@ -144,6 +159,6 @@ impl Files for WithImported<'_> {
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
-        self.imported.open(name, origin).or_else(|_| self.others.open(name, origin))
+        self.imported.open(name, origin).or_else(|_| self.fallback.open(name, origin))
     }
 }

@@ -8,7 +8,7 @@ use callboard_validator::syntax::nearest::nearest;
 use callboard_validator::what_if::InvalidArgument;
 
 use crate::exit::Exit;
-use crate::text::phrases::argument;
+use crate::text::phrases::quote_argument;
 use crate::text::printable;
 
 /// An error in the command line or the environment that stops a command.
@@ -18,19 +18,19 @@ pub enum Error {
     Unreadable {
         /// The name of the file.
         name: String,
-        /// The reason, as a clause.
+        /// The reason for the failure, as a clause for the error message.
         why: String,
     },
     /// A name on the command line does not match anything.
     UnknownName {
         /// The kind of object that was expected, such as `schema`.
         kind: &'static str,
-        /// The name as it was typed.
+        /// The unknown name, as the user typed it.
         name: String,
         /// The closest valid name, or a list of all valid names.
         help: String,
     },
-    /// An action on the command line is invalid.
+    /// One or more actions on the command line, such as those of `what-if`, are invalid.
     Misspoken {
         /// The problem with each invalid argument.
         said: Vec<InvalidArgument>,
@@ -82,7 +82,7 @@ pub enum Error {
         /// Advice on how to get below the limit.
         help: &'static str,
     },
-    /// A sample has no runs.
+    /// `sample` or `merge` has no simulated runs to compute statistics from.
     NothingLived {
         /// The name of the estate file.
         name: String,
@@ -100,7 +100,7 @@ pub enum Error {
     Unwritable {
         /// The name of the file.
         name: String,
-        /// The reason, as a clause.
+        /// The reason for the failure, as a clause for the error message.
         why: String,
     },
     /// The reader of the output pipe has closed it.
@@ -114,12 +114,12 @@ pub enum Error {
     },
     /// Exports contradict each other, or cannot be imported into the target folder.
     NotImported {
-        /// The reason, with advice.
+        /// The reason why the import failed, with advice.
         why: String,
     },
-    /// A change can't be planned or started.
+    /// A change to a cluster, or a request to the simulated cluster, is refused.
     Refused {
-        /// The reason, as a complete message.
+        /// The reason for the refusal, as a complete message.
         why: String,
     },
     /// A command needs a cluster, and the estate has only services and accounts.
@@ -127,11 +127,11 @@ pub enum Error {
         /// The name of the estate file.
         name: String,
     },
-    /// An argument of `explain` that is no known message, and looks like a file that is not there.
+    /// An argument of `explain` is no known message, and looks like a log file that does not exist.
     NoSuchLog {
-        /// The argument.
+        /// The command-line argument that looks like a file name.
         name: String,
-        /// The reason why it can't be read.
+        /// The reason why the file can't be read.
         why: &'static str,
     },
 }
@@ -140,13 +140,14 @@ impl Error {
     /// Returns an error if the report says that the file `name` itself could not be read. Unreadable files
     /// that it refers to remain findings.
     pub fn unreadable(report: &Report, name: &str) -> Option<Error> {
-        let about_it = |code| {
+        let find_finding = |code| {
             report
                 .findings
                 .iter()
                 .find(|finding| finding.code == code && finding.object == name && finding.place.is_none())
         };
-        let finding = about_it("SYN007").or_else(|| about_it("SYN008")).or_else(|| about_it("SYN004"))?;
+        let finding =
+            find_finding("SYN007").or_else(|| find_finding("SYN008")).or_else(|| find_finding("SYN004"))?;
         let prefix = format!("`{name}` cannot be read: ");
         let mut why = finding.message.strip_prefix(&prefix).unwrap_or(&finding.message).to_owned();
         if let Some(rest) = why.strip_prefix(&format!("`{name}` is ")) {
@@ -206,7 +207,7 @@ impl fmt::Display for Error {
                 "no match for `{}`; search for a message, an event (`event 1069`), an error number \
                  (`0x80070005`, `1060`), a Kerberos name (`KDC_ERR_BADOPTION`) or a rule's code; \
                  `callboard explain --list` lists what is known",
-                truncate(asked)
+                truncate_query(asked)
             ),
             Error::NothingLived { name } => {
                 write!(f, "no runs of `{}` were simulated: set `--runs` to 1 or more", printable(name))
@@ -242,7 +243,7 @@ impl fmt::Display for Error {
                 f,
                 "`{}` describes no cluster, and this command needs one; `callboard hop {}` follows its calls",
                 printable(name),
-                printable(&argument(name))
+                printable(&quote_argument(name))
             ),
             Error::ClosedPipe => f.write_str("the output was closed"),
             Error::Output(error) => write!(f, "cannot write: {error}"),
@@ -251,7 +252,7 @@ impl fmt::Display for Error {
 }
 
 /// Truncates pasted text for use in an error message.
-fn truncate(text: &str) -> String {
+fn truncate_query(text: &str) -> String {
     const MAX_CHARS: usize = 60;
     let start: String = text.chars().take(MAX_CHARS).collect();
     let rest = if start.len() < text.len() { "..." } else { "" };

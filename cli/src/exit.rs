@@ -5,17 +5,17 @@ use std::process::ExitCode;
 /// The exit status of the program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Exit {
-    /// 0: success.
+    /// Exit code 0: the command succeeded.
     Ok,
-    /// 1: findings at or above `--fail-on`, or a failed expectation.
+    /// Exit code 1: there are findings at or above `--fail-on`, or an expectation failed.
     Failed,
-    /// 2: the command could not run, because of wrong usage, an unknown name or unreadable input.
+    /// Exit code 2: the command could not run, because of wrong usage, an unknown name or unreadable input.
     CouldNot,
-    /// 4: a search or filter matched nothing.
+    /// Exit code 4: a search or filter matched nothing.
     NothingMatched,
-    /// 3: a plan is stale, or for another cluster.
+    /// Exit code 3: a change plan no longer matches the cluster, or is for another cluster.
     Stale,
-    /// 3010 on Windows and 194 (its low byte) elsewhere: the change script waits for a manual step.
+    /// Exit code 3010 on Windows and 194 (its low byte) elsewhere: the change script waits for a manual step.
     YourTurn,
 }
 

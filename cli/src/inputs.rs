@@ -8,50 +8,52 @@ use callboard_validator::source::text::decode;
 
 use crate::cluster_exports;
 use crate::disk::write::{self, InterruptedWrite};
-use crate::disk::{STANDARD_INPUT, files_below, name_of, path_of, read_to_end, wildcards};
+use crate::disk::{STANDARD_INPUT, files_below, name_of, path_from_name, read_to_end, wildcards};
 use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, LibraryEntry};
-use crate::text::{plural, printable};
+use crate::text::{count_with_noun, printable};
 
 /// The extensions of the files that are read from a folder.
-const EXTENSIONS: [&str; 3] = ["toml", "reg", "xml"];
+const INPUT_EXTENSIONS: [&str; 3] = ["toml", "reg", "xml"];
 
 /// A resolved command-line path. The file names can be passed to [`Io::files`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Input {
-    /// One file, or standard input.
+pub(crate) enum ResolvedPath {
+    /// The name of one file, or `-` for standard input.
     File(String),
-    /// The files of a folder.
+    /// The names of the input files below a folder.
     Folder(Vec<String>),
 }
 
-impl Input {
+impl ResolvedPath {
     /// Resolves a path. A missing file is not an error here; it is reported when it is read.
-    pub(crate) fn of(path: &Path, io: &mut Io<'_>) -> Result<Input, Error> {
+    pub(crate) fn from_path(path: &Path, io: &mut Io<'_>) -> Result<ResolvedPath, Error> {
         let name = name_of(path);
         if let Some(wanted) = name.strip_prefix(SHIPPED) {
             let unknown =
                 |help| Error::UnknownName { kind: "shipped file or folder", name: name.clone(), help };
-            return library::find(wanted).map(|found| Input::shipped(found, "")).map_err(unknown);
+            return library::find_entry(wanted)
+                .map(|found| ResolvedPath::from_library_entry(found, ""))
+                .map_err(unknown);
         }
-        let path = &path_of(&name);
+        let path = &path_from_name(&name);
         if path.is_dir() {
             std::fs::read_dir(path)
                 .map_err(|error| Error::Unreadable { name: name.clone(), why: error.to_string() })?;
-            return Ok(Input::Folder(
-                files_below(path, &EXTENSIONS).iter().map(|path| name_of(path)).collect(),
+            return Ok(ResolvedPath::Folder(
+                files_below(path, &INPUT_EXTENSIONS).iter().map(|path| name_of(path)).collect(),
             ));
         }
         if name == STANDARD_INPUT || path.exists() {
-            return Ok(Input::File(name));
+            return Ok(ResolvedPath::File(name));
         }
-        match Input::find_in_library(path) {
-            None => Ok(Input::File(name)),
+        match ResolvedPath::find_in_library(path) {
+            None => Ok(ResolvedPath::File(name)),
             Some(found) => {
                 let instead = match &found {
-                    Input::File(name) => format!("`{}`", printable(name)),
-                    Input::Folder(files) => plural(files.len(), "shipped file"),
+                    ResolvedPath::File(name) => format!("`{}`", printable(name)),
+                    ResolvedPath::Folder(files) => count_with_noun(files.len(), "shipped file"),
                 };
                 writeln!(
                     io.err,
@@ -65,16 +67,16 @@ impl Input {
 
     /// Looks up a missing path below `scenarios/` in the built-in library, for files that have moved or are
     /// not checked out.
-    fn find_in_library(path: &Path) -> Option<Input> {
+    fn find_in_library(path: &Path) -> Option<ResolvedPath> {
         let typed = name_of(path);
-        let whole = std::path::absolute(path).map(|path| name_of(&path)).unwrap_or_default();
-        let (folder, path) =
-            library::split_at_library_folder(&typed).or_else(|| library::split_at_library_folder(&whole))?;
-        Some(Input::shipped(library::find_exact(path)?, folder))
+        let absolute = std::path::absolute(path).map(|path| name_of(&path)).unwrap_or_default();
+        let (folder, path) = library::split_at_library_folder(&typed)
+            .or_else(|| library::split_at_library_folder(&absolute))?;
+        Some(ResolvedPath::from_library_entry(library::find_exact(path)?, folder))
     }
 
     /// Converts library entries to an input, preferring the copies on disk below `folder`.
-    fn shipped(found: LibraryEntry, folder: &str) -> Input {
+    fn from_library_entry(found: LibraryEntry, folder: &str) -> ResolvedPath {
         let name = |path: String| {
             let on_disk = format!("{folder}/{path}");
             if !folder.is_empty() && Path::new(&on_disk).is_file() {
@@ -84,17 +86,17 @@ impl Input {
             }
         };
         match found {
-            LibraryEntry::File(path) => Input::File(name(path)),
+            LibraryEntry::File(path) => ResolvedPath::File(name(path)),
             LibraryEntry::Folder(paths) => {
-                let read = paths.into_iter().filter(|path| ends_with(path, &EXTENSIONS));
-                Input::Folder(read.map(name).collect())
+                let read = paths.into_iter().filter(|path| has_extension(path, &INPUT_EXTENSIONS));
+                ResolvedPath::Folder(read.map(name).collect())
             }
         }
     }
 }
 
-/// A file reader for files found by scanning a folder, which get the restrictions of files that the user did
-/// not name.
+/// A file reader for files found by scanning a folder. It opens each as [`Origin::Named`], so that devices,
+/// pipes and files outside `--confine-to` are refused.
 pub(crate) struct ScannedFiles<'a>(pub(crate) &'a dyn Files);
 
 impl Files for ScannedFiles<'_> {
@@ -108,31 +110,31 @@ impl Files for ScannedFiles<'_> {
 }
 
 /// Expands the wildcards and comma-separated lists in command-line paths.
-pub(crate) fn expanded(paths: &[PathBuf]) -> Vec<PathBuf> {
-    paths.iter().flat_map(|path| wildcards::expand(path)).collect()
+pub(crate) fn expand_paths(paths: &[PathBuf]) -> Vec<PathBuf> {
+    paths.iter().flat_map(|path| wildcards::expand_argument(path)).collect()
 }
 
 /// Resolves a path to the name of an estate. An export or a folder of exports is imported in memory first.
-pub(crate) fn estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
-    let imported = match wildcards::expand(path).as_slice() {
-        [one] => cluster_exports::as_estate(one, io)?,
+pub(crate) fn resolve_estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
+    let imported = match wildcards::expand_argument(path).as_slice() {
+        [one] => cluster_exports::import_and_mount(one, io)?,
         _ => None,
     };
-    imported.map_or_else(|| file(path, io), Ok)
+    imported.map_or_else(|| resolve_file(path, io), Ok)
 }
 
 /// Resolves a path to exactly one file name. Fails for a folder, or a wildcard with several matches.
-pub(crate) fn file(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
-    let paths = wildcards::expand(path);
+pub(crate) fn resolve_file(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
+    let paths = wildcards::expand_argument(path);
     let [path] = paths.as_slice() else {
         return Err(Error::Unreadable {
             name: name_of(path),
             why: format!("it stands for {} files; name one", paths.len()),
         });
     };
-    match Input::of(path, io)? {
-        Input::File(name) => Ok(name),
-        Input::Folder(files) => {
+    match ResolvedPath::from_path(path, io)? {
+        ResolvedPath::File(name) => Ok(name),
+        ResolvedPath::Folder(files) => {
             let example = files
                 .first()
                 .map_or(String::new(), |file| format!("; name one of its files, such as `{file}`"));
@@ -142,35 +144,35 @@ pub(crate) fn file(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
 }
 
 /// Reads the bytes of a file through [`Io::files`].
-pub(crate) fn read(name: &str, io: &Io<'_>) -> Result<Vec<u8>, Error> {
+pub(crate) fn read_file_bytes(name: &str, io: &Io<'_>) -> Result<Vec<u8>, Error> {
     io.files.read(name).map_err(|why| Error::Unreadable { name: name.to_owned(), why })
 }
 
 /// Reads a file as text, and detects its encoding.
-pub(crate) fn text(name: &str, origin: Origin, io: &Io<'_>) -> Result<String, Error> {
+pub(crate) fn read_text(name: &str, origin: Origin, io: &Io<'_>) -> Result<String, Error> {
     let unreadable = |why| Error::Unreadable { name: name.to_owned(), why };
     let bytes = read_to_end(io.files.as_ref(), name, origin).map_err(unreadable)?;
     decode(bytes).map(|decoded| decoded.text).map_err(|why| unreadable(format!("{why}; save it as UTF-8")))
 }
 
 /// Keeps the files that callboard can read. Prints how many others, such as a `Cargo.toml`, were skipped.
-pub(crate) fn supported_files(files: Vec<String>, io: &mut Io<'_>) -> Result<Vec<String>, Error> {
-    let is_ours = |name: &String| {
+pub(crate) fn keep_supported_files(files: Vec<String>, io: &mut Io<'_>) -> Result<Vec<String>, Error> {
+    let is_supported = |name: &String| {
         name.starts_with(SHIPPED)
-            || io.files.read_named(name).map_or(true, |bytes| check::is_ours(name, bytes))
+            || io.files.read_named(name).map_or(true, |bytes| check::is_input_file(name, bytes))
     };
-    let (ours, others): (Vec<String>, Vec<String>) = files.into_iter().partition(is_ours);
+    let (supported, others): (Vec<String>, Vec<String>) = files.into_iter().partition(is_supported);
     if let Some(first) = others.first() {
-        let count = plural(others.len(), "file");
+        let count = count_with_noun(others.len(), "file");
         writeln!(io.err, "callboard: skipped {count} of other programs, such as `{}`", printable(first))?;
     }
-    Ok(ours)
+    Ok(supported)
 }
 
 /// Returns true if the name has one of these extensions, ignoring case.
-pub(crate) fn ends_with(name: &str, endings: &[&str]) -> bool {
-    let ending = Path::new(name).extension().unwrap_or_default();
-    endings.iter().any(|wanted| ending.eq_ignore_ascii_case(wanted))
+pub(crate) fn has_extension(name: &str, extensions: &[&str]) -> bool {
+    let extension = Path::new(name).extension().unwrap_or_default();
+    extensions.iter().any(|wanted| extension.eq_ignore_ascii_case(wanted))
 }
 
 /// Removes the temporary files that interrupted runs left next to these paths, and prints a note for each.
@@ -182,10 +184,10 @@ pub(crate) fn remove_stale_temp_files<'a>(
         let name = printable(&name_of(path)).into_owned();
         match write::remove_stale_temp_files(path) {
             None => {}
-            Some(InterruptedWrite::Before) => {
+            Some(InterruptedWrite::BeforeReplace) => {
                 writeln!(io.err, "callboard: an earlier run was interrupted before it changed `{name}`")?;
             }
-            Some(InterruptedWrite::After) => {
+            Some(InterruptedWrite::AfterReplace) => {
                 writeln!(io.err, "callboard: an earlier run was interrupted after it changed `{name}`")?;
             }
         }
@@ -194,7 +196,7 @@ pub(crate) fn remove_stale_temp_files<'a>(
 }
 
 /// Joins an output folder and a file name. Fails if a link inside the folder leads out of `--confine-to`.
-pub(crate) fn output_path(folder: &Path, name: &str, io: &Io<'_>) -> Result<PathBuf, Error> {
+pub(crate) fn confined_output_path(folder: &Path, name: &str, io: &Io<'_>) -> Result<PathBuf, Error> {
     let path = folder.join(name);
     let leads_out = |bounds: &PathBuf| {
         path.ancestors()
@@ -209,7 +211,7 @@ pub(crate) fn output_path(folder: &Path, name: &str, io: &Io<'_>) -> Result<Path
 }
 
 /// Fails if an output path names a built-in `shipped:` file, which is read-only.
-pub(crate) fn refuse_shipped(name: &str) -> Result<(), Error> {
+pub(crate) fn ensure_not_shipped(name: &str) -> Result<(), Error> {
     if !name.starts_with(SHIPPED) {
         return Ok(());
     }

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::files::Files;
 
-use crate::disk::{DiskFiles, KeptInput};
+use crate::disk::{CachedInput, DiskFiles};
 
 /// All input and output that a command may use, so that tests can substitute it.
 pub struct Io<'a> {
@@ -20,7 +20,7 @@ pub struct Io<'a> {
     pub files: Box<dyn Files + 'a>,
     /// Whether results may contain ANSI colors. The writer strips them if the terminal does not want them.
     pub colour: bool,
-    /// Whether standard error is a terminal, so that progress can be shown.
+    /// Whether standard error is a terminal, so that a progress line can be shown.
     pub watched: bool,
     /// The terminal's width in columns; `None` for a pipe or a file.
     pub width: Option<usize>,
@@ -32,7 +32,7 @@ pub struct Io<'a> {
     pub asked: Option<Box<dyn BufRead + 'a>>,
     /// The release of Windows Server, for exports that don't name it.
     pub windows: Option<WindowsVersion>,
-    /// The canonical folder of `--confine-to`.
+    /// The canonical path of the `--confine-to` folder, outside of which an estate may not refer to files.
     pub confined_to: Option<std::path::PathBuf>,
 }
 
@@ -42,8 +42,8 @@ impl<'a> Io<'a> {
         let watched = io::stderr().is_terminal();
         let (input, output) = (io::stdin(), io::stdout());
         let width = terminal_size::terminal_size_of(&output).map(|(width, _)| usize::from(width.0));
-        let somebody = input.is_terminal() && output.is_terminal();
-        let asked = somebody.then(|| Box::new(BufReader::new(input)) as Box<dyn BufRead>);
+        let is_interactive = input.is_terminal() && output.is_terminal();
+        let asked = is_interactive.then(|| Box::new(BufReader::new(input)) as Box<dyn BufRead>);
         let stop = Arc::new(AtomicBool::new(false));
         let files = Box::new(DiskFiles);
         Io {
@@ -103,45 +103,54 @@ impl<'a> Io<'a> {
     /// Caches standard input, for commands that read a file more than once.
     pub fn keep_input(&mut self) {
         let files = std::mem::replace(&mut self.files, Box::new(DiskFiles));
-        self.files = Box::new(KeptInput::new(files));
+        self.files = Box::new(CachedInput::new(files));
     }
 }
+
+/// Former name of [`IgnoreBrokenPipe`].
+#[deprecated(note = "renamed: `IgnoreBrokenPipe`")]
+#[doc(hidden)]
+pub use self::IgnoreBrokenPipe as UntilClosed;
 
 /// A writer that discards output after the pipe is closed, as with `| head`. The command then finishes its
 /// work and keeps its normal exit code.
 #[derive(Debug)]
-pub struct UntilClosed<W> {
-    to: W,
+pub struct IgnoreBrokenPipe<W> {
+    inner: W,
     is_closed: bool,
 }
 
-impl<W: Write> UntilClosed<W> {
+impl<W: Write> IgnoreBrokenPipe<W> {
     /// Wraps a writer whose pipe is still open.
     pub fn new(to: W) -> Self {
-        UntilClosed { to, is_closed: false }
+        IgnoreBrokenPipe { inner: to, is_closed: false }
     }
 
-    fn unless_closed<T>(&mut self, instead: T, write: impl FnOnce(&mut W) -> io::Result<T>) -> io::Result<T> {
+    fn write_unless_closed<T>(
+        &mut self,
+        result_if_closed: T,
+        write: impl FnOnce(&mut W) -> io::Result<T>,
+    ) -> io::Result<T> {
         if self.is_closed {
-            return Ok(instead);
+            return Ok(result_if_closed);
         }
-        match write(&mut self.to) {
+        match write(&mut self.inner) {
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {
                 self.is_closed = true;
-                Ok(instead)
+                Ok(result_if_closed)
             }
             done => done,
         }
     }
 }
 
-impl<W: Write> Write for UntilClosed<W> {
+impl<W: Write> Write for IgnoreBrokenPipe<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.unless_closed(bytes.len(), |to| to.write(bytes))
+        self.write_unless_closed(bytes.len(), |to| to.write(bytes))
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.unless_closed((), Write::flush)
+        self.write_unless_closed((), Write::flush)
     }
 }
 
@@ -173,9 +182,12 @@ mod tests {
             crate::run(["callboard", "validate", "e.toml"].map(Into::into), &mut io)
         };
         assert_eq!(check(&mut Vec::new()), Exit::Failed);
-        assert_eq!(check(&mut UntilClosed::new(FailingWriter(10, io::ErrorKind::BrokenPipe))), Exit::Failed);
         assert_eq!(
-            check(&mut UntilClosed::new(FailingWriter(10, io::ErrorKind::StorageFull))),
+            check(&mut IgnoreBrokenPipe::new(FailingWriter(10, io::ErrorKind::BrokenPipe))),
+            Exit::Failed
+        );
+        assert_eq!(
+            check(&mut IgnoreBrokenPipe::new(FailingWriter(10, io::ErrorKind::StorageFull))),
             Exit::CouldNot
         );
     }

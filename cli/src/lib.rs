@@ -77,7 +77,7 @@ use disk::DiskFiles;
 use error::Error;
 use exit::Exit;
 use io::Io;
-use library::WithLibrary;
+use library::LibraryOverlayFiles;
 
 /// Simulates a Windows failover cluster from files, without touching it
 ///
@@ -119,19 +119,19 @@ enum Command {
     Explain(commands::explain::Args),
     Rules(commands::rules::Args),
     Schema(commands::schema::Args),
-    Completions(commands::manual::Completions),
-    Man(commands::manual::Man),
+    Completions(commands::manual::CompletionsArgs),
+    Man(commands::manual::ManArgs),
 }
 
 impl Command {
     /// Returns true if the command handles `--output` itself, instead of having its standard output
     /// redirected.
-    fn writes_folder(&self) -> bool {
+    fn handles_output_option(&self) -> bool {
         matches!(self, Command::Report(_))
-            || matches!(self, Command::Redact(args) if args.writes_folder())
-            || matches!(self, Command::Import(args) if args.writes_folder())
-            || matches!(self, Command::Apply(args) if args.writes_folder())
-            || matches!(self, Command::Plan(args) if args.plan_file().is_some())
+            || matches!(self, Command::Redact(args) if args.has_output_folder())
+            || matches!(self, Command::Import(args) if args.has_output_folder())
+            || matches!(self, Command::Apply(args) if args.has_output_folder())
+            || matches!(self, Command::Plan(args) if args.plan_output_file().is_some())
     }
 
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
@@ -156,8 +156,8 @@ impl Command {
             Command::Explain(args) => commands::explain::run(args, io),
             Command::Rules(args) => commands::rules::run(args, io),
             Command::Schema(args) => commands::schema::run(args, io),
-            Command::Completions(args) => commands::manual::completions(args, Cli::command(), io),
-            Command::Man(args) => commands::manual::man(args, Cli::command(), io),
+            Command::Completions(args) => commands::manual::print_completions(args, Cli::command(), io),
+            Command::Man(args) => commands::manual::print_man_page(args, Cli::command(), io),
         }
     }
 }
@@ -165,20 +165,20 @@ impl Command {
 /// Returns the file reader that the commands use: the disk, plus built-in files such as `shipped:k2d`. It can
 /// be passed to [`callboard_validator::check::check`] and related functions.
 pub fn files() -> impl Files {
-    WithLibrary(Box::new(DiskFiles))
+    LibraryOverlayFiles(Box::new(DiskFiles))
 }
 
 /// Runs the program with these command-line arguments, the first of which is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     let program = commands::overview::with_grouped_help(ignore_value_case(Cli::command()));
     let arguments: Vec<OsString> =
-        arguments.into_iter().map(|argument| dashes::repaired(argument, &program)).collect();
+        arguments.into_iter().map(|argument| dashes::repair_dashes(argument, &program)).collect();
     let cli = match program.try_get_matches_from(&arguments).and_then(|found| Cli::from_arg_matches(&found)) {
         Ok(cli) => cli,
         Err(usage) => return print_usage(&usage, &arguments, io),
     };
-    let files = if cli.command.writes_folder() { cli.files.without_output() } else { cli.files };
-    files.run(&|io| cli.command.run(io), io).unwrap_or_else(|error| match error {
+    let files = if cli.command.handles_output_option() { cli.files.without_output() } else { cli.files };
+    files.run_command(&|io| cli.command.run(io), io).unwrap_or_else(|error| match error {
         Error::ClosedPipe => Exit::CouldNot,
         error => {
             // If standard error is closed too, there is nowhere to report that.

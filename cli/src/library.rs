@@ -6,16 +6,17 @@ use std::sync::LazyLock;
 
 use callboard_validator::files::{Files, OpenFile, Origin, SHIPPED, resolve};
 use callboard_validator::source::Sources;
-use callboard_validator::syntax::nearest::{listed, nearest};
+use callboard_validator::syntax::nearest::{join_names, nearest};
 use callboard_validator::syntax::tree::{self, Node, Tree};
 
 use crate::disk::read_to_end;
 
 /// The library's folder in the repository. Built-in files can also be named by their path below it.
-const FOLDER: &str = "scenarios";
+const LIBRARY_FOLDER: &str = "scenarios";
 
-/// The folder of lessons. They are not found by short name, because some have the same name as a folder.
-const LESSONS: &str = "lessons/";
+/// The library's folder of lessons. A lesson is not found by its short name, because some have the same name
+/// as a folder.
+const LESSONS_FOLDER: &str = "lessons/";
 
 /// Former folder names, each with the current path prefix of the files that it contained.
 const FORMER_FOLDERS: [(&str, &str); 6] = [
@@ -33,14 +34,14 @@ pub struct Library;
 
 impl Files for Library {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        bytes(name).map(<[u8]>::to_vec).ok_or_else(|| "no such file ships with callboard".to_owned())
+        shipped_bytes(name).map(<[u8]>::to_vec).ok_or_else(|| "no such file ships with callboard".to_owned())
     }
 }
 
 /// A file reader that serves `shipped:` names from the library, and all others from the wrapped reader.
-pub(crate) struct WithLibrary<'a>(pub(crate) Box<dyn Files + 'a>);
+pub(crate) struct LibraryOverlayFiles<'a>(pub(crate) Box<dyn Files + 'a>);
 
-impl Files for WithLibrary<'_> {
+impl Files for LibraryOverlayFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         read_to_end(self, name, Origin::Typed)
     }
@@ -53,16 +54,20 @@ impl Files for WithLibrary<'_> {
         if name.starts_with(SHIPPED) {
             Library.open(name, origin)
         } else {
-            or_former_path(name, self.0.open(name, origin))
+            fall_back_to_former_path(name, self.0.open(name, origin))
         }
     }
 }
 
 /// Falls back to the library if a file could not be opened and its name is the former path of a built-in
 /// file.
-fn or_former_path<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> Result<OpenFile<'a>, String> {
+fn fall_back_to_former_path<'a>(
+    name: &str,
+    opened: Result<OpenFile<'a>, String>,
+) -> Result<OpenFile<'a>, String> {
     opened.or_else(|why| {
-        let former = split_at_library_folder(name).map(|(_, path)| moved_paths(path)).unwrap_or_default();
+        let former =
+            split_at_library_folder(name).map(|(_, path)| resolve_former_path(path)).unwrap_or_default();
         match former.as_slice() {
             [path] => Library.read(&format!("{SHIPPED}{path}")).map(OpenFile::from),
             _ => Err(why),
@@ -72,16 +77,16 @@ fn or_former_path<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> Resul
 
 /// Returns the text of a built-in file; `None` if it does not exist or is not UTF-8.
 pub fn text(name: &str) -> Option<&'static str> {
-    std::str::from_utf8(bytes(name)?).ok()
+    std::str::from_utf8(shipped_bytes(name)?).ok()
 }
 
-fn bytes(name: &str) -> Option<&'static [u8]> {
+fn shipped_bytes(name: &str) -> Option<&'static [u8]> {
     let path = match name.strip_prefix(SHIPPED) {
         // A file opened by its short name resolves relative paths from the library's root.
         Some(path) => path.trim_start_matches("../"),
-        None => name.strip_prefix(FOLDER)?.strip_prefix('/')?,
+        None => name.strip_prefix(LIBRARY_FOLDER)?.strip_prefix('/')?,
     };
-    let short = || match find(path) {
+    let short = || match find_entry(path) {
         Ok(LibraryEntry::File(path)) => callboard_scenarios::bytes(&path),
         _ => None,
     };
@@ -91,20 +96,20 @@ fn bytes(name: &str) -> Option<&'static [u8]> {
 /// The file or folder that a library name resolves to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum LibraryEntry {
-    /// The path of a file.
+    /// The path of one built-in file, relative to the library's root.
     File(String),
-    /// The paths of all files in a folder.
+    /// The paths of all built-in files in a folder, relative to the library's root.
     Folder(Vec<String>),
 }
 
 /// Resolves a library name, which may omit leading folders and `.toml`. The error suggests valid names.
-pub(crate) fn find(name: &str) -> Result<LibraryEntry, String> {
-    let files = paths();
+pub(crate) fn find_entry(name: &str) -> Result<LibraryEntry, String> {
+    let files = shipped_paths();
     let wanted = name.trim_matches('/').to_lowercase();
     if wanted.is_empty() {
         return Ok(LibraryEntry::Folder(files.to_vec()));
     }
-    let folders = folders(files);
+    let folders = containing_folders(files);
     let entries = folders.iter().chain(files.iter().filter(|_| !name.ends_with('/')));
     let mut ranked: Vec<(MatchQuality, &String)> =
         entries.filter_map(|entry| Some((match_quality(entry, &wanted)?, entry))).collect();
@@ -114,15 +119,15 @@ pub(crate) fn find(name: &str) -> Result<LibraryEntry, String> {
         move |(match_quality, _)| Some(*match_quality) == best
     });
     match ranked.as_slice() {
-        [(_, entry)] if entry.ends_with('/') => Ok(LibraryEntry::Folder(files_in(entry, files))),
+        [(_, entry)] if entry.ends_with('/') => Ok(LibraryEntry::Folder(files_with_prefix(entry, files))),
         [(_, entry)] => Ok(LibraryEntry::File((*entry).clone())),
-        [] => match moved_paths(&wanted) {
-            former if former.is_empty() => Err(suggestion(&wanted, files, &folders)),
-            former => Ok(file_or_folder(former)),
+        [] => match resolve_former_path(&wanted) {
+            former if former.is_empty() => Err(suggest_name(&wanted, files, &folders)),
+            former => Ok(entry_from_paths(former)),
         },
         several => {
             let several: Vec<String> = several.iter().map(|(_, entry)| format!("{SHIPPED}{entry}")).collect();
-            Err(format!("it could be {}", listed(several.iter().map(String::as_str))))
+            Err(format!("it could be {}", join_names(several.iter().map(String::as_str))))
         }
     }
 }
@@ -130,10 +135,10 @@ pub(crate) fn find(name: &str) -> Result<LibraryEntry, String> {
 /// How closely a library entry matches a name. The variants are sorted best first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum MatchQuality {
-    File,
-    Folder,
-    EndOfFile,
-    EndOfFolder,
+    ExactFile,
+    ExactFolder,
+    FileSuffix,
+    FolderSuffix,
 }
 
 /// Matches a library entry against a name. A folder entry ends with a slash.
@@ -142,39 +147,43 @@ fn match_quality(entry: &str, wanted: &str) -> Option<MatchQuality> {
     let is_end = |path: &str| path.strip_suffix(wanted).is_some_and(|before| before.ends_with('/'));
     if let Some(folder) = entry.strip_suffix('/') {
         return match folder == wanted {
-            true => Some(MatchQuality::Folder),
-            false => is_end(folder).then_some(MatchQuality::EndOfFolder),
+            true => Some(MatchQuality::ExactFolder),
+            false => is_end(folder).then_some(MatchQuality::FolderSuffix),
         };
     }
     let short = entry.strip_suffix(".toml").unwrap_or(&entry);
     if entry == wanted || short == wanted {
-        return Some(MatchQuality::File);
+        return Some(MatchQuality::ExactFile);
     }
-    let by_short_name = !entry.starts_with(LESSONS) && is_end(short);
-    (is_end(&entry) || by_short_name).then_some(MatchQuality::EndOfFile)
+    let by_short_name = !entry.starts_with(LESSONS_FOLDER) && is_end(short);
+    (is_end(&entry) || by_short_name).then_some(MatchQuality::FileSuffix)
 }
 
 /// Returns a built-in file with its relative references rewritten to `shipped:` names, so that the copy works
 /// in any folder. The error suggests valid names.
-pub(crate) fn copy(name: &str) -> Result<Vec<u8>, String> {
-    let path = match find(name)? {
+pub(crate) fn standalone_copy(name: &str) -> Result<Vec<u8>, String> {
+    let path = match find_entry(name)? {
         LibraryEntry::File(path) => path,
         LibraryEntry::Folder(files) => {
-            return Err(format!("it is a folder of {}", listed(files.iter().map(|path| short_name(path)))));
+            return Err(format!(
+                "it is a folder of {}",
+                join_names(files.iter().map(|path| short_name(path)))
+            ));
         }
     };
     let bytes = callboard_scenarios::bytes(&path).expect("a name was found for it");
     let Some(text) = std::str::from_utf8(bytes).ok().filter(|_| path.ends_with(".toml")) else {
         return Ok(bytes.to_vec());
     };
-    let referred = |word: &str| {
+    let rewrite_reference = |word: &str| {
         let file = resolve(&path, word);
         if callboard_scenarios::bytes(&file).is_some() { format!("{SHIPPED}{file}") } else { word.to_owned() }
     };
     // After splitting at quotation marks, every second part is the content of a string.
     let line = |line: &str| {
         let parts = line.split('"').enumerate();
-        let parts = parts.map(|(at, part)| if at % 2 == 1 { referred(part) } else { part.to_owned() });
+        let parts =
+            parts.map(|(at, part)| if at % 2 == 1 { rewrite_reference(part) } else { part.to_owned() });
         parts.collect::<Vec<_>>().join("\"")
     };
     Ok(text.split('\n').map(line).collect::<Vec<_>>().join("\n").into_bytes())
@@ -182,35 +191,37 @@ pub(crate) fn copy(name: &str) -> Result<Vec<u8>, String> {
 
 /// Resolves an exact path below `scenarios/`, which may be a former path.
 pub(crate) fn find_exact(path: &str) -> Option<LibraryEntry> {
-    let files = paths();
+    let files = shipped_paths();
     if files.iter().any(|file| file == path) {
         return Some(LibraryEntry::File(path.to_owned()));
     }
     let folder = if path.is_empty() { String::new() } else { format!("{path}/") };
-    let found = match files_in(&folder, files) {
+    let found = match files_with_prefix(&folder, files) {
         none if none.is_empty() => {
-            return Some(moved_paths(path)).filter(|found| !found.is_empty()).map(file_or_folder);
+            return Some(resolve_former_path(path)).filter(|found| !found.is_empty()).map(entry_from_paths);
         }
         found => found,
     };
     Some(LibraryEntry::Folder(found))
 }
 
-fn file_or_folder(mut paths: Vec<String>) -> LibraryEntry {
+fn entry_from_paths(mut paths: Vec<String>) -> LibraryEntry {
     if paths.len() == 1 { LibraryEntry::File(paths.remove(0)) } else { LibraryEntry::Folder(paths) }
 }
 
 /// Returns the current paths of the files that a former file or folder path referred to.
-fn moved_paths(path: &str) -> Vec<String> {
+fn resolve_former_path(path: &str) -> Vec<String> {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let within = format!("{path}/");
     let mut found = Vec::new();
-    for (old, today) in FORMER_FOLDERS {
+    for (old, current_prefix) in FORMER_FOLDERS {
         if old == path || old.starts_with(&within) {
-            found.extend(files_in(today, paths()));
+            found.extend(files_with_prefix(current_prefix, shipped_paths()));
         } else if old == folder {
             found.extend(
-                files_in(today, paths()).into_iter().filter(|file| short_name(file) == short_name(name)),
+                files_with_prefix(current_prefix, shipped_paths())
+                    .into_iter()
+                    .filter(|file| short_name(file) == short_name(name)),
             );
         }
     }
@@ -222,7 +233,7 @@ fn moved_paths(path: &str) -> Vec<String> {
 /// Splits a path after its last `scenarios` component; `None` if it has none.
 pub(crate) fn split_at_library_folder(name: &str) -> Option<(&str, &str)> {
     let name = name.trim_end_matches('/');
-    let starts = name.match_indices(FOLDER).map(|(start, _)| (start, start + FOLDER.len()));
+    let starts = name.match_indices(LIBRARY_FOLDER).map(|(start, _)| (start, start + LIBRARY_FOLDER.len()));
     let is_whole = |(start, end): &(usize, usize)| {
         (*start == 0 || name[..*start].ends_with('/'))
             && (*end == name.len() || name[*end..].starts_with('/'))
@@ -233,18 +244,18 @@ pub(crate) fn split_at_library_folder(name: &str) -> Option<(&str, &str)> {
 
 /// Returns the paths of all built-in files. The list is cached, because every `shipped:` name is looked up in
 /// it.
-fn paths() -> &'static [String] {
+fn shipped_paths() -> &'static [String] {
     static PATHS: LazyLock<Vec<String>> =
         LazyLock::new(|| callboard_scenarios::files().into_iter().map(|file| file.path).collect());
     &PATHS
 }
 
-fn files_in(folder: &str, files: &[String]) -> Vec<String> {
+fn files_with_prefix(folder: &str, files: &[String]) -> Vec<String> {
     files.iter().filter(|file| file.starts_with(folder)).cloned().collect()
 }
 
 /// Returns every folder that contains one of the files, with a trailing slash.
-fn folders(files: &[String]) -> BTreeSet<String> {
+fn containing_folders(files: &[String]) -> BTreeSet<String> {
     let mut innermost: Vec<&str> = files.iter().filter_map(|file| Some(&file[..=file.rfind('/')?])).collect();
     innermost.dedup();
     let with_outer = innermost
@@ -253,23 +264,23 @@ fn folders(files: &[String]) -> BTreeSet<String> {
     with_outer.collect()
 }
 
-fn suggestion(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {
-    let names = files.iter().filter(|file| !file.starts_with(LESSONS)).map(|file| short_name(file));
+fn suggest_name(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {
+    let names = files.iter().filter(|file| !file.starts_with(LESSONS_FOLDER)).map(|file| short_name(file));
     let known = names.chain(folders.iter().map(|folder| short_name(folder)));
     match nearest(short_name(wanted), known) {
         Some(near) => format!("did you mean `{SHIPPED}{near}`?"),
         None => {
             let top = folders.iter().filter(|folder| folder.matches('/').count() == 1);
             let top: Vec<String> = top.map(|folder| format!("{SHIPPED}{}", short_name(folder))).collect();
-            format!("these folders ship with callboard: {}", listed(top.iter().map(String::as_str)))
+            format!("these folders ship with callboard: {}", join_names(top.iter().map(String::as_str)))
         }
     }
 }
 
 /// Converts a repository path to the shortest `shipped:` name that resolves to the same file.
 pub(crate) fn shipped_name(name: &str) -> String {
-    let path = name.strip_prefix(FOLDER).map_or(name, |path| path.trim_start_matches('/'));
-    let by_short_name = find(short_name(path)) == Ok(LibraryEntry::File(path.to_owned()));
+    let path = name.strip_prefix(LIBRARY_FOLDER).map_or(name, |path| path.trim_start_matches('/'));
+    let by_short_name = find_entry(short_name(path)) == Ok(LibraryEntry::File(path.to_owned()));
     format!("{SHIPPED}{}", if by_short_name { short_name(path) } else { path })
 }
 
@@ -290,5 +301,5 @@ fn cited_sources(file: &callboard_scenarios::File) -> Option<(String, Vec<String
     let (tree, _) = tree::parse(Sources::default().add("", text), text);
     let Some(Tree { node: Node::Array(sources), .. }) = tree.get("sources") else { return None };
     let sources = sources.iter().filter_map(Tree::text).map(str::to_owned).collect();
-    Some((format!("{FOLDER}/{}", file.path), sources))
+    Some((format!("{LIBRARY_FOLDER}/{}", file.path), sources))
 }

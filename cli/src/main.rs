@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use callboard::io::UntilClosed;
+use callboard::io::IgnoreBrokenPipe;
 
 /// A faster allocator. With that of the C library, allocation took a quarter of the time to check a large
 /// estate.
@@ -11,8 +11,8 @@ use callboard::io::UntilClosed;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
-    let mut out = UntilClosed::new(anstream::stdout().lock());
-    let mut err = UntilClosed::new(anstream::stderr());
+    let mut out = IgnoreBrokenPipe::new(anstream::stdout().lock());
+    let mut err = IgnoreBrokenPipe::new(anstream::stderr());
     let mut io = callboard::io::Io::process(&mut out, &mut err);
     match callboard::run(std::env::args_os(), &mut io) {
         callboard::exit::Exit::YourTurn => std::process::exit(3010),

@@ -12,31 +12,36 @@ const REDRAW_INTERVAL: Duration = Duration::from_millis(250);
 const CLEAR_LINE: &str = "\r\x1b[2K";
 
 /// A handle to the progress line, which is cleared on drop.
-pub(crate) struct Progress(Option<(Sender<Count>, JoinHandle<()>)>);
+pub(crate) struct Progress(Option<(Sender<ProgressCount>, JoinHandle<()>)>);
 
 /// The number of finished items, and the total.
-type Count = (u64, u64);
+type ProgressCount = (u64, u64);
 
 impl Progress {
     /// Starts the progress line. Does nothing unless standard error is a terminal.
     pub(crate) fn start(work: &'static str, io: &Io<'_>) -> Progress {
         let (sender, counts) = mpsc::channel();
-        let show = move || {
+        let draw = move || {
             let started = Instant::now();
-            show(work, &counts, &|| started.elapsed(), &mut anstream::AutoStream::always(std::io::stderr()));
+            redraw_until_done(
+                work,
+                &counts,
+                &|| started.elapsed(),
+                &mut anstream::AutoStream::always(std::io::stderr()),
+            );
         };
         Progress(
             io.watched
-                .then(|| thread::Builder::new().spawn(show).ok())
+                .then(|| thread::Builder::new().spawn(draw).ok())
                 .flatten()
                 .map(|thread| (sender, thread)),
         )
     }
 
-    /// Reports that `done` of `all` items are finished.
-    pub(crate) fn at(&self, done: u64, all: u64) {
+    /// Reports that `done` of `total` items are finished.
+    pub(crate) fn set_position(&self, done: u64, total: u64) {
         if let Some((sender, _)) = &self.0 {
-            let _ = sender.send((done, all));
+            let _ = sender.send((done, total));
         }
     }
 }
@@ -52,7 +57,12 @@ impl Drop for Progress {
 
 /// Redraws the progress line until the channel closes. Write errors are ignored, because no result depends on
 /// the line.
-fn show(work: &str, counts: &Receiver<Count>, elapsed: &dyn Fn() -> Duration, terminal: &mut dyn Write) {
+fn redraw_until_done(
+    work: &str,
+    counts: &Receiver<ProgressCount>,
+    elapsed: &dyn Fn() -> Duration,
+    terminal: &mut dyn Write,
+) {
     let (mut count, mut next) = (String::new(), INITIAL_DELAY);
     loop {
         match counts.recv_timeout(REDRAW_INTERVAL) {
@@ -80,7 +90,7 @@ mod tests {
         for (ms, shown) in [(1_999, ""), (2_000, "\r\x1b[2Kruns: 1 of 9, 2 s\r\x1b[2K")] {
             let ((sender, counts), mut terminal) = (mpsc::channel(), Vec::new());
             (1..3).for_each(move |done| sender.send((done, 9)).unwrap());
-            show("runs", &counts, &|| Duration::from_millis(ms), &mut terminal);
+            redraw_until_done("runs", &counts, &|| Duration::from_millis(ms), &mut terminal);
             assert_eq!(terminal, shown.as_bytes());
         }
     }

@@ -19,9 +19,9 @@ pub struct Chain {
     /// The estate and all script steps. In a turn that waits for the cluster to settle, step times are
     /// relative to the start of the turn.
     pub scenario: Scenario,
-    /// The turns, in execution order.
+    /// The batches of script steps, in execution order.
     pub turns: Vec<Turn>,
-    /// When the simulation stops.
+    /// The condition under which the simulation stops.
     pub ends: Ends,
 }
 
@@ -46,30 +46,32 @@ impl Chain {
     }
 }
 
-/// Script steps that start together.
+/// A batch of script steps that start together.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Turn {
-    /// When the turn starts.
+    /// The time or condition at which these script steps start.
     pub start: Start,
-    /// Indexes into the script: the turn's steps, including those that end its faults.
+    /// The indexes of this turn's steps in the script, including the steps that end its faults.
     pub lines: Vec<u16>,
 }
 
 /// The start time of a [`Turn`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Start {
-    /// At this fixed time.
+    /// The turn starts at this fixed time.
     At(SimTime),
-    /// At the first whole second after all earlier turns have finished and the cluster has settled.
+    /// The turn starts at the first whole second after all earlier turns have finished and the cluster has
+    /// settled.
     Settled,
 }
 
 /// When the simulation of a [`Chain`] stops.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Ends {
-    /// When the cluster has settled after the last turn, or at the scenario's time limit.
+    /// The simulation stops when the cluster has settled after the last turn, or at the scenario's time
+    /// limit.
     AtRest,
-    /// At the scenario's time limit, whether or not the cluster has settled.
+    /// The simulation stops at the scenario's time limit, whether or not the cluster has settled.
     AtHorizon,
 }
 
@@ -86,10 +88,10 @@ pub struct ChainOutcome {
     pub rest: Quiescence,
 }
 
-/// Error: the fixed start time of a turn passed before the previous turn could start.
+/// The error for a turn whose fixed start time passed before the previous turn could start.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Overtaken {
-    /// The index of the turn.
+    /// The index of the turn that could not start on time.
     pub turn: usize,
     /// The turn's fixed start time.
     pub at: SimTime,
@@ -97,16 +99,16 @@ pub struct Overtaken {
 
 /// Simulates the turns of a chain in order.
 pub fn simulate(chain: &Chain, choices: &mut impl Choices) -> Result<ChainOutcome, Overtaken> {
-    simulate_from(InitialState::of(&chain.scenario), chain, choices)
+    simulate_from(InitialState::new(&chain.scenario), chain, choices)
 }
 
-/// Like [`simulate`], given the initial state of the chain's estate.
+/// Simulates the turns of a what-if in order, from a precomputed initial state of its estate.
 pub fn simulate_from(
     initial: InitialState,
     chain: &Chain,
     choices: &mut impl Choices,
 ) -> Result<ChainOutcome, Overtaken> {
-    let mut world = initial.start(&chain.scenario);
+    let mut world = initial.into_scripted_world(&chain.scenario);
     let waits =
         |line: u16| chain.turns.iter().any(|turn| turn.start == Start::Settled && turn.lines.contains(&line));
     world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(line) if waits(line)));
@@ -123,7 +125,7 @@ pub fn simulate_from(
         }
     }
     let rest = quiescence::of(&simulation.world);
-    let run = simulation.conclude();
+    let run = simulation.into_run();
     Ok(ChainOutcome { before: before.unwrap_or_else(|| run.last.clone()), starts, run, rest })
 }
 
@@ -133,7 +135,9 @@ fn begin_turns(chain: &Chain, world: &mut World, starts: &mut Vec<SimTime>) -> R
     while let Some(turn) = chain.turns.get(starts.len()) {
         let at = match turn.start {
             Start::At(at) => at,
-            Start::Settled if is_settled_up_to(chain, world, starts.len()) => schedule(chain, turn, world),
+            Start::Settled if is_settled_up_to(chain, world, starts.len()) => {
+                schedule_turn(chain, turn, world)
+            }
             Start::Settled => return check_not_overtaken(chain, world, starts.len()),
         };
         if starts.last().is_some_and(|last| *last > at) {
@@ -158,7 +162,7 @@ fn check_not_overtaken(chain: &Chain, world: &World, waiting: usize) -> Result<(
 
 /// Schedules the steps of a turn and returns its start time. It picks a time at which no other event is due,
 /// so that the result equals that of a script with these steps in it from the start.
-fn schedule(chain: &Chain, turn: &Turn, world: &mut World) -> SimTime {
+fn schedule_turn(chain: &Chain, turn: &Turn, world: &mut World) -> SimTime {
     let after = |line: &u16| Millis(chain.scenario.script[usize::from(*line)].at.0);
     let others = world.queue.find(|_| true);
     let is_free = |start: &SimTime| {

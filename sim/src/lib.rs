@@ -10,7 +10,7 @@
 //! * [`run::run`] simulates a scenario; [`run::Run::verdict`] says whether its expectations were met.
 //! * [`chain::simulate`] simulates a what-if.
 //! * [`verdict::Assessment`] evaluates a run for every outcome of its random choices.
-//! * [`call_chain::answers`] follows a user's credentials through chains of calls.
+//! * [`call_chain::evaluate_chains`] follows a user's credentials through chains of calls.
 //! * [`live::Simulation`] takes one command at a time, and continues when the estate changes.
 //! * [`sweep::explore`] searches for fault sequences that break the estate's promises.
 //! * [`sample::simulated_run::RunSimulator`] estimates downtime from random failures over years.

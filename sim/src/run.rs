@@ -9,8 +9,8 @@ use crate::history::failovers::FailoverLog;
 pub use crate::history::failovers::{Failover, ListenerChange, MissingFact};
 pub use crate::history::overlaps::Overlap;
 use crate::history::overlaps::OverlapLog;
-use crate::history::record::{Record, RecordKind, Step};
-use crate::judge::{Judge, Judgement};
+use crate::history::record::{Record, RecordKind, StepOutput};
+use crate::judge::{ExpectationChecker, Judgement};
 use crate::model::assumptions::{Assumption, AssumptionSet};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -19,9 +19,10 @@ use crate::model::time::SimTime;
 use crate::world::choices::{Choices, Stated};
 use crate::world::{GroupWorld, NetworkWorld, NodeWorld, ResourceWorld, RunningService, World};
 
-/// Maximum engine steps in one run.
+/// The maximum number of engine steps in one run.
 const STEP_LIMIT: usize = 250_000;
-/// Maximum of steps times resources in one run, because each step visits every resource.
+/// The maximum product of steps and resources in one run. It bounds the work, because each step visits every
+/// resource.
 const RESOURCE_VISIT_LIMIT: usize = 1_000_000_000;
 
 /// The number of steps after which a run with this many resources is aborted. It is far above what any
@@ -33,7 +34,7 @@ pub fn step_limit(resources: usize) -> usize {
 /// The result of simulating a scenario.
 #[derive(Debug, Clone)]
 pub struct Run {
-    /// Everything that happened, in order.
+    /// The records of everything that happened in the run, in order.
     pub trace: Vec<Record>,
     /// The result of each expectation of the scenario.
     pub judgements: Vec<Judgement>,
@@ -41,7 +42,7 @@ pub struct Run {
     pub outages: Vec<Outage>,
     /// The assumptions that affected the run.
     pub assumptions: BTreeSet<Assumption>,
-    /// The state at the end.
+    /// The simulation state at the end of the run.
     pub last: World,
     /// Whether the run was aborted at [`step_limit`]. Its verdict is then unknown.
     pub given_up: bool,
@@ -102,21 +103,21 @@ pub fn run(scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe(scenario, choices, |_| {})
 }
 
-/// Like [`run`], but calls `look` with every state, including the initial one.
-pub fn observe(scenario: &Scenario, choices: &mut impl Choices, look: impl FnMut(&World)) -> Run {
+/// Simulates a scenario like [`run`], and calls `on_state` with every state, including the initial one.
+pub fn observe(scenario: &Scenario, choices: &mut impl Choices, on_state: impl FnMut(&World)) -> Run {
     let world = World::new(scenario);
     match choices.is_textbook() {
-        true => observe_from(world, scenario, &mut Stated::new(&scenario.choices), look),
-        false => observe_from(world, scenario, choices, look),
+        true => observe_from(world, scenario, &mut Stated::new(&scenario.choices), on_state),
+        false => observe_from(world, scenario, choices, on_state),
     }
 }
 
-/// Like [`run`], but starts from the given state and ignores the scenario's `[[choice]]` entries.
+/// Simulates a scenario from the given state, ignoring its `[[choice]]` entries.
 pub fn run_from(start: World, scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe_from(start, scenario, choices, |_| {})
 }
 
-/// Like [`run`], but also simulates the health checks that find nothing. Tests use it to check that skipping
+/// Simulates a scenario including the health checks that find nothing. Tests use it to check that skipping
 /// them changes no result.
 pub fn run_every_poll(scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe_from(World::with_every_poll(scenario), scenario, choices, |_| {})
@@ -126,26 +127,26 @@ fn observe_from(
     world: World,
     scenario: &Scenario,
     choices: &mut impl Choices,
-    mut look: impl FnMut(&World),
+    mut on_state: impl FnMut(&World),
 ) -> Run {
     let mut simulation = RunInProgress::new(world, scenario);
-    look(&simulation.world);
+    on_state(&simulation.world);
     while simulation.step(choices) {
-        look(&simulation.world);
+        on_state(&simulation.world);
     }
-    simulation.conclude()
+    simulation.into_run()
 }
 
 /// A run in progress, for callers that act between steps.
 pub(crate) struct RunInProgress<'a> {
     scenario: &'a Scenario,
     pub(crate) world: World,
-    judge: Judge<'a>,
-    service: OutageTracker,
+    expectations: ExpectationChecker<'a>,
+    outages: OutageTracker,
     overlaps: OverlapLog,
     failovers: FailoverLog,
     trace: Vec<Record>,
-    output: Step,
+    output: StepOutput,
     assumptions: AssumptionSet,
     steps_left: usize,
 }
@@ -154,12 +155,12 @@ impl<'a> RunInProgress<'a> {
     pub(crate) fn new(world: World, scenario: &'a Scenario) -> Self {
         RunInProgress {
             scenario,
-            judge: Judge::new(scenario, &world),
-            service: OutageTracker::new(scenario, &world),
+            expectations: ExpectationChecker::new(scenario, &world),
+            outages: OutageTracker::new(scenario, &world),
             trace: Vec::new(),
             overlaps: OverlapLog::default(),
-            failovers: FailoverLog::new(scenario.in_force(world.estate), &world),
-            output: Step::default(),
+            failovers: FailoverLog::new(scenario.estate_version(world.estate), &world),
+            output: StepOutput::default(),
             assumptions: AssumptionSet::default(),
             steps_left: step_limit(world.resources.len()),
             world,
@@ -175,23 +176,24 @@ impl<'a> RunInProgress<'a> {
         }
         self.steps_left -= 1;
         self.assumptions.extend(output.assumptions);
-        self.judge.observe(&self.world, &output.records);
-        self.service.observe(self.scenario, &self.world);
+        self.expectations.observe(&self.world, &output.records);
+        self.outages.observe(self.scenario, &self.world);
         self.overlaps.observe(&self.scenario.estate, &self.world);
-        self.failovers.observe(self.scenario.in_force(self.world.estate), &self.world, &output.records);
+        self.failovers.observe(self.scenario.estate_version(self.world.estate), &self.world, &output.records);
         self.trace.append(&mut output.records);
         true
     }
 
-    pub(crate) fn conclude(self) -> Run {
-        let failovers = self.failovers.failovers(self.scenario.in_force(self.world.estate), &self.world);
+    pub(crate) fn into_run(self) -> Run {
+        let failovers =
+            self.failovers.completed_and_needed(self.scenario.estate_version(self.world.estate), &self.world);
         Run {
-            judgements: self.judge.conclude(&self.world, &failovers),
+            judgements: self.expectations.into_judgements(&self.world, &failovers),
             failovers,
             listeners: self.failovers.into_listeners(),
-            outages: self.service.conclude(),
+            outages: self.outages.into_outages(),
             trace: self.trace,
-            overlaps: self.overlaps.conclude(),
+            overlaps: self.overlaps.into_overlaps(),
             assumptions: self.assumptions.iter().collect(),
             last: self.world,
             given_up: self.steps_left == 0,
@@ -213,7 +215,7 @@ pub(crate) struct ServingSnapshot {
 }
 
 impl ServingSnapshot {
-    pub(crate) fn of(world: &World) -> ServingSnapshot {
+    pub(crate) fn new(world: &World) -> ServingSnapshot {
         ServingSnapshot {
             estate: world.estate,
             links_are_intact: world.links.is_intact(),
@@ -237,11 +239,15 @@ impl ServingSnapshot {
 }
 
 /// The resources whose serving status may have changed since the snapshot, in ascending order.
-pub(crate) fn possibly_changed(estate: &Estate, world: &World, before: &ServingSnapshot) -> Vec<ResourceId> {
-    let around = world.estate == before.estate
+pub(crate) fn possibly_changed_resources(
+    estate: &Estate,
+    world: &World,
+    before: &ServingSnapshot,
+) -> Vec<ResourceId> {
+    let is_same_context = world.estate == before.estate
         && world.links.is_intact() == before.links_are_intact
         && world.networks == before.networks;
-    if !around {
+    if !is_same_context {
         return world.resources.ids().collect();
     }
     let condition = |node: &NodeWorld| (node.machine, node.cluster, node.cut_off);
@@ -268,46 +274,51 @@ pub(crate) fn possibly_changed(estate: &Estate, world: &World, before: &ServingS
 
 /// Tracks the outages of all resources during a run.
 struct OutageTracker {
-    interrupted: IdVec<ResourceId, Option<SimTime>>,
+    offline_since: IdVec<ResourceId, Option<SimTime>>,
     serving: IdVec<ResourceId, bool>,
     outages: Vec<Outage>,
-    /// The state at the previous observation.
-    seen: ServingSnapshot,
+    /// The simulation state when outages were last checked.
+    last_snapshot: ServingSnapshot,
 }
 
 impl OutageTracker {
     fn new(scenario: &Scenario, world: &World) -> Self {
-        let estate = scenario.in_force(world.estate);
+        let estate = scenario.estate_version(world.estate);
         let serving = world.resources.ids().map(|resource| world.serving(estate, resource)).collect();
         let interrupted = world.resources.iter().map(|_| None).collect();
-        OutageTracker { interrupted, serving, outages: Vec::new(), seen: ServingSnapshot::of(world) }
+        OutageTracker {
+            offline_since: interrupted,
+            serving,
+            outages: Vec::new(),
+            last_snapshot: ServingSnapshot::new(world),
+        }
     }
 
     fn observe(&mut self, scenario: &Scenario, world: &World) {
-        let estate = scenario.in_force(world.estate);
-        for resource in possibly_changed(estate, world, &self.seen) {
+        let estate = scenario.estate_version(world.estate);
+        for resource in possibly_changed_resources(estate, world, &self.last_snapshot) {
             let serves = world.serving(estate, resource);
             match (self.serving[resource], serves) {
-                (true, false) => self.interrupted[resource] = Some(world.now),
-                (false, true) => self.close(resource, Some(world.now)),
+                (true, false) => self.offline_since[resource] = Some(world.now),
+                (false, true) => self.end_outage(resource, Some(world.now)),
                 _ => {}
             }
             self.serving[resource] = serves;
         }
-        self.seen.update(world);
+        self.last_snapshot.update(world);
     }
 
-    fn close(&mut self, resource: ResourceId, to: Option<SimTime>) {
-        if let Some(from) = self.interrupted[resource].take()
+    fn end_outage(&mut self, resource: ResourceId, to: Option<SimTime>) {
+        if let Some(from) = self.offline_since[resource].take()
             && to != Some(from)
         {
             self.outages.push(Outage { from, resource, to });
         }
     }
 
-    fn conclude(mut self) -> Vec<Outage> {
-        for resource in self.interrupted.ids() {
-            self.close(resource, None);
+    fn into_outages(mut self) -> Vec<Outage> {
+        for resource in self.offline_since.ids() {
+            self.end_outage(resource, None);
         }
         self.outages.sort();
         self.outages

@@ -10,7 +10,7 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::sweep::encoding::Encoding;
 use callboard_sim::sweep::exhaustive::durations;
-use callboard_sim::sweep::{Settings, explore_and_look};
+use callboard_sim::sweep::{Settings, explore_with_observer};
 use callboard_sim::world::World;
 
 /// The times of those worlds whose canonical state a sweep leaves behind at no moment.
@@ -22,7 +22,7 @@ pub fn unvisited(vocabulary: &Scenario, settings: &Settings, worlds: Vec<World>)
     };
     let missing = Mutex::new(worlds.into_iter().map(without_script).collect::<Vec<_>>());
     let found_all = AtomicBool::new(false);
-    explore_and_look(vocabulary, settings, &found_all, &|world| {
+    explore_with_observer(vocabulary, settings, &found_all, &|world| {
         let state = encoding.encode(world);
         let mut missing = missing.lock().expect("nobody panics with it");
         missing.retain(|(_, wanted)| *wanted != state);

@@ -3,7 +3,7 @@
 use callboard_sim::delegation::account::{Account, AccountKind, UserAccountControl};
 use callboard_sim::delegation::directory::Directory;
 use callboard_sim::delegation::hop::{
-    Client, FirstHop, Hop, ImpersonationLevel, Mechanism, MiddleService, SameMachine, TargetService,
+    ClientSettings, FirstHop, Hop, ImpersonationLevel, Mechanism, MiddleService, SameMachine, TargetService,
 };
 
 const FRONT_SPN: &str = "MsDtsServer/ssisvirt.corp.example";
@@ -144,11 +144,11 @@ impl Setting {
         }
         let mut accounts = vec![front, back, other];
         accounts.extend(user(self.user));
-        let client = Client {
+        let client = ClientSettings {
             first_hop: self.first_hop,
             asks_forwardable: self.forwardable,
             asks_forwardable_ticket: self.ticket_forwardable,
-            ..Client::new("alice")
+            ..ClientSettings::new("alice")
         };
         let front = MiddleService {
             resource_based: self.resource_based,
@@ -205,11 +205,11 @@ pub fn programs() -> impl Iterator<Item = Hop> {
             rest /= base;
             digit
         };
-        let client = Client {
+        let client = ClientSettings {
             level: LEVELS[digit(4)],
             first_hop: FIRST_HOPS[digit(3)],
             credential_guard: BOOLS[digit(2)],
-            ..Client::new("alice")
+            ..ClientSettings::new("alice")
         };
         let front = MiddleService {
             lets_in: BOOLS[digit(2)],

@@ -180,7 +180,7 @@ fn hold_log(bytes: &[u8]) {
     let mut logs = Logs::default();
     let summary = logs.read(&mut &*bytes).expect("memory can be read");
     for incident in logs.diagnose().incidents {
-        let mut records = incident.timeline.iter().chain([&incident.first]);
+        let mut records = incident.timeline.iter().chain([&incident.first_observation]);
         assert!(records.all(|record| (1..=summary.lines).contains(&record.line)), "{incident:?}");
         assert!(
             !incident.timeline.is_empty() && !incident.consequences.contains(&incident.cause),

@@ -1,6 +1,6 @@
 //! Texts that mean something to a terminal, a spreadsheet, XML, a workflow runner or a template.
 
-use callboard::formats::{self, Checked, FindingsFormat};
+use callboard::formats::{self, FindingsFormat, ValidationResults};
 use callboard::io::Io;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity, SkipReason};
@@ -86,7 +86,7 @@ pub fn report(texts: &Texts) -> Report {
     let rule = by_code("SSIS006").expect("it is in the table");
     let place = Place::new(source, 12..16);
     let mut finding = Finding::new(rule, texts.object.clone(), Some(place), texts.message.clone());
-    finding.severity(Severity::Error).help(&texts.help).also(Place::new(source, 0..3), &texts.label);
+    finding.severity(Severity::Error).help(&texts.help).add_related(Place::new(source, 0..3), &texts.label);
     report.findings.push(finding);
     report.not_checked.push(NotChecked {
         code: "DEL001",
@@ -100,7 +100,7 @@ pub fn report(texts: &Texts) -> Report {
 /// A report in a format.
 pub fn exported(format: FindingsFormat, name: &str, report: &Report) -> String {
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    let checked = Checked {
+    let checked = ValidationResults {
         names: &[name.to_owned()],
         reports: std::slice::from_ref(report),
         rules: RULES,

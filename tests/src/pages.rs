@@ -2,7 +2,7 @@
 
 use callboard_validator::files::{Files, resolve};
 use callboard_validator::source::Sources;
-use callboard_validator::syntax::overlay::lay_over;
+use callboard_validator::syntax::overlay::merge_overrides;
 use callboard_validator::syntax::tree::{Node, Tree, parse};
 use toml::Value;
 
@@ -118,7 +118,7 @@ pub fn laid_over(base: &str, patch: &str) -> Option<String> {
     let mut sources = Sources::default();
     let (mut tree, _) = parse(sources.add("base", base), base);
     let (patch, complaints) = parse(sources.add("patch", patch), patch);
-    if !complaints.is_empty() || !lay_over(&mut tree, patch).is_empty() {
+    if !complaints.is_empty() || !merge_overrides(&mut tree, patch).is_empty() {
         return None;
     }
     toml::to_string(&value(&tree)).ok()

@@ -8,7 +8,7 @@
 //! * [`check::check`] validates an estate, a scenario, an SSIS configuration file or a registry export, and
 //!   returns a [`finding::Report`].
 //! * [`check::scenario`] loads a scenario. [`check::Rehearsal::simulate`] runs it, as `callboard run` does.
-//! * [`check::stage`] also loads scenarios whose estate Windows would reject.
+//! * [`check::try_load_scenario`] also loads scenarios whose estate Windows would reject.
 //! * [`import::import`] builds an estate from the exports of a real cluster.
 //! * [`logs::Logs`] finds the incidents in cluster.log, SQL Server's error log and event log exports.
 //! * [`change::LiveCluster`] is a simulated cluster whose settings are read and written one by one.

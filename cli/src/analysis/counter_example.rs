@@ -9,35 +9,36 @@ use callboard_validator::finding::Severity;
 use callboard_validator::written;
 
 use crate::disk::name_of;
-use crate::disk::write::{PendingWrite, WriteError, read_existing, write};
+use crate::disk::write::{PendingWrite, WriteError, read_existing, write_atomically};
 use crate::error::Error;
 
-/// Returns the text of the scenario file that will be stored at `path` and refers to the estate file
-/// `estate`.
+/// Returns the TOML text of a scenario that reproduces a counter-example. The scenario will be stored at
+/// `path`, and refers to the estate file `estate`.
 pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Path) -> String {
-    let from = match estate.starts_with(SHIPPED) {
+    let estate_path = match estate.starts_with(SHIPPED) {
         true => estate.to_owned(),
         false => relative_path(path.parent().unwrap_or(Path::new("")), Path::new(estate)),
     };
-    let about = vec![
+    let comments = vec![
         "A counter-example that `callboard sweep` found: `callboard run` breaks the same promise.".to_owned(),
         format!("Broken at {}: {}", example.broken_at, example.instead),
     ];
-    let of = |expected: &[String]| written::scenario(&example.scenario, &from, &about, expected);
+    let render =
+        |expected: &[String]| written::render_scenario(&example.scenario, &estate_path, &comments, expected);
     let name = name_of(path);
-    let text = of(&[]);
-    let with_example = WithMemoryFile { files, name: &name, text: &text };
-    let (report, _) = check::stage(&with_example, &name);
+    let text = render(&[]);
+    let with_example = FilesWithOverlay { files, name: &name, text: &text };
+    let (report, _) = check::try_load_scenario(&with_example, &name);
     let errors = report.findings.iter().filter(|finding| finding.severity == Severity::Error);
     let mut codes: Vec<String> = errors.map(|finding| format!("{}:error", finding.code)).collect();
     codes.sort();
     codes.dedup();
-    of(&codes)
+    render(&codes)
 }
 
 /// A file reader that also serves one in-memory file, which is not on disk.
-pub(crate) struct WithMemoryFile<'a> {
-    /// The reader for all other files.
+pub(crate) struct FilesWithOverlay<'a> {
+    /// The reader for every file other than the in-memory one.
     pub(crate) files: &'a dyn Files,
     /// The name of the in-memory file.
     pub(crate) name: &'a str,
@@ -45,7 +46,7 @@ pub(crate) struct WithMemoryFile<'a> {
     pub(crate) text: &'a str,
 }
 
-impl Files for WithMemoryFile<'_> {
+impl Files for FilesWithOverlay<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         if name == self.name { Ok(self.text.as_bytes().to_vec()) } else { self.files.read(name) }
     }
@@ -58,22 +59,27 @@ impl Files for WithMemoryFile<'_> {
 /// Returns the path of `file` relative to `folder`, or an absolute path if that is not possible.
 fn relative_path(folder: &Path, file: &Path) -> String {
     let is_step = |part: &Component<'_>| !matches!(part, Component::CurDir);
-    let here: Vec<_> = folder.components().filter(is_step).collect();
-    let there: Vec<_> = file.components().filter(is_step).collect();
-    let climbs = here.iter().any(|part| matches!(part, Component::ParentDir));
+    let folder_parts: Vec<_> = folder.components().filter(is_step).collect();
+    let file_parts: Vec<_> = file.components().filter(is_step).collect();
+    let climbs = folder_parts.iter().any(|part| matches!(part, Component::ParentDir));
     if folder.is_absolute() != file.is_absolute() || climbs {
         let whole = std::path::absolute(file).unwrap_or_else(|_| file.to_owned());
         return name_of(&whole);
     }
-    let shared = here.iter().zip(&there).take_while(|(one, other)| one == other).count();
-    let up = here[shared..].iter().map(|_| Component::ParentDir);
-    let path: PathBuf = up.chain(there[shared..].iter().copied()).collect();
+    let shared = folder_parts.iter().zip(&file_parts).take_while(|(one, other)| one == other).count();
+    let up = folder_parts[shared..].iter().map(|_| Component::ParentDir);
+    let path: PathBuf = up.chain(file_parts[shared..].iter().copied()).collect();
     name_of(&path)
 }
 
+/// Former name of [`numbered_path`].
+#[deprecated(note = "renamed: `numbered_path`")]
+#[doc(hidden)]
+pub use self::numbered_path as numbered;
+
 /// Returns the path for the counter-example with this index: `path` for the first, then `NAME-2.toml` and so
 /// on.
-pub fn numbered(path: &Path, number: usize) -> PathBuf {
+pub fn numbered_path(path: &Path, number: usize) -> PathBuf {
     if number == 0 {
         return path.to_owned();
     }
@@ -86,7 +92,7 @@ pub fn numbered(path: &Path, number: usize) -> PathBuf {
     path.with_file_name(name)
 }
 
-/// Writes a new file. An existing file is overwritten only with `force`.
+/// Writes `text` to a new file at `path`. An existing file is overwritten only with `force`.
 pub fn save(path: &Path, text: &str, force: bool) -> Result<(), Error> {
     save_all(&[path.to_owned()], &[text.to_owned()], force)
 }
@@ -95,16 +101,16 @@ pub fn save(path: &Path, text: &str, force: bool) -> Result<(), Error> {
 pub(crate) fn save_all(paths: &[PathBuf], texts: &[String], force: bool) -> Result<(), Error> {
     let mut files = Vec::new();
     for (path, text) in paths.iter().zip(texts) {
-        let there = if force { read_existing(path, true) } else { Ok(None) };
-        let replaces = there.map_err(|why| WriteError { path: path.clone(), why })?;
+        let existing = if force { read_existing(path, true) } else { Ok(None) };
+        let replaces = existing.map_err(|why| WriteError { path: path.clone(), reason: why })?;
         files.push(PendingWrite {
             path: path.clone(),
             bytes: text.clone().into_bytes(),
-            replaces,
+            expected_content: replaces,
             is_user_named: true,
         });
     }
-    Ok(write(&files)?)
+    Ok(write_atomically(&files)?)
 }
 
 #[cfg(test)]
@@ -123,7 +129,7 @@ mod tests {
 
     #[test]
     fn further_counter_examples_are_numbered() {
-        let name = |number| numbered(Path::new("out/found.toml"), number);
+        let name = |number| numbered_path(Path::new("out/found.toml"), number);
         assert_eq!(name(0), Path::new("out/found.toml"));
         assert_eq!(name(2), Path::new("out/found-3.toml"));
     }

@@ -12,8 +12,9 @@ const REGISTRY_DIFFERS: &str = "CLU029";
 /// Returns the findings about a role that fails over successfully in the simulation but may not work on a
 /// real cluster.
 pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
-    findings.iter().filter(|one| {
-        [MISSING_DISK_DEPENDENCY, REGISTRY_DIFFERS].contains(&one.code) && one.severity > Severity::Info
+    findings.iter().filter(|finding| {
+        [MISSING_DISK_DEPENDENCY, REGISTRY_DIFFERS].contains(&finding.code)
+            && finding.severity > Severity::Info
     })
 }
 
@@ -29,21 +30,22 @@ pub(crate) fn forbids_change(finding: &Finding) -> bool {
 /// Returns the roles that have a finding whose harm the simulation cannot show.
 pub(crate) fn suspect_roles(estate: &Estate, findings: &[Finding]) -> Vec<GroupId> {
     let mut roles: Vec<GroupId> =
-        unsimulated_problems(findings).filter_map(|one| role_of(estate, one)).collect();
+        unsimulated_problems(findings).filter_map(|one| role_of_finding(estate, one)).collect();
     roles.sort_unstable();
     roles.dedup();
     roles
 }
 
-pub(crate) fn role_of(estate: &Estate, finding: &Finding) -> Option<GroupId> {
-    let of_resource = estate.resources.iter().find(|one| one.name == finding.object).map(|one| one.group);
+pub(crate) fn role_of_finding(estate: &Estate, finding: &Finding) -> Option<GroupId> {
+    let of_resource =
+        estate.resources.iter().find(|resource| resource.name == finding.object).map(|one| one.group);
     of_resource.or_else(|| estate.groups.find(|one| one.name == finding.object))
 }
 
 /// Returns true if a finding concerns a role that `is_about` accepts. A finding about a file or a node
 /// concerns the SSIS roles, and one about the cluster concerns every role.
 pub(crate) fn concerns_roles(estate: &Estate, finding: &Finding, is_about: &dyn Fn(GroupId) -> bool) -> bool {
-    match role_of(estate, finding) {
+    match role_of_finding(estate, finding) {
         Some(role) => is_about(role),
         None => {
             finding.object == estate.cluster.name
@@ -55,15 +57,15 @@ pub(crate) fn concerns_roles(estate: &Estate, finding: &Finding, is_about: &dyn 
 /// The findings that only one of two estates has, and that a comparison of simulations would miss.
 #[derive(Default)]
 pub(crate) struct FindingChanges {
-    /// The first failover problem of the first estate that the second one fixes.
+    /// The first validation finding about failover that the first estate has and the second one does not.
     pub(crate) corrected: Option<Finding>,
-    /// The first failover problem that the second estate introduces.
+    /// The first validation finding about failover that the second estate has and the first one does not.
     pub(crate) introduced: Option<Finding>,
-    /// The errors that only the second estate has.
+    /// The validation errors that only the second of two compared estates has.
     pub(crate) new_errors: Vec<Finding>,
     /// The resources to exclude from the comparison. An instance that does not depend on its disks would
     /// appear to survive their loss.
-    pub(crate) left_out: Vec<String>,
+    pub(crate) excluded_resources: Vec<String>,
 }
 
 impl FindingChanges {
@@ -76,16 +78,18 @@ impl FindingChanges {
             for finding in unsimulated_problems(these.1).filter(|one| !is_in(one, those.1)) {
                 first.get_or_insert_with(|| finding.clone());
                 if let Some(role) =
-                    role_of(those.0, finding).filter(|_| finding.code == MISSING_DISK_DEPENDENCY)
+                    role_of_finding(those.0, finding).filter(|_| finding.code == MISSING_DISK_DEPENDENCY)
                 {
                     let resources = those.0.groups[role].resources.iter();
-                    changes.left_out.extend(resources.map(|one| those.0.resources[*one].name.clone()));
+                    changes
+                        .excluded_resources
+                        .extend(resources.map(|resource_id| those.0.resources[*resource_id].name.clone()));
                 }
             }
         }
         let errors = b.1.iter().filter(|one| one.severity == Severity::Error && !is_in(one, a.1));
         changes.new_errors = errors
-            .filter(|one| Some(one.code) != changes.introduced.as_ref().map(|first| first.code))
+            .filter(|error| Some(error.code) != changes.introduced.as_ref().map(|first| first.code))
             .cloned()
             .collect();
         changes

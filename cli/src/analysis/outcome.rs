@@ -7,7 +7,7 @@ use callboard_sim::run::{self, Run, RunVerdict};
 use callboard_sim::verdict::Assessment;
 use callboard_validator::finding::Finding;
 
-use callboard_validator::check::{Refusal, Rehearsal, Stage, judge_findings, stage};
+use callboard_validator::check::{Refusal, Rehearsal, ScenarioLoadResult, judge_findings, try_load_scenario};
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 
@@ -30,7 +30,7 @@ pub struct Outcome {
     pub path: String,
     /// The findings of the validation that precedes the simulation.
     pub report: Report,
-    /// The simulated run, or the reason why there is none.
+    /// The scenario's simulated run, or the reason why it was not simulated.
     pub course: SimulationResult,
     /// The checks of the actual findings against those that the scenario expects.
     pub on_findings: Vec<Judgement>,
@@ -41,7 +41,7 @@ pub struct Outcome {
 pub enum SimulationResult {
     /// The scenario was simulated.
     Played(Box<SimulatedScenario>),
-    /// Windows clustering would refuse its estate, so nothing was simulated.
+    /// The scenario was not simulated, because Windows clustering would reject its estate.
     Refused(Refusal),
 }
 
@@ -67,20 +67,20 @@ impl Outcome {
     /// Reads and simulates a scenario. Returns the validation report as the error if the file cannot be read.
     #[expect(clippy::result_large_err, reason = "the signature is released")]
     pub fn of(files: &dyn Files, path: &str, options: RunOptions) -> Result<Outcome, Report> {
-        let (report, stage) = stage(files, path);
+        let (report, stage) = try_load_scenario(files, path);
         let expected = match &stage {
-            Stage::Unreadable => return Err(report),
-            Stage::Ready(rehearsal) => &rehearsal.expected,
-            Stage::Refused(refusal) => &refusal.expected,
+            ScenarioLoadResult::Unreadable => return Err(report),
+            ScenarioLoadResult::Ready(rehearsal) => &rehearsal.expected,
+            ScenarioLoadResult::Refused(refusal) => &refusal.expected,
         };
         let on_findings = judge_findings(&report, expected, options.fail_on);
         let course = match stage {
-            Stage::Ready(mut rehearsal) => {
+            ScenarioLoadResult::Ready(mut rehearsal) => {
                 rehearsal.scenario.expect.findings.clone_from(&on_findings);
-                SimulationResult::Played(Box::new(simulate(*rehearsal, options.seed)))
+                SimulationResult::Played(Box::new(simulate_scenario(*rehearsal, options.seed)))
             }
-            Stage::Refused(refusal) => SimulationResult::Refused(refusal),
-            Stage::Unreadable => unreachable!("its report was given back"),
+            ScenarioLoadResult::Refused(refusal) => SimulationResult::Refused(refusal),
+            ScenarioLoadResult::Unreadable => unreachable!("its report was given back"),
         };
         let on_findings = on_findings.iter().map(Judgement::from).collect();
         Ok(Outcome { path: path.to_owned(), report, course, on_findings })
@@ -164,7 +164,7 @@ impl Outcome {
     }
 }
 
-fn simulate(rehearsal: Rehearsal, seed: Option<u64>) -> SimulatedScenario {
+fn simulate_scenario(rehearsal: Rehearsal, seed: Option<u64>) -> SimulatedScenario {
     let run = match seed {
         None => rehearsal.simulate(),
         Some(seed) => run::run(&rehearsal.scenario, &mut Seeded::new(seed)),
@@ -174,12 +174,12 @@ fn simulate(rehearsal: Rehearsal, seed: Option<u64>) -> SimulatedScenario {
 
 impl SimulatedScenario {
     /// Assesses the impact of the run. `seed` must be the one that the run was simulated with.
-    pub(crate) fn assess(&self, seed: Option<u64>, findings: &[Finding]) -> Assessment {
+    pub(crate) fn assess_impact(&self, seed: Option<u64>, findings: &[Finding]) -> Assessment {
         let scenario = &self.rehearsal.scenario;
         let suspects = super::findings::suspect_roles(&scenario.estate, findings);
         match seed {
-            None => Assessment::of_run(scenario, &self.run, &mut Stated::new(&scenario.choices), &suspects),
-            Some(seed) => Assessment::of_run(scenario, &self.run, &mut Seeded::new(seed), &suspects),
+            None => Assessment::from_run(scenario, &self.run, &mut Stated::new(&scenario.choices), &suspects),
+            Some(seed) => Assessment::from_run(scenario, &self.run, &mut Seeded::new(seed), &suspects),
         }
     }
 }

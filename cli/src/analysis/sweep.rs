@@ -1,4 +1,5 @@
-//! The result of a sweep, which tests the promises of an estate against every sequence of faults.
+//! The result of a sweep, which tests the availability promises of an estate against every sequence of
+//! faults.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -6,15 +7,15 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use callboard_sim::impact;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::{Action, Scenario, ScriptStep};
-use callboard_sim::sweep::assumptions::{Combination, Varied, Verdicts, vary};
+use callboard_sim::sweep::assumptions::{AssumptionSensitivity, Combination, Verdicts, vary};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
 use callboard_sim::verdict::availability::GroupSweep;
-use callboard_sim::verdict::{ChainSweep, SweepEvidence};
+use callboard_sim::verdict::{CallChainSweep, SweepUncertainty};
 use callboard_validator::check;
 use callboard_validator::files::Files;
 
-use super::counter_example::WithMemoryFile;
+use super::counter_example::FilesWithOverlay;
 
 /// The inputs and results of one sweep.
 pub struct SweepResult {
@@ -22,55 +23,57 @@ pub struct SweepResult {
     pub path: String,
     /// The classes of faults that were tried.
     pub classes: Vec<FaultClass>,
-    /// The search depth and limits.
+    /// The maximum length of the sweep's fault sequences, and its other search limits.
     pub settings: Settings,
     /// A scenario whose script lists every fault that can be injected.
     pub vocabulary: Scenario,
-    /// The number of faults on unused disk paths that were skipped, because an equivalent one is in
-    /// `vocabulary`.
-    pub idle_paths: usize,
+    /// The number of faults on unused disk paths that the sweep skipped, because it tests an equivalent
+    /// fault.
+    pub skipped_path_faults: usize,
     /// The results that depend on the witness share's site, if the estate does not state it.
-    pub share_site: ShareSite,
-    /// The weak points and broken promises that the search found.
+    pub witness_site_risk: WitnessSiteRisk,
+    /// The weak points and broken availability promises that the sweep found.
     pub found: Exploration,
-    /// The facts missing from the estate that the result depends on.
-    pub evidence: SweepEvidence,
+    /// The facts that are missing from the estate, and on which the sweep's result depends.
+    pub evidence: SweepUncertainty,
     /// The faults after which availability groups stay down.
-    pub groups: GroupSweep,
+    pub availability_groups: GroupSweep,
     /// The chains of calls that a failover breaks.
-    pub chains: ChainSweep,
-    /// The counter-example of each broken promise.
+    pub chains: CallChainSweep,
+    /// A sequence of faults for each broken availability promise that shows how it breaks.
     pub examples: Vec<CounterExample>,
-    /// The scenario file text of each counter-example.
+    /// The TOML text of a scenario file for each counter-example, which reproduces the broken promise.
     pub scenarios: Vec<String>,
-    /// The verdicts under other assumptions, if `--assumptions` was given.
-    pub varied: Option<Varied>,
+    /// The promises' verdicts under other values of the assumptions; `None` unless `--assumptions` was given.
+    pub varied: Option<AssumptionSensitivity>,
 }
 
 /// The additional harm if a witness share of unknown location were in the site that is lost.
 #[derive(Debug, Clone, Default)]
-pub struct ShareSite {
-    /// Whether more resources would stay offline, or more promises would be broken.
-    pub decides: bool,
-    /// The indexes of the additional promises that would be broken.
-    pub promises: BTreeSet<usize>,
+pub struct WitnessSiteRisk {
+    /// Whether more resources would stay offline, or more promises would be broken, if the witness share were
+    /// in the lost site.
+    pub worsens_result: bool,
+    /// The indexes of the promises that break only if the witness share is in the lost site.
+    pub broken_promises: BTreeSet<usize>,
 }
 
-impl ShareSite {
-    pub(crate) fn of(
-        vocabulary: &Scenario,
+impl WitnessSiteRisk {
+    pub(crate) fn evaluate(
+        fault_scenario: &Scenario,
         settings: &Settings,
         found: &Exploration,
         stop: &AtomicBool,
-    ) -> ShareSite {
+    ) -> WitnessSiteRisk {
         let is_site_loss = |step: &ScriptStep| matches!(step.action, Action::SiteLoss(_));
-        let is_known = vocabulary.estate.cluster.sites.iter().all(|site| site.has_witness.is_some());
-        if is_known || !vocabulary.script.iter().any(is_site_loss) {
-            return ShareSite::default();
+        let is_known =
+            fault_scenario.estate.cluster.sites.iter().all(|site| site.hosts_witness_share.is_some());
+        if is_known || !fault_scenario.script.iter().any(is_site_loss) {
+            return WitnessSiteRisk::default();
         }
-        let mut varied = vocabulary.clone();
+        let mut varied = fault_scenario.clone();
         varied.script.retain(is_site_loss);
-        varied.estate.cluster.sites.iter_mut().for_each(|site| site.has_witness = Some(true));
+        varied.estate.cluster.sites.iter_mut().for_each(|site| site.hosts_witness_share = Some(true));
         let with_share = explore(&varied, &Settings { faults: 1, ..settings.clone() }, stop);
         let offline = |scenario: &Scenario, found: &Exploration| {
             let points = found.weak_points.iter().filter(|point| point.outage.is_none());
@@ -87,8 +90,8 @@ impl ShareSite {
             .filter(|promise| found.breach_of(*promise).is_none())
             .collect();
         let decides =
-            !promises.is_empty() || !offline(&varied, &with_share).is_subset(&offline(vocabulary, found));
-        ShareSite { decides, promises }
+            !promises.is_empty() || !offline(&varied, &with_share).is_subset(&offline(fault_scenario, found));
+        WitnessSiteRisk { worsens_result: decides, broken_promises: promises }
     }
 }
 
@@ -101,9 +104,9 @@ pub(crate) fn sweep_with_other_assumptions(
     settings: &Settings,
     first: (&Scenario, &Exploration),
     stop: &AtomicBool,
-) -> Varied {
-    let (vocabulary, found) = first;
-    let stated = &vocabulary.estate;
+) -> AssumptionSensitivity {
+    let (fault_scenario, found) = first;
+    let stated = &fault_scenario.estate;
     let verdicts = |found: &Exploration, knobs: BTreeSet<_>| {
         let promises = 0..stated.promises.len();
         Verdicts { broken: promises.map(|promise| found.breach_of(promise).is_some()).collect(), knobs }
@@ -114,10 +117,10 @@ pub(crate) fn sweep_with_other_assumptions(
             return None;
         }
         let text = overrides_toml(changed);
-        let files = WithMemoryFile { files, name: OVERRIDES_FILE, text: &text };
+        let files = FilesWithOverlay { files, name: OVERRIDES_FILE, text: &text };
         let estate = check::check_patched(&files, path, OVERRIDES_FILE).estate?;
-        let (vocabulary, _) = vocabulary::for_sequences(&estate, classes, settings.faults).ok()?;
-        let found = explore(&vocabulary, settings, stop);
+        let (fault_scenario, _) = vocabulary::scenario_for_sweep(&estate, classes, settings.faults).ok()?;
+        let found = explore(&fault_scenario, settings, stop);
         let knobs = found.knobs.iter().collect();
         Some(verdicts(&found, knobs)).filter(|_| !found.interrupted)
     })

@@ -18,12 +18,12 @@ use super::sweep::SweepResult;
 /// Minimum number of rows, differing only in roles and outage times, that are merged into one.
 const MIN_ROWS_TO_MERGE: usize = 3;
 
-/// The kind of component that fails. The table is sorted in this order.
+/// The kind of component that a fault affects. The table of a sweep is sorted in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum FaultLayer {
-    /// Nodes and sites.
+    /// Faults of whole nodes and sites.
     Machines,
-    /// Networks, the witness, disks and the directory.
+    /// Faults of networks, the witness, disks, IP addresses and Active Directory.
     Infrastructure,
     Programs,
 }
@@ -32,48 +32,48 @@ enum FaultLayer {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum FaultEffect {
     WrongConfiguration,
-    UntilRepaired,
+    OfflineUntilRepaired,
     /// The role stays offline until the cluster retries later.
-    UntilRetry,
+    OfflineUntilRetry,
     Outage,
 }
 
 /// A table row: a group of faults with the same effect.
 #[derive(Debug, Clone)]
 pub(crate) struct FaultRow<'a> {
-    /// The worst fault of the group, which names the row.
+    /// The representative fault of a table row, whose description labels the row.
     pub(crate) fault: &'a Action,
-    pub(crate) faults: usize,
-    pub(crate) harm: FaultEffect,
-    /// The longest outage that ends without a repair.
-    pub(crate) longest: Millis,
-    /// The roles that at least one of the faults interrupts.
+    pub(crate) fault_count: usize,
+    pub(crate) effect: FaultEffect,
+    /// The longest outage that the faults of a row cause, among those that end without a repair.
+    pub(crate) longest_outage: Millis,
+    /// The roles that at least one fault of the table row interrupts.
     pub(crate) roles: BTreeSet<GroupId>,
     /// The most roles that a single fault interrupts; `None` if all faults interrupt the same roles.
-    pub(crate) roles_at_once: Option<usize>,
-    /// The only interrupted service, if the database in its role stays online.
-    pub(crate) only: Option<ResourceId>,
+    pub(crate) max_roles_per_fault: Option<usize>,
+    /// The only interrupted resource, if the role has another database resource that stays online.
+    pub(crate) only_resource: Option<ResourceId>,
     /// Whether only auxiliary services of a database are interrupted, such as its telemetry service.
-    pub(crate) only_helpers: bool,
+    pub(crate) affects_only_helpers: bool,
 }
 
-/// The results of all single faults.
-pub(crate) struct SingleFaults<'a> {
+/// The effects of all single faults of a sweep, as table rows.
+pub(crate) struct SingleFaultTable<'a> {
     pub(crate) rows: Vec<FaultRow<'a>>,
 }
 
-impl<'a> SingleFaults<'a> {
-    pub(crate) fn of(sweep: &'a SweepResult) -> Self {
+impl<'a> SingleFaultTable<'a> {
+    pub(crate) fn from_sweep(sweep: &'a SweepResult) -> Self {
         let estate = &sweep.vocabulary.estate;
         let mut rows = rows_per_fault(sweep);
         // The loss of a node is the fault that readers expect, so it sorts first and names its row.
         rows.sort_by_key(|row| {
             let is_loss = matches!(row.fault, Action::NodePowerOff(_) | Action::SiteLoss(_));
             (
-                row.only_helpers,
+                row.affects_only_helpers,
                 fault_layer(row.fault),
-                row.harm,
-                Reverse(row.longest),
+                row.effect,
+                Reverse(row.longest_outage),
                 !is_loss,
                 Reverse(row.roles.len()),
             )
@@ -81,35 +81,39 @@ impl<'a> SingleFaults<'a> {
         let kind = |row: &FaultRow<'_>| {
             let is_site = matches!(row.fault, Action::SiteLoss(_));
             (
-                row.only_helpers,
+                row.affects_only_helpers,
                 fault_layer(row.fault),
-                row.harm,
+                row.effect,
                 is_site,
                 affects_only_other_nodes(estate, row),
             )
         };
-        let rows = merge_rows(rows, 2, |row| (kind(row), row.longest, row.roles.clone(), row.only));
+        let rows =
+            merge_rows(rows, 2, |row| (kind(row), row.longest_outage, row.roles.clone(), row.only_resource));
         let rows = merge_rows(rows, MIN_ROWS_TO_MERGE, |row| (kind(row), fault_shape(row.fault)));
-        SingleFaults { rows }
+        SingleFaultTable { rows }
     }
 
     /// Counts the faults that have this effect on a role.
-    pub(crate) fn count(&self, harm: FaultEffect) -> usize {
-        self.role_rows().filter(|row| row.harm == harm).map(|row| row.faults).sum()
+    pub(crate) fn count_faults(&self, harm: FaultEffect) -> usize {
+        self.role_rows().filter(|row| row.effect == harm).map(|row| row.fault_count).sum()
     }
 
     /// Returns the longest outage of a role that ends without manual action.
     pub(crate) fn longest_outage(&self) -> Option<Millis> {
-        self.role_rows().filter(|row| row.harm >= FaultEffect::UntilRetry).map(|row| row.longest).max()
+        self.role_rows()
+            .filter(|row| row.effect >= FaultEffect::OfflineUntilRetry)
+            .map(|row| row.longest_outage)
+            .max()
     }
 
     /// Returns the first fault after which a role needs manual action.
     pub(crate) fn first_needing_repair(&self) -> Option<&'a Action> {
-        self.role_rows().find(|row| row.harm <= FaultEffect::UntilRepaired).map(|row| row.fault)
+        self.role_rows().find(|row| row.effect <= FaultEffect::OfflineUntilRepaired).map(|row| row.fault)
     }
 
     fn role_rows(&self) -> impl Iterator<Item = &FaultRow<'a>> {
-        self.rows.iter().filter(|row| !row.only_helpers)
+        self.rows.iter().filter(|row| !row.affects_only_helpers)
     }
 }
 
@@ -119,33 +123,33 @@ fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultRow<'_>> {
     let mut rows: BTreeMap<(u16, FaultEffect), FaultRow<'_>> = BTreeMap::new();
     for point in sweep.found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
         let only = Some(point.resource).filter(|one| shares_role_with_database(estate, *one));
-        let is_helper =
-            only.is_some_and(|one| !estate.resources[one].is_database() && estate.intended(one).is_none());
-        for (harm, longest) in effects_of(point) {
+        let is_helper = only
+            .is_some_and(|one| !estate.resources[one].is_database() && estate.intended_config(one).is_none());
+        for (harm, longest) in weak_point_effects(point) {
             let row = rows.entry((point.fault, harm)).or_insert_with(|| FaultRow {
                 fault: &sweep.vocabulary.script[usize::from(point.fault)].action,
-                faults: point.alike,
-                harm,
-                longest,
+                fault_count: point.alike,
+                effect: harm,
+                longest_outage: longest,
                 roles: BTreeSet::new(),
-                roles_at_once: None,
-                only,
-                only_helpers: true,
+                max_roles_per_fault: None,
+                only_resource: only,
+                affects_only_helpers: true,
             });
-            row.longest = row.longest.max(longest);
-            row.only = row.only.filter(|one| *one == point.resource);
-            row.only_helpers &= is_helper;
+            row.longest_outage = row.longest_outage.max(longest);
+            row.only_resource = row.only_resource.filter(|one| *one == point.resource);
+            row.affects_only_helpers &= is_helper;
             row.roles.insert(estate.resources[point.resource].group);
         }
     }
     rows.into_values().collect()
 }
 
-fn effects_of(point: &WeakPoint) -> impl Iterator<Item = (FaultEffect, Millis)> {
+fn weak_point_effects(point: &WeakPoint) -> impl Iterator<Item = (FaultEffect, Millis)> {
     let interruption = match (point.outage, point.until_retry) {
         (Some(outage), _) => (FaultEffect::Outage, outage),
-        (None, Some(outage)) => (FaultEffect::UntilRetry, outage),
-        (None, None) => (FaultEffect::UntilRepaired, Millis::ZERO),
+        (None, Some(outage)) => (FaultEffect::OfflineUntilRetry, outage),
+        (None, None) => (FaultEffect::OfflineUntilRepaired, Millis::ZERO),
     };
     point.wrong.map(|_| (FaultEffect::WrongConfiguration, Millis::ZERO)).into_iter().chain([interruption])
 }
@@ -176,12 +180,13 @@ fn merge_rows<'a, K: Ord>(
 
 impl FaultRow<'_> {
     fn merge(&mut self, other: FaultRow<'_>) {
-        if self.roles_at_once.is_some() || self.roles != other.roles {
-            self.roles_at_once = Some(self.roles_at_once.unwrap_or(self.roles.len()).max(other.roles.len()));
+        if self.max_roles_per_fault.is_some() || self.roles != other.roles {
+            self.max_roles_per_fault =
+                Some(self.max_roles_per_fault.unwrap_or(self.roles.len()).max(other.roles.len()));
         }
-        self.faults += other.faults;
-        self.longest = self.longest.max(other.longest);
-        self.only = self.only.filter(|one| Some(*one) == other.only);
+        self.fault_count += other.fault_count;
+        self.longest_outage = self.longest_outage.max(other.longest_outage);
+        self.only_resource = self.only_resource.filter(|one| Some(*one) == other.only_resource);
         self.roles.extend(other.roles);
     }
 }

@@ -1,87 +1,89 @@
 //! Describes faults and administrator actions as clauses that follow "if": "N2 loses power", "you drain N2".
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::network::Reach;
+use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::{
     Action, Fault, Request, RequestAction, ServiceTarget, Settable, StartKind, StopKind,
 };
 
-use super::wording::{self, nodes};
-use crate::text::phrases::{host, list, name};
+use super::wording::{self, format_nodes};
+use crate::text::phrases::{display_host, join_list, quoted_name};
 
 /// Describes one action as a clause, such as "you drain N2".
 pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {
-    let node = |node: &_| wording::node(estate, *node);
-    let role = |role: &_| wording::role(estate, *role);
-    let resource = |resource: &_| wording::resource(estate, *resource);
+    let node = |node: &_| wording::format_node(estate, *node);
+    let role = |role: &_| wording::format_role(estate, *role);
+    let resource = |resource: &_| wording::format_resource(estate, *resource);
     match action {
-        Action::NodePowerOff(of) => format!("{} loses power", node(of)),
+        Action::NodePowerOff(target) => format!("{} loses power", node(target)),
         Action::SiteLoss(site) => {
             let site = &estate.cluster.sites[*site];
-            let witness = (site.has_witness == Some(true)).then(|| "the witness".to_owned());
-            let parts: Vec<String> = site.nodes.iter().map(|of| node(&of)).chain(witness).collect();
+            let witness = (site.hosts_witness_share == Some(true)).then(|| "the witness".to_owned());
+            let parts: Vec<String> = site.nodes.iter().map(|target| node(&target)).chain(witness).collect();
             let together = if parts.len() > 1 { " together" } else { "" };
-            format!("site {} loses power ({}{together})", name(&site.name), list(parts, "and"))
+            format!("site {} loses power ({}{together})", quoted_name(&site.name), join_list(parts, "and"))
         }
-        Action::NodeStop { node: of, how: StopKind::ClusterService } => {
-            format!("you stop the Cluster service on {}", node(of))
+        Action::NodeStop { node: target, how: StopKind::ClusterService } => {
+            format!("you stop the Cluster service on {}", node(target))
         }
-        Action::NodeStop { node: of, .. } => format!("you shut down {}", node(of)),
-        Action::NodeStart { node: of, how: StartKind::ForceQuorum } => {
-            format!("you force quorum on {}", node(of))
+        Action::NodeStop { node: target, .. } => format!("you shut down {}", node(target)),
+        Action::NodeStart { node: target, how: StartKind::ForceQuorum } => {
+            format!("you force quorum on {}", node(target))
         }
-        Action::NodeStart { node: of, .. } => format!("you start {}", node(of)),
-        Action::NodeReboot(of) => format!("you restart {}", node(of)),
+        Action::NodeStart { node: target, .. } => format!("you start {}", node(target)),
+        Action::NodeReboot(target) => format!("you restart {}", node(target)),
         Action::NetworkCut(cut) => format!("{} fails", describe_connection(estate, cut)),
         Action::NetworkHeal(cut) => format!("{} is back", describe_connection(estate, cut)),
         Action::OneWayCut(cut) => format!("{} fails in one direction", describe_connection(estate, cut)),
-        Action::ClusterServiceKill(of) => format!("the Cluster service crashes on {}", node(of)),
+        Action::ClusterServiceKill(target) => format!("the Cluster service crashes on {}", node(target)),
         Action::Interruption { fault, lasts } => {
-            format!("{} for {}", describe_action(estate, fault), lasts.spoken())
+            format!("{} for {}", describe_action(estate, fault), lasts.human_readable())
         }
-        Action::Pause(of) => format!("you pause {}", node(of)),
-        Action::Resume { node: of, .. } => format!("you resume {}", node(of)),
-        Action::Drain { node: of, .. } => format!("you drain {}", node(of)),
+        Action::Pause(target) => format!("you pause {}", node(target)),
+        Action::Resume { node: target, .. } => format!("you resume {}", node(target)),
+        Action::Drain { node: target, .. } => format!("you drain {}", node(target)),
         Action::Clock { time_of_day } => {
             format!("it is {:02}:{:02}", time_of_day.0 / 3_600_000, time_of_day.0 / 60_000 % 60)
         }
         Action::WitnessLoss => "the witness fails".to_owned(),
         Action::WitnessReturn => "the witness is back".to_owned(),
-        Action::ServiceKill(of) => format!("{} crashes", service_name(estate, *of)),
-        Action::Fault(of) => describe_fault(estate, *of),
+        Action::ServiceKill(target) => format!("{} crashes", service_name(estate, *target)),
+        Action::Fault(target) => describe_fault(estate, *target),
         Action::FaultEnds(_) => "the fault ends".to_owned(),
-        Action::OnlineResource(of) => format!("you bring {} online", resource(of)),
-        Action::OnlineGroup(of) => format!("you bring role {} online", role(of)),
-        Action::OfflineResource(of) => format!("you take {} offline", resource(of)),
-        Action::OfflineGroup(of) => format!("you take role {} offline", role(of)),
+        Action::OnlineResource(target) => format!("you bring {} online", resource(target)),
+        Action::OnlineGroup(target) => format!("you bring role {} online", role(target)),
+        Action::OfflineResource(target) => format!("you take {} offline", resource(target)),
+        Action::OfflineGroup(target) => format!("you take role {} offline", role(target)),
         Action::Move { group, to: Some(to) } => format!("you move role {} to {}", role(group), node(to)),
         Action::Move { group, to: None } => format!("you move role {}", role(group)),
-        Action::Fail(of) => format!("{} fails", resource(of)),
-        Action::Restart(of) => format!("you restart {}", resource(of)),
-        Action::RegistryEdit { node: of, .. } => format!("you change the registry of {}", node(of)),
+        Action::Fail(target) => format!("{} fails", resource(target)),
+        Action::Restart(target) => format!("you restart {}", resource(target)),
+        Action::RegistryEdit { node: target, .. } => format!("you change the registry of {}", node(target)),
         Action::FileEdit { file, content } => format!(
             "you {} {}",
             if content.is_some() { "change" } else { "delete" },
-            name(&estate.files[*file].path)
+            quoted_name(&estate.files[*file].path)
         ),
 
-        Action::PackageRun { package, .. } => format!("package {} runs", name(&estate.packages[*package])),
+        Action::PackageRun { package, .. } => {
+            format!("package {} runs", quoted_name(&estate.packages[*package]))
+        }
         Action::Client { client, request: asked } => {
             format!(
                 "client {} tries to {}",
-                host(&estate.clients[*client].name),
+                display_host(&estate.clients[*client].name),
                 describe_request(estate, *asked)
             )
         }
         Action::Set(setting) => {
-            let of = match &setting.of {
+            let target = match &setting.of {
                 Settable::Cluster => "the cluster".to_owned(),
-                Settable::Node(of) => node(of),
-                Settable::Group(of) => role(of),
-                Settable::Resource(of) => resource(of),
+                Settable::Node(target) => node(target),
+                Settable::Group(target) => role(target),
+                Settable::Resource(target) => resource(target),
             };
-            format!("you set {} of {of} to {}", setting.property, host(&setting.value))
+            format!("you set {} of {target} to {}", setting.property, display_host(&setting.value))
         }
         Action::Failover { availability_group, to, allow_data_loss } => {
             let role = role(&estate.resources[*availability_group].group);
@@ -91,18 +93,18 @@ pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {
                 false => format!("you fail {role} over{to}"),
             }
         }
-        Action::ResumeReplica { availability_group, node: of } => {
-            format!("you resume data movement of {} to {}", resource(availability_group), node(of))
+        Action::ResumeReplica { availability_group, node: target } => {
+            format!("you resume data movement of {} to {}", resource(availability_group), node(target))
         }
-        Action::ModifyReplica { availability_group, node: of, change } => {
+        Action::ModifyReplica { availability_group, node: target, change } => {
             format!(
                 "you make the replica of {} on {} {}",
                 resource(availability_group),
-                node(of),
+                node(target),
                 change.key_and_value().1
             )
         }
-        Action::ServiceStart(of) => format!("you start {}", service_name(estate, *of)),
+        Action::ServiceStart(target) => format!("you start {}", service_name(estate, *target)),
         _ => format!("you run `{}`", action.verb().info().name),
     }
 }
@@ -124,7 +126,7 @@ pub(super) fn merge_interruptions(mut steps: &[(SimTime, &Action)]) -> Vec<Actio
 }
 
 /// Returns a suffix that says whether several nodes lose power at once or in turn. Quorum can depend on that.
-pub(super) fn timing_of_losses(steps: &[(SimTime, &Action)]) -> &'static str {
+pub(super) fn describe_loss_timing(steps: &[(SimTime, &Action)]) -> &'static str {
     let are_losses =
         steps.len() > 1 && steps.iter().all(|(_, action)| matches!(action, Action::NodePowerOff(_)));
     match are_losses {
@@ -149,7 +151,7 @@ pub(super) fn describe_sequence(estate: &Estate, mut actions: &[&Action]) -> Str
         ] = actions
             && [second, third] == [node, node]
         {
-            patched.push(wording::node(estate, *node));
+            patched.push(wording::format_node(estate, *node));
             actions = rest;
         }
         phrases.push(match patched.len() {
@@ -158,14 +160,14 @@ pub(super) fn describe_sequence(estate: &Estate, mut actions: &[&Action]) -> Str
                 describe_action(estate, first)
             }
             1 => format!("you patch {}", patched[0]),
-            _ => format!("you patch {} in turn", list(patched, "and")),
+            _ => format!("you patch {} in turn", join_list(patched, "and")),
         });
     }
     if phrases.len() > MAX_PHRASES {
         let more = phrases.split_off(MAX_PHRASES - 1).len();
         phrases.push(format!("{more} more steps follow"));
     }
-    if phrases.is_empty() { "nothing happens".to_owned() } else { list(phrases, "and") }
+    if phrases.is_empty() { "nothing happens".to_owned() } else { join_list(phrases, "and") }
 }
 
 /// Describes a client request, such as "list packages in msdb".
@@ -175,51 +177,53 @@ pub(super) fn describe_request(estate: &Estate, request: Request) -> String {
         RequestAction::Load => "open",
         RequestAction::Save => "save",
     };
-    let what = request
-        .package
-        .map_or("packages".to_owned(), |package| format!("package {}", name(&estate.packages[package])));
-    format!("{verb} {what} in {}", wording::store(request.store))
+    let what = request.package.map_or("packages".to_owned(), |package| {
+        format!("package {}", quoted_name(&estate.packages[package]))
+    });
+    format!("{verb} {what} in {}", wording::package_store_name(request.store))
 }
 
-pub(super) fn describe_connection(estate: &Estate, reach: &Reach) -> String {
-    let network = |network| format!("network {}", name(&estate.cluster.networks[network].name));
+pub(super) fn describe_connection(estate: &Estate, reach: &LinkSelection) -> String {
+    let network = |network| format!("network {}", quoted_name(&estate.cluster.networks[network].name));
     let on = |on: Option<_>| on.map_or("the network".to_owned(), network);
     match *reach {
-        Reach::Everything => on(None),
-        Reach::Network(of) => network(of),
-        Reach::Adapters { node, on: which } => format!("{} of {}", on(which), wording::node(estate, node)),
-        Reach::Between { these, those, on: which } => {
-            format!("{} from {} to {}", on(which), nodes(estate, these), nodes(estate, those))
+        LinkSelection::Everything => on(None),
+        LinkSelection::Network(id) => network(id),
+        LinkSelection::Adapters { node, on: which } => {
+            format!("{} of {}", on(which), wording::format_node(estate, node))
+        }
+        LinkSelection::Between { these, those, on: which } => {
+            format!("{} from {} to {}", on(which), format_nodes(estate, these), format_nodes(estate, those))
         }
     }
 }
 
 fn service_name(estate: &Estate, service: ServiceTarget) -> String {
     match service {
-        ServiceTarget::Resource(resource) => wording::resource(estate, resource),
-        ServiceTarget::Service(of) => format!(
+        ServiceTarget::Resource(resource) => wording::format_resource(estate, resource),
+        ServiceTarget::Service(id) => format!(
             "{} on {}",
-            name(&estate.services[of].name),
-            wording::node(estate, estate.services[of].node)
+            quoted_name(&estate.services[id].name),
+            wording::format_node(estate, estate.services[id].node)
         ),
     }
 }
 
 fn describe_fault(estate: &Estate, fault: Fault) -> String {
-    let resource = |resource| wording::resource(estate, resource);
+    let resource = |resource| wording::format_resource(estate, resource);
     match fault {
-        Fault::ServiceHang(of) => format!("{} hangs", service_name(estate, of)),
+        Fault::ServiceHang(target) => format!("{} hangs", service_name(estate, target)),
         Fault::ClusterServiceHang(node) => {
-            format!("the Cluster service hangs on {}", wording::node(estate, node))
+            format!("the Cluster service hangs on {}", wording::format_node(estate, node))
         }
-        Fault::DllHang(of) => format!("the resource DLL of {} hangs", resource(of)),
+        Fault::DllHang(target) => format!("the resource DLL of {} hangs", resource(target)),
         Fault::DiskPathLoss { disk, node: Some(node) } => {
-            format!("{} loses its path to {}", wording::node(estate, node), resource(disk))
+            format!("{} loses its path to {}", wording::format_node(estate, node), resource(disk))
         }
         Fault::DiskPathLoss { disk, node: None } => format!("all nodes lose {}", resource(disk)),
         Fault::DiskCorrupt(disk) => format!("{} is damaged", resource(disk)),
         Fault::IpConflict(address) => format!("{} has an address conflict", resource(address)),
-        Fault::NodeHang(node) => format!("{} stands still", wording::node(estate, node)),
+        Fault::NodeHang(node) => format!("{} stands still", wording::format_node(estate, node)),
         Fault::DnsLoss => "DNS fails".to_owned(),
         Fault::AdLoss => "no domain controller answers".to_owned(),
     }

@@ -1,60 +1,70 @@
-//! Sentences of `what-if`, `sweep` and `diff` about chains of calls that stop working.
+//! Sentences of `what-if`, `sweep` and `diff` about chains of service calls that stop working.
 
-use callboard_sim::call_chain::ChainChange;
+use callboard_sim::call_chain::ChainRegression;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::verdict::ChainSweep;
+use callboard_sim::verdict::CallChainSweep;
 
 use super::actions::describe_action;
-use super::chains::placement;
-use super::wording::simulated_from;
+use super::chains::describe_placement;
+use super::wording::simulation_disclaimer;
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
-use crate::json::chains::wording::path;
+use crate::json::chains::wording::format_chain_path;
 use crate::json::diff::{ChainDifferenceV1, DiffV1};
-use crate::text::phrases::{agree, argument, list, name};
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::{join_list, quote_argument, quoted_name, singular_or_plural};
 
-const MAX_LISTED: usize = 2;
+const MAX_LISTED_CHAINS: usize = 2;
 
-fn worded(estate: &Estate, change: &ChainChange) -> ChainV1 {
-    ChainV1::without_fixes(estate, &change.route, &change.placement, &change.outcome)
+fn chain_to_json(estate: &Estate, change: &ChainRegression) -> ChainV1 {
+    ChainV1::from_outcome(estate, &change.route, &change.placement, &change.outcome)
 }
 
-/// A clause: `with "Sales" on N2, Anna cannot log on to "Orders"`.
-pub(crate) fn clause(estate: &Estate, change: &ChainChange) -> String {
-    let chain = worded(estate, change);
-    format!("with {}, {}", placement(&chain).unwrap_or_default(), chain.summary.trim_end_matches('.'))
+/// Describes a chain's result after a failover as a clause, such as `with "Sales" on N2, Anna cannot log on
+/// to "Orders"`.
+pub(crate) fn describe_chain_change(estate: &Estate, change: &ChainRegression) -> String {
+    let chain = chain_to_json(estate, change);
+    format!(
+        "with {}, {}",
+        describe_placement(&chain).unwrap_or_default(),
+        chain.summary.trim_end_matches('.')
+    )
 }
 
-fn effect(change: &ChainChange) -> &'static str {
+fn breakage_clause(change: &ChainRegression) -> &'static str {
     if change.outcome.verdict.is_broken() { "a chain of calls breaks" } else { "a chain of calls may break" }
 }
 
-fn advice(file: &str) -> String {
-    format!("Fix the chain before a failover happens: callboard hop {}", argument(file))
+fn fix_chain_advice(file: &str) -> String {
+    format!("Fix the chain before a failover happens: callboard hop {}", quote_argument(file))
 }
 
-/// The effects of a run on chains, as clauses. Adds what to do.
-pub(super) fn effects(
+/// Returns clauses that describe how a run affects chains of service calls, and adds the advice to `answer`.
+pub(super) fn report_chain_changes(
     answer: &mut AnswerV1,
     file: &str,
     estate: &Estate,
-    changes: &[ChainChange],
+    changes: &[ChainRegression],
 ) -> Vec<String> {
     let Some(first) = changes.first() else { return Vec::new() };
-    let mut clauses = vec![format!("{}: {}", effect(first), clause(estate, first))];
-    clauses.extend(worded(estate, first).causes.into_iter().take(1));
+    let mut clauses = vec![format!("{}: {}", breakage_clause(first), describe_chain_change(estate, first))];
+    clauses.extend(chain_to_json(estate, first).causes.into_iter().take(1));
     if let others @ [_, ..] = &changes[1..] {
-        let paths = list(others.iter().map(|change| path(change.route.path())), "and");
+        let paths = join_list(others.iter().map(|change| format_chain_path(change.route.path())), "and");
         clauses.push(format!("the failover also affects {paths}"));
     }
-    answer.to_do.push(advice(file));
+    answer.to_do.push(fix_chain_advice(file));
     clauses
 }
 
-/// Adds the chains that work today and not after a failover.
-pub(super) fn add_to_sweep(answer: &mut AnswerV1, file: &str, estate: &Estate, sweep: &ChainSweep) {
-    for found in sweep.breaks.iter().take(MAX_LISTED) {
+/// Adds to a sweep's answer the chains of service calls that work now but may break after a failover.
+pub(super) fn add_chains_to_sweep(
+    answer: &mut AnswerV1,
+    file: &str,
+    estate: &Estate,
+    sweep: &CallChainSweep,
+) {
+    for found in sweep.breaks.iter().take(MAX_LISTED_CHAINS) {
         let condition = match found.faults.as_slice() {
             [] if sweep.has_untried_faults => "After a failover".to_owned(),
             [] => "After a move or several faults".to_owned(),
@@ -62,41 +72,41 @@ pub(super) fn add_to_sweep(answer: &mut AnswerV1, file: &str, estate: &Estate, s
             [first, others @ ..] => format!(
                 "If {} (or after {})",
                 describe_action(estate, first),
-                plural(others.len(), "other fault")
+                count_with_noun(others.len(), "other fault")
             ),
         };
         answer.sentences.push(format!(
             "{condition}, {}: {}.",
-            effect(&found.change),
-            clause(estate, &found.change)
+            breakage_clause(&found.change),
+            describe_chain_change(estate, &found.change)
         ));
     }
-    if let more @ 1.. = sweep.breaks.len().saturating_sub(MAX_LISTED) {
-        answer.sentences.push(format!("`callboard hop` shows {}.", plural(more, "more such case")));
+    if let more @ 1.. = sweep.breaks.len().saturating_sub(MAX_LISTED_CHAINS) {
+        answer.sentences.push(format!("`callboard hop` shows {}.", count_with_noun(more, "more such case")));
     }
-    answer.to_do.extend((!sweep.breaks.is_empty()).then(|| advice(file)));
+    answer.to_do.extend((!sweep.breaks.is_empty()).then(|| fix_chain_advice(file)));
     answer.unknown.extend(sweep.has_untried_placements.then(|| {
         "whether each chain of calls works on every node; there are too many placements to try".to_owned()
     }));
 }
 
-/// The answer of `diff` for estates of which at least one has no cluster.
+/// Builds the answer of `diff` for two estates of which at least one has no cluster.
 pub(crate) fn diff_without_cluster(diff: &DiffV1) -> AnswerV1 {
     let (a, b) = (&diff.a, &diff.b);
     let mut answer = AnswerV1::new(match diff.settings.is_empty() {
         true => format!("No difference between {a} and {b}."),
         false => format!(
             "{b} has other settings than {a}, and the same results in {}.",
-            plural(diff.compared, "chain")
+            count_with_noun(diff.compared, "chain")
         ),
     });
     answer.sentences.extend(super::diff::describe_settings(&diff.settings));
-    answer.basis = simulated_from("both files");
+    answer.basis = simulation_disclaimer("both files");
     answer
 }
 
-/// Puts the chains whose result differs in front of the answer of `diff`.
-pub(crate) fn add_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
+/// Prepends to the answer of `diff` the chains of service calls whose result differs.
+pub(crate) fn add_chains_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
     const MAX_CHAINS: usize = 5;
     if diff.chains.is_empty() {
         return;
@@ -107,24 +117,31 @@ pub(crate) fn add_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
         "Chains of calls differ between {} and {} in {}, and {worse} {} worse.",
         diff.a,
         diff.b,
-        plural(count, "case"),
-        agree(worse, "is", "are")
+        count_with_noun(count, "case"),
+        singular_or_plural(worse, "is", "are")
     );
-    let lines = diff.chains.iter().take(MAX_CHAINS).map(|chain| format!("- {}", difference(chain)));
+    let lines =
+        diff.chains.iter().take(MAX_CHAINS).map(|chain| format!("- {}", describe_chain_difference(chain)));
     // The first sentence would otherwise say that all results are the same.
     let replaced = usize::from(diff.differences.is_empty());
     answer.sentences.splice(..replaced, std::iter::once(lead).chain(lines));
     if worse > 0 {
-        answer
-            .to_do
-            .insert(0, format!("See why before you make this change: callboard hop {}", argument(&diff.b)));
+        answer.to_do.insert(
+            0,
+            format!("See why before you make this change: callboard hop {}", quote_argument(&diff.b)),
+        );
     }
 }
 
-fn difference(chain: &ChainDifferenceV1) -> String {
-    let owners = chain.placement.iter().flatten().map(|(role, node)| format!("{} on {node}", name(role)));
+fn describe_chain_difference(chain: &ChainDifferenceV1) -> String {
+    let owners =
+        chain.placement.iter().flatten().map(|(role, node)| format!("{} on {node}", quoted_name(role)));
     let place =
-        chain.placement.as_ref().map(|_| format!(", with {}", list(owners, "and"))).unwrap_or_default();
+        chain.placement.as_ref().map(|_| format!(", with {}", join_list(owners, "and"))).unwrap_or_default();
     let [a, b] = [chain.a, chain.b].map(|verdict| verdict.unwrap_or("no such chain").replace('-', " "));
-    format!("{}: {}{place}: {a} -> {b}", chain.direction, path(chain.path.iter().map(String::as_str)))
+    format!(
+        "{}: {}{place}: {a} -> {b}",
+        chain.direction,
+        format_chain_path(chain.path.iter().map(String::as_str))
+    )
 }

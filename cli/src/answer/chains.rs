@@ -1,21 +1,22 @@
-//! The answer of `hop` about chains of calls: the worst chain in full, and the others in a table.
+//! The answer of `hop` about chains of service calls: the worst chain in full, and the others in a table.
 
 use std::collections::BTreeSet;
 
-use callboard_sim::call_chain::{ChainVerdict, MAX_REPAIRED};
+use callboard_sim::call_chain::{ChainVerdict, MAX_FIX_SEARCHES};
 use callboard_validator::files::SHIPPED;
 
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::chains::wording::{identifier, path};
-use crate::json::chains::{ChainHopV1, ChainV1, FixV1};
-use crate::text::phrases::{agree, argument, host, list, name};
+use crate::json::chains::wording::{format_chain_path, truncate_identifier};
+use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
+use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
 
 const MAX_ROWS: usize = 10;
 const MAX_CAUSES: usize = 3;
 const MAX_ALTERNATIVES: usize = 2;
 
-/// The chains that a question is about, the worst first. For a change to the domain, those that it alters.
-pub(crate) fn worst_first(chains: &[ChainV1]) -> Vec<&ChainV1> {
+/// Returns the chains of service calls, sorted with the worst result first. If a change to the domain is
+/// simulated, only the chains that it alters are returned.
+pub(crate) fn rank_worst_first(chains: &[ChainV1]) -> Vec<&ChainV1> {
     let mut ranked: Vec<&ChainV1> =
         chains.iter().filter(|chain| chain.before.as_ref().is_none_or(|before| before.changes)).collect();
     ranked.sort_by_key(|chain| {
@@ -23,7 +24,7 @@ pub(crate) fn worst_first(chains: &[ChainV1]) -> Vec<&ChainV1> {
         (
             was_broken,
             !chain.arrival.is_broken(),
-            chain.arrival.works(),
+            chain.arrival.is_success(),
             chain.causes.is_empty(),
             chain.after_failover,
         )
@@ -31,44 +32,46 @@ pub(crate) fn worst_first(chains: &[ChainV1]) -> Vec<&ChainV1> {
     ranked
 }
 
-/// `change` names the change to the domain that was asked about, such as "With NTLM blocked".
-pub(crate) fn of(file: &str, chains: &[ChainV1], change: Option<&str>) -> AnswerV1 {
-    let ranked = worst_first(chains);
-    let lead = change.map_or_else(|| overview(chains), |change| Some(effect_of_change(change, chains)));
+/// Builds the answer of `hop` for chains of service calls. `change` names the simulated change to the domain,
+/// if any, such as "With NTLM blocked".
+pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>) -> AnswerV1 {
+    let ranked = rank_worst_first(chains);
+    let lead = change
+        .map_or_else(|| overview_sentence(chains), |change| Some(describe_domain_change(change, chains)));
     let mut answer = AnswerV1 { sentences: Vec::from_iter(lead), ..AnswerV1::new(String::new()) };
     answer.basis = format!("Simulated from {file}; nothing was changed.");
     if let Some(name) = file.strip_prefix(SHIPPED) {
         let short = name.rsplit('/').next().unwrap_or(name).trim_end_matches(".toml");
         answer.basis = format!(
             "This is an example. To put in your own names: callboard explain {} --output my.toml",
-            argument(&format!("{SHIPPED}{short}"))
+            quote_argument(&format!("{SHIPPED}{short}"))
         );
     }
     let Some(worst) = ranked.first() else { return answer };
     if !worst.causes.is_empty() || ranked.len() == 1 {
-        answer.sentences.push(summary(worst));
+        answer.sentences.push(chain_summary(worst));
         answer.sentences.extend(worst.causes.iter().take(MAX_CAUSES).cloned());
     }
-    answer.sentences.extend(remark_on_ntlm(&ranked).filter(|_| change.is_none()));
-    answer.to_do = to_do(worst);
+    answer.sentences.extend(ntlm_note(&ranked).filter(|_| change.is_none()));
+    answer.to_do = fix_advice(worst);
     answer.table = if ranked.len() == 1 { hop_table(worst) } else { chain_table(&ranked) };
     let assumed: BTreeSet<&String> = ranked.iter().flat_map(|chain| &chain.assumed).collect();
     answer.assumed = assumed.into_iter().cloned().collect();
     answer
 }
 
-/// The number of distinct chains, whatever their placements, for which `holds` is true in some placement.
-fn count(chains: &[ChainV1], holds: impl Fn(&ChainV1) -> bool) -> usize {
-    chains.chunk_by(|_, next| next.after_failover).filter(|results| results.iter().any(&holds)).count()
+/// Counts the distinct chains for which `predicate` is true in at least one placement of their roles.
+fn count_chains(chains: &[ChainV1], predicate: impl Fn(&ChainV1) -> bool) -> usize {
+    chains.chunk_by(|_, next| next.after_failover).filter(|results| results.iter().any(&predicate)).count()
 }
 
-fn overview(chains: &[ChainV1]) -> Option<String> {
-    let total = count(chains, |_| true);
-    let now = count(chains, |chain| chain.arrival.is_broken() && !chain.after_failover);
-    let later = count(chains, |chain| chain.arrival.is_broken()) - now;
-    let unknown = count(chains, |chain| chain.arrival == ChainVerdict::Unknown);
+fn overview_sentence(chains: &[ChainV1]) -> Option<String> {
+    let total = count_chains(chains, |_| true);
+    let now = count_chains(chains, |chain| chain.arrival.is_broken() && !chain.after_failover);
+    let later = count_chains(chains, |chain| chain.arrival.is_broken()) - now;
+    let unknown = count_chains(chains, |chain| chain.arrival == ChainVerdict::Unknown);
     if total == 1 {
-        let worsens = chains[0].arrival.works() && later + unknown > 0;
+        let worsens = chains[0].arrival.is_success() && later + unknown > 0;
         let lead = chains[0].summary.trim_end_matches('.');
         return match (worsens, chains.len() > 1 && now + later + unknown == 0) {
             (true, _) => Some(format!("{lead} today, but not on every node.")),
@@ -77,9 +80,9 @@ fn overview(chains: &[ChainV1]) -> Option<String> {
         };
     }
     let parts = [
-        (now, agree(now, "is broken", "are broken")),
-        (later, agree(later, "breaks after a failover", "break after a failover")),
-        (unknown, agree(unknown, "has an unknown result", "have an unknown result")),
+        (now, singular_or_plural(now, "is broken", "are broken")),
+        (later, singular_or_plural(later, "breaks after a failover", "break after a failover")),
+        (unknown, singular_or_plural(unknown, "has an unknown result", "have an unknown result")),
     ];
     let mut parts = parts.into_iter().filter(|(count, _)| *count > 0);
     let Some((first, state)) = parts.next() else {
@@ -90,70 +93,84 @@ fn overview(chains: &[ChainV1]) -> Option<String> {
         });
     };
     let parts = parts.map(|(count, state)| format!("{count} {state}"));
-    Some(format!("{}.", list([format!("{first} of {total} chains {state}")].into_iter().chain(parts), "and")))
+    Some(format!(
+        "{}.",
+        join_list([format!("{first} of {total} chains {state}")].into_iter().chain(parts), "and")
+    ))
 }
 
-fn effect_of_change(change: &str, chains: &[ChainV1]) -> String {
+fn describe_domain_change(change: &str, chains: &[ChainV1]) -> String {
     let worked = |chain: &ChainV1| chain.before.as_ref().is_some_and(|before| !before.arrival.is_broken());
-    let stops = count(chains, |chain| worked(chain) && chain.arrival.is_broken());
-    let already = count(chains, |chain| !worked(chain) && chain.arrival.is_broken());
-    let effect = match (stops, count(chains, |_| true)) {
+    let stops = count_chains(chains, |chain| worked(chain) && chain.arrival.is_broken());
+    let already = count_chains(chains, |chain| !worked(chain) && chain.arrival.is_broken());
+    let effect = match (stops, count_chains(chains, |_| true)) {
         (0, _) => format!("{change}, no chain stops working."),
         (_, 1) => format!("{change}, the chain stops working."),
         (_, total) => {
-            format!("{change}, {stops} of {total} chains {} working.", agree(stops, "stops", "stop"))
+            format!(
+                "{change}, {stops} of {total} chains {} working.",
+                singular_or_plural(stops, "stops", "stop")
+            )
         }
     };
     match already {
         0 => effect,
-        _ => format!("{effect} {already} {} broken already.", agree(already, "is", "are")),
+        _ => format!("{effect} {already} {} broken already.", singular_or_plural(already, "is", "are")),
     }
 }
 
-/// The result of a chain, with the placement if it takes a failover.
-pub(crate) fn summary(chain: &ChainV1) -> String {
-    match placement(chain).filter(|_| chain.after_failover) {
+/// Returns the sentence with a chain's result, preceded by the owner nodes if the result occurs only after a
+/// failover.
+pub(crate) fn chain_summary(chain: &ChainV1) -> String {
+    match describe_placement(chain).filter(|_| chain.after_failover) {
         Some(placement) => format!("With {placement}, {}", chain.summary),
         None => chain.summary.clone(),
     }
 }
 
-/// `"Sales" on N2`.
-pub(crate) fn placement(chain: &ChainV1) -> Option<String> {
+/// Describes the owner nodes of a chain's roles, such as `"Sales" on N2`; `None` if the chain has no
+/// placement.
+pub(crate) fn describe_placement(chain: &ChainV1) -> Option<String> {
     let owners = chain.placement.as_ref()?.iter();
-    Some(list(owners.map(|(role, node)| format!("{} on {}", name(role), host(node))), "and"))
-}
-
-/// NTLM is silent where it works, so it is pointed out (`chains:C-04`).
-fn remark_on_ntlm(ranked: &[&ChainV1]) -> Option<String> {
-    let hops = ranked.iter().filter(|_| ranked[0].arrival.works()).flat_map(|chain| &chain.hops);
-    let hop = hops.into_iter().find(|hop| hop.protocol == "ntlm" && !hop.local)?;
-    Some(format!(
-        "The call to {} uses NTLM, not Kerberos. `--ntlm blocked` shows why, and how to change that.",
-        name(&hop.to)
+    Some(join_list(
+        owners.map(|(role, node)| format!("{} on {}", quoted_name(role), display_host(node))),
+        "and",
     ))
 }
 
-fn to_do(chain: &ChainV1) -> Vec<String> {
+/// Returns a note if all chains work but a remote call uses NTLM, which would otherwise go unnoticed
+/// (`chains:C-04`).
+fn ntlm_note(ranked: &[&ChainV1]) -> Option<String> {
+    let hops = ranked.iter().filter(|_| ranked[0].arrival.is_success()).flat_map(|chain| &chain.hops);
+    let hop = hops.into_iter().find(|hop| hop.protocol == "ntlm" && !hop.local)?;
+    Some(format!(
+        "The call to {} uses NTLM, not Kerberos. `--ntlm blocked` shows why, and how to change that.",
+        quoted_name(&hop.to)
+    ))
+}
+
+fn fix_advice(chain: &ChainV1) -> Vec<String> {
     if chain.fixes_omitted {
         return vec![format!(
-            "Fixes are searched for {MAX_REPAIRED} chains at most. Choose with --client and --target."
+            "Fixes are searched for {MAX_FIX_SEARCHES} chains at most. Choose with --client and --target."
         )];
     }
     let Some((first, others)) = chain.fixes.split_first() else { return Vec::new() };
-    let mut lines = fix_in_full(chain, first);
-    lines.extend(others.iter().take(MAX_ALTERNATIVES).map(|fix| alternative(chain, first, fix)));
+    let mut lines = describe_fix(chain, first);
+    lines.extend(others.iter().take(MAX_ALTERNATIVES).map(|fix| describe_alternative_fix(chain, first, fix)));
     lines
 }
 
-/// The advice for an answer below which all fixes are printed; `None` if the worst chain has none.
-pub(crate) fn reference_to_fixes(chains: &[ChainV1]) -> Option<String> {
-    let worst = *worst_first(chains).first().filter(|worst| !worst.fixes.is_empty())?;
-    Some(format!("Apply Fix 1 for {}, below.", path(worst.path.iter().map(String::as_str))))
+/// Returns the advice that points to the list of fixes printed below the answer; `None` if the worst chain
+/// has no fix.
+pub(crate) fn see_fixes_advice(chains: &[ChainV1]) -> Option<String> {
+    let worst = *rank_worst_first(chains).first().filter(|worst| !worst.fixes.is_empty())?;
+    Some(format!("Apply Fix 1 for {}, below.", format_chain_path(worst.path.iter().map(String::as_str))))
 }
 
-/// A further fix in one line, without the steps at its start that it shares with the first.
-fn alternative(chain: &ChainV1, first: &FixV1, fix: &FixV1) -> String {
+/// Describes an alternative fix in one line. If it replaces only the last step of the first fix, the shared
+/// steps are omitted.
+fn describe_alternative_fix(chain: &ChainV1, first: &ChainFixV1, fix: &ChainFixV1) -> String {
     let shared =
         first.steps.iter().zip(&fix.steps).take_while(|(one, other)| one.change == other.change).count();
     let replaces_last = shared > 0 && shared + 1 == first.steps.len() && shared < fix.steps.len();
@@ -163,7 +180,7 @@ fn alternative(chain: &ChainV1, first: &FixV1, fix: &FixV1) -> String {
         if fix.weakens_security { " (weakens security)" } else { "" }
     );
     let steps = fix.steps[if replaces_last { shared } else { 0 }..].iter().map(|step| step.change.clone());
-    let arrival = (fix.arrives_as != first.arrives_as).then(|| arrival(chain, fix));
+    let arrival = (fix.arrives_as != first.arrives_as).then(|| describe_fixed_identity(chain, fix));
     let breaks = fix.cautions.last().filter(|_| !fix.breaks.is_empty()).cloned();
     for sentence in steps.chain(arrival).chain(breaks) {
         line.extend([" ", &sentence]);
@@ -171,19 +188,26 @@ fn alternative(chain: &ChainV1, first: &FixV1, fix: &FixV1) -> String {
     line
 }
 
-/// Each step with its commands, then the simulated result and what to mind.
-pub(crate) fn fix_in_full(chain: &ChainV1, fix: &FixV1) -> Vec<String> {
+/// Returns the lines that describe a fix: each step with its commands, then the simulated result and the
+/// warnings.
+pub(crate) fn describe_fix(chain: &ChainV1, fix: &ChainFixV1) -> Vec<String> {
     let steps = fix.steps.iter().flat_map(|step| std::iter::once(&step.change).chain(&step.commands));
-    let closing = fix.afterwards.iter().cloned().chain([arrival(chain, fix)]).collect::<Vec<_>>().join(" ");
+    let closing = fix
+        .afterwards
+        .iter()
+        .cloned()
+        .chain([describe_fixed_identity(chain, fix)])
+        .collect::<Vec<_>>()
+        .join(" ");
     steps.cloned().chain([closing]).chain(fix.cautions.iter().cloned()).collect()
 }
 
-fn arrival(chain: &ChainV1, fix: &FixV1) -> String {
+fn describe_fixed_identity(chain: &ChainV1, fix: &ChainFixV1) -> String {
     let account = match fix.verdict == ChainVerdict::AsStoredLogin.name() {
         true => "the stored login".to_owned(),
-        false => identifier(fix.arrives_as.as_deref().unwrap_or_default()),
+        false => truncate_identifier(fix.arrives_as.as_deref().unwrap_or_default()),
     };
-    format!("Simulated: {} then arrives as {account}.", host(&chain.path[0]))
+    format!("Simulated: {} then arrives as {account}.", display_host(&chain.path[0]))
 }
 
 pub(crate) fn hop_table(chain: &ChainV1) -> TableV1 {
@@ -193,7 +217,7 @@ pub(crate) fn hop_table(chain: &ChainV1) -> TableV1 {
         let has_no_session = chain.opens_no_session && chain.failing_hop == Some(index + 1);
         let arrives_as = match (&hop.arrives_as, chain.arrival) {
             _ if has_no_session => "no session".to_owned(),
-            (Some(account), _) => short_arrival(account),
+            (Some(account), _) => short_account_name(account),
             (None, ChainVerdict::Unknown) => "unknown".to_owned(),
             (None, _) if is_reached => "refused".to_owned(),
             (None, _) => "not reached".to_owned(),
@@ -208,9 +232,9 @@ pub(crate) fn hop_table(chain: &ChainV1) -> TableV1 {
         };
         vec![
             (index + 1).to_string(),
-            format!("{} on {}", host(&hop.from), host(&hop.from_computer)),
-            format!("{} on {}", host(&hop.to), host(&hop.to_computer)),
-            hop.spn.as_deref().map_or_else(|| "-".to_owned(), identifier),
+            format!("{} on {}", display_host(&hop.from), display_host(&hop.from_computer)),
+            format!("{} on {}", display_host(&hop.to), display_host(&hop.to_computer)),
+            hop.spn.as_deref().map_or_else(|| "-".to_owned(), truncate_identifier),
             protocol.to_owned(),
             arrives_as,
         ]
@@ -230,16 +254,20 @@ fn chain_table(ranked: &[&ChainV1]) -> TableV1 {
                 .hops
                 .last()
                 .and_then(|hop| hop.arrives_as.as_deref())
-                .map_or_else(|| "unknown".to_owned(), short_arrival),
+                .map_or_else(|| "unknown".to_owned(), short_account_name),
         };
-        let roles = has_roles.then(|| placement(chain).unwrap_or_else(|| "-".to_owned()));
-        [path(chain.path.iter().map(String::as_str))].into_iter().chain(roles).chain([result]).collect()
+        let roles = has_roles.then(|| describe_placement(chain).unwrap_or_else(|| "-".to_owned()));
+        [format_chain_path(chain.path.iter().map(String::as_str))]
+            .into_iter()
+            .chain(roles)
+            .chain([result])
+            .collect()
     };
     let columns: &[&str] =
         if has_roles { &["CHAIN", "WITH", "ARRIVES AS"] } else { &["CHAIN", "ARRIVES AS"] };
     TableV1::of(columns, ranked.iter().map(row).collect(), MAX_ROWS)
 }
 
-fn short_arrival(account: &str) -> String {
-    identifier(account.strip_prefix(r"NT AUTHORITY\").unwrap_or(account))
+fn short_account_name(account: &str) -> String {
+    truncate_identifier(account.strip_prefix(r"NT AUTHORITY\").unwrap_or(account))
 }

@@ -3,15 +3,15 @@
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::Measured;
 
-use super::wording::{simulated_from, yes_or_no};
+use super::wording::{format_access_verdict, simulation_disclaimer};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::comparison::table::Column;
 use crate::json::comparison::{CellV1, ColumnsV1, ComparisonV1, ValueV1};
-use crate::text::phrases::{duration, list, name};
+use crate::text::phrases::{display_duration, join_list, quoted_name};
 
-/// The heading of each table row, and the phrase for the layout that does best in it. The last row exists
-/// only in the answer.
-const ROWS: [(&str, &str); 6] = [
+/// The heading of each row of the `compare` table, and the phrase for the SSIS placement that does best in
+/// it. The last row is not in the JSON result.
+const COMPARISON_ROWS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
@@ -26,20 +26,20 @@ const ROWS: [(&str, &str); 6] = [
 /// The text of a table cell, and its score if it can be ranked. A lower score is better.
 type RankedCell = (String, Option<u64>);
 
-pub(crate) fn of(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1 {
+pub(crate) fn comparison_answer(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1 {
     let mut rows: Vec<Vec<RankedCell>> =
         result.rows.iter().map(|row| row.cells.named().map(|(_, one)| ranked_cell(one)).collect()).collect();
-    rows.push(columns.named().map(|(_, column)| sql_outage(&column.measured)).collect());
+    rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
     let mut answer = AnswerV1::new(String::new());
     answer.table = TableV1::of(
         &[""],
         rows.iter()
-            .zip(ROWS)
+            .zip(COMPARISON_ROWS)
             .map(|(cells, (heading, _))| {
                 [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
             })
             .collect(),
-        ROWS.len(),
+        COMPARISON_ROWS.len(),
     );
     answer.sentences.clear();
     for (at, (_, estate)) in result.estates.named().enumerate() {
@@ -52,16 +52,16 @@ pub(crate) fn of(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1
             let ranks = || cells.iter().filter_map(|(_, rank)| *rank);
             cells[at].1 == ranks().min() && ranks().min() != ranks().max()
         };
-        let strengths = list(
+        let strengths = join_list(
             rows.iter()
-                .zip(ROWS)
+                .zip(COMPARISON_ROWS)
                 .filter(|(cells, _)| is_best(cells))
                 .map(|(_, (_, strength))| strength.to_owned()),
             "and",
         );
         answer.sentences.push(format!(
             "With SSIS {place} ({}), {}.",
-            name(&estate.name),
+            quoted_name(&estate.name),
             if strengths.is_empty() { "nothing in this table is better" } else { &strengths }
         ));
         answer.table.columns.push(heading.to_owned());
@@ -79,18 +79,22 @@ pub(crate) fn of(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1
         .collect();
     answer.assumed.sort();
     answer.assumed.dedup();
-    answer.basis =
-        simulated_from(&list(result.estates.named().map(|(_, estate)| estate.path.clone()), "and"));
+    answer.basis = simulation_disclaimer(&join_list(
+        result.estates.named().map(|(_, estate)| estate.path.clone()),
+        "and",
+    ));
     answer
 }
 
 fn ranked_cell(cell: &CellV1) -> RankedCell {
     let (text, rank) = match (&cell.value, cell.unit) {
-        (ValueV1::Word(verdict), "verdict") => (yes_or_no(verdict), Some(u64::from(verdict != "allowed"))),
+        (ValueV1::Word(verdict), "verdict") => {
+            (format_access_verdict(verdict), Some(u64::from(verdict != "allowed")))
+        }
         (ValueV1::Word(word), _) => (word.replace('-', " "), None),
         (ValueV1::Number(number), unit) => (
             match (*number, unit) {
-                (ms, "ms") => duration(Millis(ms)),
+                (ms, "ms") => display_duration(Millis(ms)),
                 (0, _) => "none".to_owned(),
                 (bytes @ ..1_048_576, "bytes") => format!("{} KB", bytes.div_ceil(1024)),
                 (bytes, "bytes") => format!("{:.1} MB", bytes as f64 / 1_048_576.0),
@@ -103,10 +107,10 @@ fn ranked_cell(cell: &CellV1) -> RankedCell {
     if cell.assumed && cell.unit != "ms" { (text + " (assumed)", None) } else { (text, rank) }
 }
 
-fn sql_outage(measured: &Measured) -> RankedCell {
+fn sql_outage_cell(measured: &Measured) -> RankedCell {
     let moves = measured.moves.iter().flatten().filter(|one| one.refused.is_none());
     moves
-        .map(|one| one.sql_down)
+        .map(|assessed_move| assessed_move.sql_down)
         .max()
-        .map_or(("does not move".to_owned(), None), |time| (duration(time), Some(time.0)))
+        .map_or(("does not move".to_owned(), None), |time| (display_duration(time), Some(time.0)))
 }

@@ -6,57 +6,60 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::ssis;
-use callboard_sim::verdict::{Unread, lacks_quorum, unread_facts};
+use callboard_sim::verdict::{UnreadSetting, lacks_quorum, unread_facts};
 use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 
-use super::wording::{configuration, resource};
+use super::wording::{describe_wrong_configuration, format_resource};
 use super::{unknown, validation};
 use crate::json::answer::AnswerV1;
-use crate::text::phrases::{agree, list};
+use crate::text::phrases::{join_list, singular_or_plural};
 
-const NO_QUORUM: &str =
+const NO_QUORUM_MESSAGE: &str =
     "The cluster is down before anything fails: the nodes that the estate states as running have no quorum.";
 
-/// Sentences for everything that does not work before anything fails.
-pub(crate) fn existing_problems(estate: &Estate, start: &World) -> Vec<String> {
+/// Returns a sentence for each problem that the cluster has before any fault: no quorum, or services that are
+/// offline or wrongly configured.
+pub(crate) fn describe_existing_problems(estate: &Estate, start: &World) -> Vec<String> {
     let mut answer = AnswerV1::default();
-    answer.sentences.extend(lacks_quorum(estate).then(|| NO_QUORUM.to_owned()));
-    add_problems(&mut answer, estate, start, &|_| true);
+    answer.sentences.extend(lacks_quorum(estate).then(|| NO_QUORUM_MESSAGE.to_owned()));
+    add_service_problems(&mut answer, estate, start, &|_| true);
     answer.sentences
 }
 
 /// Adds the estate's validation errors, its missing facts, and the services that do not work in its initial
 /// state.
 pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
-    add_problems_with(answer, path, estate, report, &unread_facts(estate));
+    add_problems_and_facts(answer, path, estate, report, &unread_facts(estate));
 }
 
-/// Like [`add_problems_of_estate`], for a command that has already determined which missing facts matter.
-pub(crate) fn add_problems_with(
+/// Adds an estate's validation errors, the missing facts in `unread`, and the services that do not work in
+/// its initial state.
+pub(crate) fn add_problems_and_facts(
     answer: &mut AnswerV1,
     path: &str,
     estate: &Estate,
     report: &Report,
-    unread: &[Unread],
+    unread: &[UnreadSetting],
 ) {
     if lacks_quorum(estate) {
-        answer.sentences.insert(0, NO_QUORUM.to_owned());
+        answer.sentences.insert(0, NO_QUORUM_MESSAGE.to_owned());
     }
-    let world = World::new(&Scenario::of_nothing(estate.clone()));
-    add_problems(answer, estate, &world, &|_| true);
+    let world = World::new(&Scenario::without_script(estate.clone()));
+    add_service_problems(answer, estate, &world, &|_| true);
     for service in estate.intended.iter().map(|intended| intended.resource) {
         answer.unknown.extend(
-            ssis::gap_on_any_owner(estate, &world, service)
-                .map(|gap| unknown::configuration(estate, service, gap)),
+            ssis::missing_information_on_any_owner(estate, &world, service)
+                .map(|gap| unknown::describe_unknown_configuration(estate, service, gap)),
         );
     }
-    unknown::add(answer, estate, unread);
-    validation::add_unsimulated(answer, &report.findings);
+    unknown::list_missing_facts(answer, estate, unread);
+    validation::add_unsimulated_problem(answer, &report.findings);
     add_errors_of_estate(answer, path, estate, report);
 }
 
-/// Adds only the errors that validation found. The estate need not have a cluster.
+/// Adds the first validation error of an estate to an answer, with the advice to run `validate`. The estate
+/// need not have a cluster.
 pub(crate) fn add_errors_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
     validation::add_first_error(answer, estate, &report.findings, &|_| true);
     validation::advise_validate(answer, path, &report.findings);
@@ -64,7 +67,7 @@ pub(crate) fn add_errors_of_estate(answer: &mut AnswerV1, path: &str, estate: &E
 
 /// Returns the estate's existing problems as sentences without file paths, for results that are merged on
 /// another computer.
-pub(crate) fn caveats(estate: &Estate, report: &Report) -> Vec<String> {
+pub(crate) fn estate_caveats(estate: &Estate, report: &Report) -> Vec<String> {
     const MAX_UNKNOWN_FACTS: usize = 3;
     let mut answer = AnswerV1::default();
     add_problems_of_estate(&mut answer, "", estate, report);
@@ -84,7 +87,7 @@ pub(crate) fn caveats(estate: &Estate, report: &Report) -> Vec<String> {
 
 /// Adds the services that are offline or wrongly configured in `world`, limited to those that `is_unreported`
 /// accepts.
-pub(super) fn add_problems(
+pub(super) fn add_service_problems(
     answer: &mut AnswerV1,
     estate: &Estate,
     world: &World,
@@ -95,17 +98,17 @@ pub(super) fn add_problems(
     {
         answer.sentences.push(format!(
             "{} already runs with the wrong configuration: {}.",
-            resource(estate, service),
-            configuration(effective.name())
+            format_resource(estate, service),
+            describe_wrong_configuration(effective.name())
         ));
     }
     let services = estate.groups.ids().flat_map(|role| impact::services(estate, role));
     let offline: Vec<String> = services
-        .filter(|one| !world.serving(estate, *one) && is_unreported(*one))
-        .map(|one| resource(estate, one))
+        .filter(|service_id| !world.serving(estate, *service_id) && is_unreported(*service_id))
+        .map(|service| format_resource(estate, service))
         .collect();
     if !offline.is_empty() {
-        let verb = agree(offline.len(), "is", "are");
-        answer.sentences.push(format!("{} {verb} offline from the start.", list(offline, "and")));
+        let verb = singular_or_plural(offline.len(), "is", "are");
+        answer.sentences.push(format!("{} {verb} offline from the start.", join_list(offline, "and")));
     }
 }

@@ -3,214 +3,246 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
 use callboard_sim::model::object::Object;
-use callboard_sim::verdict::{FailedOrder, OfflineCause, OrderCause, OrderFailure, ResourceFailure};
+use callboard_sim::verdict::{
+    CommandFailure, CommandFailureCause, FailedCommand, OfflineCause, ResourceFailure,
+};
 use callboard_sim::world::reason::Reason;
 
 use super::availability::recovery;
-use super::wording::{node, nodes, resource, role};
-use crate::text::phrases::{agree, duration, list};
+use super::wording::{format_node, format_nodes, format_resource, format_role};
+use crate::text::phrases::{display_duration, join_list, singular_or_plural};
 
-pub(super) fn failure(estate: &Estate, failure: &ResourceFailure) -> String {
+pub(super) fn describe_resource_failure(estate: &Estate, failure: &ResourceFailure) -> String {
     format!(
         "{} fails on {} ({})",
-        resource(estate, failure.resource),
-        node(estate, failure.node),
+        format_resource(estate, failure.resource),
+        format_node(estate, failure.node),
         failure.reason
     )
 }
 
 /// Returns the availability group in a role. SQL Server manages its possible owners, so advice must never
 /// suggest changing them.
-pub(super) fn availability_group(estate: &Estate, role: GroupId) -> Option<ResourceId> {
-    estate.groups[role].resources.iter().copied().find(|one| estate.resources[*one].is_availability_group())
+pub(super) fn availability_group_of_role(estate: &Estate, role: GroupId) -> Option<ResourceId> {
+    estate.groups[role]
+        .resources
+        .iter()
+        .copied()
+        .find(|resource_id| estate.resources[*resource_id].is_availability_group())
 }
 
 /// Describes why an administrator's action failed, and returns the advice if there is any.
-pub(super) fn explain_failed_action(estate: &Estate, order: &FailedOrder) -> (String, Option<String>) {
+pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<String>) {
     let what = match (order.failure, &order.cause) {
-        (OrderFailure::Refused(..), Some(OrderCause::NotAPossibleOwner(..))) => {
+        (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
             "the cluster refuses".to_owned()
         }
-        (OrderFailure::Refused(verb, _), _) => format!("the cluster refuses `{}`", verb.info().name),
-        (OrderFailure::DrainFailed(one), _) => {
-            format!("the drain fails: role {} can't move", role(estate, one))
+        (CommandFailure::Refused(verb, _), _) => format!("the cluster refuses `{}`", verb.info().name),
+        (CommandFailure::DrainFailed(one), _) => {
+            format!("the drain fails: role {} can't move", format_role(estate, one))
         }
-        (OrderFailure::NotOnlineOn(one, on), _) => {
-            format!("role {} does not come online on {}", role(estate, one), node(estate, on))
+        (CommandFailure::NotOnlineOn(one, on), _) => {
+            format!("role {} does not come online on {}", format_role(estate, one), format_node(estate, on))
         }
-        (OrderFailure::DoesNotStay(one, on), _) => {
-            format!("role {} does not stay on {}", role(estate, one), node(estate, on))
+        (CommandFailure::DoesNotStay(one, on), _) => {
+            format!("role {} does not stay on {}", format_role(estate, one), format_node(estate, on))
         }
-        (OrderFailure::RoleNotOnline(one), _) => format!("role {} does not come online", role(estate, one)),
-        (OrderFailure::ResourceNotOnline(one), _) => {
-            format!("{} does not come online", resource(estate, one))
+        (CommandFailure::RoleNotOnline(one), _) => {
+            format!("role {} does not come online", format_role(estate, one))
         }
-        (OrderFailure::DoesNotJoin(one), _) => format!("{} does not join the cluster", node(estate, one)),
+        (CommandFailure::ResourceNotOnline(one), _) => {
+            format!("{} does not come online", format_resource(estate, one))
+        }
+        (CommandFailure::DoesNotJoin(one), _) => {
+            format!("{} does not join the cluster", format_node(estate, one))
+        }
     };
     let Some(cause) = &order.cause else { return (what, None) };
-    if let OrderCause::Replicas(refusal) = cause {
+    if let CommandFailureCause::Replicas(refusal) = cause {
         return recovery::explain_failed_action(estate, order.failure, refusal, &what);
     }
     let group = match order.failure {
-        OrderFailure::Refused(_, Object::Group(one)) | OrderFailure::DrainFailed(one) => {
-            availability_group(estate, one)
+        CommandFailure::Refused(_, Object::Group(one)) | CommandFailure::DrainFailed(one) => {
+            availability_group_of_role(estate, one)
         }
         _ => None,
     };
     let to_do = match (cause, order.failure) {
-        (OrderCause::NotAPossibleOwner(..), _)
-        | (OrderCause::Recorded(Reason::NoEligibleNode | Reason::TargetNotEligible), _)
+        (CommandFailureCause::NotAPossibleOwner(..), _)
+        | (CommandFailureCause::Recorded(Reason::NoEligibleNode | Reason::TargetNotEligible), _)
             if group.is_some() =>
         {
-            group.map(|group| recovery::fail_over_instead(estate, group))
+            group.map(|group| recovery::sql_failover_advice(estate, group))
         }
-        (OrderCause::NotAPossibleOwner(to, _), _) => Some(format!(
+        (CommandFailureCause::NotAPossibleOwner(to, _), _) => Some(format!(
             "Choose another node, or prepare {} and make it a possible owner.",
-            node(estate, *to)
+            format_node(estate, *to)
         )),
-        (OrderCause::CandidatesPaused(paused), _) => {
-            Some(format!("First resume {}: a paused node takes no roles.", nodes(estate, *paused)))
+        (CommandFailureCause::CandidatesPaused(paused), _) => {
+            Some(format!("First resume {}: a paused node takes no roles.", format_nodes(estate, *paused)))
         }
-        (OrderCause::AntiAffinity, OrderFailure::DrainFailed(one)) => Some(format!(
+        (CommandFailureCause::AntiAffinity, CommandFailure::DrainFailed(one)) => Some(format!(
             "Plan for the downtime of {}, or set ClusterEnforcedAntiAffinity to 0 first.",
-            role(estate, one)
+            format_role(estate, one)
         )),
-        (_, OrderFailure::DrainFailed(one)) => Some(format!(
+        (_, CommandFailure::DrainFailed(one)) => Some(format!(
             "Make sure that {} can move to another node, or plan for its downtime.",
-            role(estate, one)
+            format_role(estate, one)
         )),
-        (OrderCause::Failure(failed), OrderFailure::DoesNotStay(..)) => Some(format!(
+        (CommandFailureCause::Failure(failed), CommandFailure::DoesNotStay(..)) => Some(format!(
             "Remove what makes {} fail on {}: a real failover would fail there too.",
-            resource(estate, failed.resource),
-            node(estate, failed.node)
+            format_resource(estate, failed.resource),
+            format_node(estate, failed.node)
         )),
         _ => None,
     };
-    (format!("{what}, because {}", order_cause(estate, cause)), to_do)
+    (format!("{what}, because {}", describe_action_failure(estate, cause)), to_do)
 }
 
-fn order_cause(estate: &Estate, cause: &OrderCause) -> String {
+fn describe_action_failure(estate: &Estate, cause: &CommandFailureCause) -> String {
     match cause {
-        OrderCause::Recorded(reason) => reason.to_string(),
-        OrderCause::NotAPossibleOwner(to, barred) => format!(
+        CommandFailureCause::Recorded(reason) => reason.to_string(),
+        CommandFailureCause::NotAPossibleOwner(to, barred) => format!(
             "{} is not a possible owner of {}",
-            node(estate, *to),
-            list(barred.iter().map(|one| resource(estate, *one)), "and")
+            format_node(estate, *to),
+            join_list(barred.iter().map(|resource_id| format_resource(estate, *resource_id)), "and")
         ),
-        OrderCause::CandidatesPaused(paused) => {
-            format!("{} {} paused", nodes(estate, *paused), agree(paused.len() as usize, "is", "are"))
+        CommandFailureCause::CandidatesPaused(paused) => {
+            format!(
+                "{} {} paused",
+                format_nodes(estate, *paused),
+                singular_or_plural(paused.len() as usize, "is", "are")
+            )
         }
-        OrderCause::AntiAffinity => {
+        CommandFailureCause::AntiAffinity => {
             "enforced anti-affinity keeps it apart from a role on each other node".to_owned()
         }
-        OrderCause::Failure(failed) => failure(estate, failed),
-        OrderCause::Replicas(_) => "no replica can take the role".to_owned(),
-        OrderCause::State(because) => because.text.clone(),
+        CommandFailureCause::Failure(failed) => describe_resource_failure(estate, failed),
+        CommandFailureCause::Replicas(_) => "no replica can take the role".to_owned(),
+        CommandFailureCause::State(because) => because.text.clone(),
     }
 }
 
-/// Returns why a role stays offline, and the advice. `gone` has the nodes that were lost during the run.
+/// Returns why a role stays offline, and the advice. `lost_nodes` has the nodes that were lost during the
+/// run.
 pub(super) fn explain_offline_role(
     estate: &Estate,
     id: GroupId,
     cause: &OfflineCause,
-    gone: NodeSet,
+    lost_nodes: NodeSet,
 ) -> (String, String) {
-    let name = role(estate, id);
+    let name = format_role(estate, id);
     match cause {
         OfflineCause::NoQuorum => (
             "the cluster has no quorum".to_owned(),
             "Bring the lost nodes, network or witness back. If you can't, force quorum on one node."
                 .to_owned(),
         ),
-        OfflineCause::NoPossibleOwner(owners) => {
-            let (count, owners) = (owners.len() as usize, nodes(estate, *owners));
-            let to_do = if availability_group(estate, id).is_some() {
-                format!(
-                    "Bring {owners} back, or force a failover of {name} in SQL Server, which can lose data. \
-                     To prevent this, give it a synchronous replica with automatic failover."
-                )
-            } else {
-                format!(
-                    "Bring {owners} back. To prevent this, make another node a possible owner of every \
-                     resource in {name}."
-                )
-            };
-            (
-                format!(
-                    "only {owners} {} of {name}",
-                    agree(count, "is a possible owner", "are possible owners")
-                ),
-                to_do,
-            )
-        }
-        OfflineCause::CandidatesPaused(left) => {
-            let (count, left) = (left.len() as usize, nodes(estate, *left));
-            (
-                format!("only {left} could take {name}, and {} paused", agree(count, "it is", "they are")),
-                format!("Resume {left}."),
-            )
-        }
-        OfflineCause::AntiAffinity => (
-            format!("enforced anti-affinity keeps {name} apart from a role on each node that is left"),
-            if gone.is_empty() {
-                "Move the other role away, or set ClusterEnforcedAntiAffinity to 0.".to_owned()
-            } else {
-                format!("Bring {} back, or set ClusterEnforcedAntiAffinity to 0.", nodes(estate, gone))
-            },
-        ),
+        OfflineCause::NoPossibleOwner(owners) => explain_no_possible_owner(estate, id, &name, *owners),
+        OfflineCause::CandidatesPaused(paused) => explain_paused_candidates(estate, &name, *paused),
+        OfflineCause::AntiAffinity => explain_anti_affinity(estate, &name, lost_nodes),
         OfflineCause::Hung(hung) => {
-            let hung = resource(estate, *hung);
+            let hung = format_resource(estate, *hung);
             (
                 format!("the cluster shows {hung} as Online and does not notice that it hangs"),
                 format!("Restart {hung}, and monitor it from outside the cluster."),
             )
         }
         OfflineCause::NoAddressInSubnet(owner) => (
-            format!("a role can't run on {} without an address in that node's subnet", node(estate, *owner)),
+            format!(
+                "a role can't run on {} without an address in that node's subnet",
+                format_node(estate, *owner)
+            ),
             format!(
                 "Bring {} back. To prevent this, give each role an address in every subnet.",
-                nodes(estate, gone)
+                format_nodes(estate, lost_nodes)
             ),
         ),
         OfflineCause::FailoverThreshold { failure: failed, limit, period } => (
             format!(
                 "{}, and {name} does not fail over because it has reached its failover threshold ({limit} \
                  in {})",
-                failure(estate, failed),
-                duration(*period)
+                describe_resource_failure(estate, failed),
+                display_duration(*period)
             ),
             format!("Bring {name} online. For a failover drill, raise its FailoverThreshold first."),
         ),
         OfflineCause::AvailabilityGroup(outage) => {
-            (recovery::reason(estate, outage), recovery::to_do(estate, outage))
+            (recovery::describe_outage_cause(estate, outage), recovery::recovery_advice(estate, outage))
         }
         OfflineCause::Failed { failure: failed, .. } if failed.reason == Reason::InstanceDoesNotRun => (
-            failure(estate, failed),
-            format!("Start SQL Server on {}, then bring {name} online.", node(estate, failed.node)),
+            describe_resource_failure(estate, failed),
+            format!("Start SQL Server on {}, then bring {name} online.", format_node(estate, failed.node)),
         ),
         OfflineCause::Failed { failure: failed, resources } => (
-            failure(estate, failed),
+            describe_resource_failure(estate, failed),
             format!(
                 "Remove what makes {} fail, then bring {name} online.",
-                list(resources.iter().map(|one| resource(estate, *one)), "and")
+                join_list(resources.iter().map(|resource_id| format_resource(estate, *resource_id)), "and")
             ),
         ),
         OfflineCause::StoppedBySetting(one, property) => (
             format!(
                 "a change of `{property}` stops {}, on whichever node you make it",
-                resource(estate, *one)
+                format_resource(estate, *one)
             ),
             format!("Plan an outage, and bring {name} online afterwards."),
         ),
         OfflineCause::State(because) => {
             let why = because.as_ref().map_or("nothing starts it", |because| &because.text);
-            let or_node = if gone.is_empty() {
+            let or_node = if lost_nodes.is_empty() {
                 String::new()
             } else {
-                format!(", if need be after {} is back", nodes(estate, gone))
+                format!(", if need be after {} is back", format_nodes(estate, lost_nodes))
             };
             (format!("for {name}, {why}"), format!("Bring {name} online{or_node}."))
         }
     }
+}
+
+fn explain_no_possible_owner(estate: &Estate, id: GroupId, name: &str, owners: NodeSet) -> (String, String) {
+    let (count, owners) = (owners.len() as usize, format_nodes(estate, owners));
+    let to_do = if availability_group_of_role(estate, id).is_some() {
+        format!(
+            "Bring {owners} back, or force a failover of {name} in SQL Server, which can lose data. \
+             To prevent this, give it a synchronous replica with automatic failover."
+        )
+    } else {
+        format!(
+            "Bring {owners} back. To prevent this, make another node a possible owner of every \
+             resource in {name}."
+        )
+    };
+    (
+        format!(
+            "only {owners} {} of {name}",
+            singular_or_plural(count, "is a possible owner", "are possible owners")
+        ),
+        to_do,
+    )
+}
+
+fn explain_paused_candidates(estate: &Estate, name: &str, paused: NodeSet) -> (String, String) {
+    let (count, paused) = (paused.len() as usize, format_nodes(estate, paused));
+    (
+        format!(
+            "only {paused} could take {name}, and {} paused",
+            singular_or_plural(count, "it is", "they are")
+        ),
+        format!("Resume {paused}."),
+    )
+}
+
+fn explain_anti_affinity(estate: &Estate, name: &str, lost_nodes: NodeSet) -> (String, String) {
+    (
+        format!("enforced anti-affinity keeps {name} apart from a role on each node that is left"),
+        if lost_nodes.is_empty() {
+            "Move the other role away, or set ClusterEnforcedAntiAffinity to 0.".to_owned()
+        } else {
+            format!(
+                "Bring {} back, or set ClusterEnforcedAntiAffinity to 0.",
+                format_nodes(estate, lost_nodes)
+            )
+        },
+    )
 }

@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::text::phrases::agree;
-use crate::text::phrases::list;
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::join_list;
+use crate::text::phrases::singular_or_plural;
 
 const MAX_ROWS: usize = 12;
 /// Maximum number of warnings or notes per rule that are listed individually.
-const MAX_LISTED: usize = 3;
+const MAX_LISTED_PER_RULE: usize = 3;
 const MAX_LISTED_ERRORS: usize = 10;
 
 /// Returns every finding with its `file:line`, sorted by severity. Within a severity, syntax problems come
@@ -40,66 +40,75 @@ pub(crate) fn sorted_findings(reports: &[Report]) -> Vec<(String, &Finding, &Rep
 pub(crate) struct ListedFinding<'a> {
     pub(crate) place: String,
     pub(crate) finding: &'a Finding,
-    /// A summary of the same rule's findings that are not shown.
-    pub(crate) more: Option<String>,
+    /// A summary of the other findings of the same rule, which the text output omits.
+    pub(crate) omitted_summary: Option<String>,
 }
 
 /// Selects the findings for the text output. If a rule has many, only those of the first object per distinct
 /// fix are shown, and the rest are counted.
 pub(crate) fn listed_findings(reports: &[Report]) -> Vec<ListedFinding<'_>> {
-    let all = sorted_findings(reports);
+    let findings = sorted_findings(reports);
     let mut by_rule: BTreeMap<(Severity, &str), Vec<usize>> = BTreeMap::new();
-    for (position, (_, finding, _)) in all.iter().enumerate() {
+    for (position, (_, finding, _)) in findings.iter().enumerate() {
         by_rule.entry((finding.severity, finding.code)).or_default().push(position);
     }
     let mut listed: BTreeMap<usize, Option<String>> = BTreeMap::new();
     for ((severity, code), positions) in by_rule {
-        let most = if severity == Severity::Error { MAX_LISTED_ERRORS } else { MAX_LISTED };
+        let limit = if severity == Severity::Error { MAX_LISTED_ERRORS } else { MAX_LISTED_PER_RULE };
         // Syntax errors are all listed, because each needs its own correction.
-        let lists_all = positions.len() <= most || code.starts_with("SYN");
+        let lists_all = positions.len() <= limit || code.starts_with("SYN");
         let (mut fixes, mut objects) = (BTreeSet::new(), BTreeSet::new());
         let (shown, rest): (Vec<usize>, Vec<usize>) = positions.into_iter().partition(|at| {
-            let Finding { help, object, .. } = all[*at].1;
-            if fixes.len() < most && fixes.insert(help) {
+            let Finding { help, object, .. } = findings[*at].1;
+            if fixes.len() < limit && fixes.insert(help) {
                 objects.insert(object);
             }
             lists_all || objects.contains(object)
         });
         listed.extend(shown.iter().map(|at| (*at, None)));
         if let (Some(last), false) = (shown.last(), rest.is_empty()) {
-            let examples =
-                rest.iter().take(MAX_LISTED).map(|at| format!("`{}` ({})", all[*at].1.object, all[*at].0));
-            let others = (rest.len() > MAX_LISTED).then(|| plural(rest.len() - MAX_LISTED, "other"));
+            let examples = rest
+                .iter()
+                .take(MAX_LISTED_PER_RULE)
+                .map(|at| format!("`{}` ({})", findings[*at].1.object, findings[*at].0));
+            let others = (rest.len() > MAX_LISTED_PER_RULE)
+                .then(|| count_with_noun(rest.len() - MAX_LISTED_PER_RULE, "other"));
             let more = format!(
                 "{} more of this rule: {}; -v lists all",
                 rest.len(),
-                list(examples.chain(others), "and")
+                join_list(examples.chain(others), "and")
             );
             listed.insert(*last, Some(more));
         }
     }
     listed
         .into_iter()
-        .map(|(at, more)| ListedFinding { place: all[at].0.clone(), finding: all[at].1, more })
+        .map(|(at, more)| ListedFinding {
+            place: findings[at].0.clone(),
+            finding: findings[at].1,
+            omitted_summary: more,
+        })
         .collect()
 }
 
 /// Returns the label of a severity in text output, where `info` is called "note".
-pub(crate) fn label(severity: Severity) -> &'static str {
+pub(crate) fn severity_label(severity: Severity) -> &'static str {
     if severity == Severity::Info { "note" } else { severity.name() }
 }
 
-pub(crate) fn of(names: &[String], reports: &[Report]) -> AnswerV1 {
-    let all = sorted_findings(reports);
-    let count = |severity| plural(reports.iter().map(|report| report.count(severity)).sum(), label(severity));
-    let errors = if all.first().is_some_and(|(_, worst, _)| worst.severity == Severity::Error) {
+pub(crate) fn validation_answer(names: &[String], reports: &[Report]) -> AnswerV1 {
+    let findings = sorted_findings(reports);
+    let count = |severity| {
+        count_with_noun(reports.iter().map(|report| report.count(severity)).sum(), severity_label(severity))
+    };
+    let errors = if findings.first().is_some_and(|(_, worst, _)| worst.severity == Severity::Error) {
         count(Severity::Error) + ","
     } else {
         "No errors.".to_owned()
     };
     let files = match names {
         [one] => one.clone(),
-        _ => plural(names.len(), "file"),
+        _ => count_with_noun(names.len(), "file"),
     };
     let mut answer = AnswerV1::new(format!(
         "{errors} {}, {} in {files}.",
@@ -111,15 +120,19 @@ pub(crate) fn of(names: &[String], reports: &[Report]) -> AnswerV1 {
     {
         answer.sentences.push(format!("{name} is checked against the names and keys of profile {profile}."));
     }
-    let rows = all.iter().map(|(place, finding, _)| {
-        vec![format!("{} {}", label(finding.severity), finding.code), place.clone(), finding.message.clone()]
+    let rows = findings.iter().map(|(place, finding, _)| {
+        vec![
+            format!("{} {}", severity_label(finding.severity), finding.code),
+            place.clone(),
+            finding.message.clone(),
+        ]
     });
     answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MAX_ROWS);
-    if let fixes @ 1.. = all.iter().filter(|(_, finding, _)| !finding.suggestion.is_empty()).count() {
+    if let fixes @ 1.. = findings.iter().filter(|(_, finding, _)| !finding.suggestion.is_empty()).count() {
         answer.to_do.push(format!(
             "{} {} an automatic fix: add --suggest to see it.",
-            plural(fixes, "finding"),
-            agree(fixes, "has", "have")
+            count_with_noun(fixes, "finding"),
+            singular_or_plural(fixes, "has", "have")
         ));
     }
     let skipped = || {
@@ -134,7 +147,7 @@ pub(crate) fn of(names: &[String], reports: &[Report]) -> AnswerV1 {
     }
     answer.unknown = needed_by
         .into_iter()
-        .map(|(fact, codes)| format!("{fact} (needed by {})", list(codes, "and")))
+        .map(|(fact, codes)| format!("{fact} (needed by {})", join_list(codes, "and")))
         .collect();
     if skipped().any(|one| one.why == SkipReason::NeedsAnEstate) {
         answer.unknown.push("whether the file fits its cluster; check the estate that names it".to_owned());

@@ -4,20 +4,24 @@ use callboard_validator::import::Imported;
 
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::import::ImportV1;
-use crate::text::phrases::{agree, argument, cut, host, list, sentence};
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::{
+    display_host, join_list, quote_argument, singular_or_plural, to_sentence, truncate_chars,
+};
 
-const MAX_LISTED: usize = 4;
+const MAX_LISTED_FINDINGS: usize = 4;
 const MAX_ROWS: usize = 8;
-const COLLECT: &str = "callboard import --collector -o collect.ps1";
+const COLLECTOR_COMMAND: &str = "callboard import --collector -o collect.ps1";
 
-pub(crate) fn of(imported: &Imported, result: &ImportV1) -> AnswerV1 {
+pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 {
     let counts =
         imported.counts.iter().zip(["node", "role", "resource", "account"]).filter(|(count, _)| **count > 0);
-    let found =
-        Some(list(counts.map(|(count, what)| plural(*count, what)), "and")).filter(|found| !found.is_empty());
-    let cluster =
-        imported.cluster.as_ref().map_or("a cluster".to_owned(), |name| format!("cluster {}", host(name)));
+    let found = Some(join_list(counts.map(|(count, what)| count_with_noun(*count, what)), "and"))
+        .filter(|found| !found.is_empty());
+    let cluster = imported
+        .cluster
+        .as_ref()
+        .map_or("a cluster".to_owned(), |name| format!("cluster {}", display_host(name)));
     let mut answer = AnswerV1::new(match &result.estate {
         Some(estate) if imported.has_only_accounts => {
             format!("Imported {} into {estate}.", found.unwrap_or_default())
@@ -35,20 +39,25 @@ pub(crate) fn of(imported: &Imported, result: &ImportV1) -> AnswerV1 {
         result
             .findings
             .iter()
-            .take(MAX_LISTED)
-            .map(|one| format!("Finding at {}: {}.", one.place, cut(&one.text, 300))),
+            .take(MAX_LISTED_FINDINGS)
+            .map(|finding| format!("Finding at {}: {}.", finding.place, truncate_chars(&finding.text, 300))),
     );
-    if let more @ 1.. = result.findings.len().saturating_sub(MAX_LISTED) {
-        answer.sentences.push(format!("{} (--show findings).", plural(more, "more finding")));
+    if let more @ 1.. = result.findings.len().saturating_sub(MAX_LISTED_FINDINGS) {
+        answer.sentences.push(format!("{} (--show findings).", count_with_noun(more, "more finding")));
     }
-    answer
-        .sentences
-        .extend(imported.notes.remarks.iter().take(MAX_LISTED).map(|remark| sentence(&cut(remark, 300))));
+    answer.sentences.extend(
+        imported
+            .notes
+            .remarks
+            .iter()
+            .take(MAX_LISTED_FINDINGS)
+            .map(|remark| to_sentence(&truncate_chars(remark, 300))),
+    );
     if let count @ 1.. = result.not_understood.len() {
         answer.sentences.push(format!(
             "{} in the files {} not in the estate (--show not-understood).",
-            plural(count, "item"),
-            agree(count, "is", "are")
+            count_with_noun(count, "item"),
+            singular_or_plural(count, "is", "are")
         ));
     }
     add_next_steps(&mut answer, imported, result);
@@ -63,13 +72,13 @@ pub(crate) fn of(imported: &Imported, result: &ImportV1) -> AnswerV1 {
 
 fn add_next_steps(answer: &mut AnswerV1, imported: &Imported, result: &ImportV1) {
     let Some(estate) = &result.estate else {
-        return answer.to_do.push(format!("Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: {COLLECT}"));
+        return answer.to_do.push(format!("Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: {COLLECTOR_COMMAND}"));
     };
     if imported.has_only_accounts {
-        answer.to_do.push(format!("Check the SPNs: callboard validate {}", argument(estate)));
+        answer.to_do.push(format!("Check the SPNs: callboard validate {}", quote_argument(estate)));
         return answer
             .to_do
-            .push(format!("Follow the calls that it describes: callboard hop {}", argument(estate)));
+            .push(format!("Follow the calls that it describes: callboard hop {}", quote_argument(estate)));
     }
     if imported.counts[0] == 0 {
         answer.to_do.push("No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *".to_owned());
@@ -81,15 +90,15 @@ fn add_next_steps(answer: &mut AnswerV1, imported: &Imported, result: &ImportV1)
         );
     }
     if answer.to_do.is_empty() {
-        answer.to_do.push(format!("Check it: callboard validate {}", argument(estate)));
+        answer.to_do.push(format!("Check it: callboard validate {}", quote_argument(estate)));
     }
     answer.to_do.extend(result.scenarios.last().map(|scenario| {
-        format!("Compare a recorded failover with the simulation: callboard run {}", argument(scenario))
+        format!("Compare a recorded failover with the simulation: callboard run {}", quote_argument(scenario))
     }));
     if !result.unknown.is_empty() {
         answer.unknown.push(format!(
-            "{}, where the estate says so. Most is read by running this script on each node: {COLLECT}",
-            list(result.unknown.iter().map(|key| format!("`{key}`")), "and")
+            "{}, where the estate says so. Most is read by running this script on each node: {COLLECTOR_COMMAND}",
+            join_list(result.unknown.iter().map(|key| format!("`{key}`")), "and")
         ));
     }
 }

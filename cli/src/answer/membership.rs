@@ -5,29 +5,31 @@ use callboard_sim::model::version::SqlVersion;
 use std::collections::BTreeSet;
 
 use super::impact::AssessedRun;
-use super::wording::{nodes, resource, role};
+use super::wording::{format_nodes, format_resource, format_role};
 use crate::json::answer::AnswerV1;
-use crate::text::phrases::{duration, list};
+use crate::text::phrases::{display_duration, join_list};
 
-pub(super) fn add_overlaps(of: &AssessedRun<'_>, answer: &mut AnswerV1) {
-    let (estate, overlaps) = (of.estate(), &of.run.overlaps);
-    let Some(longest) =
-        overlaps.iter().map(|one| (one.to.is_none(), one.to.map(|to| to.since(one.from)))).max()
+pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut AnswerV1) {
+    let (estate, overlaps) = (assessed.estate(), &assessed.run.overlaps);
+    let Some(longest) = overlaps
+        .iter()
+        .map(|overlap| (overlap.to.is_none(), overlap.to.map(|to| to.since(overlap.from))))
+        .max()
     else {
         return;
     };
-    let roles: BTreeSet<String> = overlaps.iter().map(|one| role(estate, one.role)).collect();
+    let roles: BTreeSet<String> = overlaps.iter().map(|overlap| format_role(estate, overlap.role)).collect();
     answer.sentences.push(format!(
         "Both sides have {} {}, because the Cluster service on {} does not know of the other owner.",
-        list(roles, "and"),
-        longest.1.map_or("to the end".to_owned(), |time| format!("for {}", duration(time))),
-        nodes(estate, overlaps.iter().map(|one| one.node).collect())
+        join_list(roles, "and"),
+        longest.1.map_or("to the end".to_owned(), |time| format!("for {}", display_duration(time))),
+        format_nodes(estate, overlaps.iter().map(|overlap| overlap.node).collect())
     ));
 }
 
-pub(super) fn add_unknown_checks(of: &AssessedRun<'_>, answer: &mut AnswerV1) {
-    let estate = of.estate();
-    if of.run.assumptions.contains(&Assumption::LostWitnessShare)
+pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: &mut AnswerV1) {
+    let estate = assessed.estate();
+    if assessed.run.assumptions.contains(&Assumption::LostWitnessShare)
         && estate.assumptions.is(Assumption::LostWitnessShare, "fails")
         && estate.cluster.witness.is_some_and(|witness| !estate.resources[witness.resource].separate_monitor)
     {
@@ -41,12 +43,12 @@ pub(super) fn add_unknown_checks(of: &AssessedRun<'_>, answer: &mut AnswerV1) {
     for (hung, _) in estate
         .resources
         .pairs()
-        .filter(|(one, info)| info.sql_health().is_some() && of.run.last.is_hung(estate, *one))
+        .filter(|(one, info)| info.sql_health().is_some() && assessed.run.last.is_hung(estate, *one))
     {
         answer.unknown.push(format!(
             "whether the cluster detects that {} hangs; callboard does not know the health check of SQL \
              Server {release}",
-            resource(estate, hung)
+            format_resource(estate, hung)
         ));
     }
 }

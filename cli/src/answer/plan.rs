@@ -2,29 +2,34 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::verdict::{Influence, Unread};
+use callboard_sim::verdict::{SettingInfluence, UnreadSetting};
 use callboard_validator::change::Setting;
 
 use super::{risks, unknown};
 use crate::json::answer::{AnswerV1, RoleV1, TableV1};
 use crate::json::availability::DataLossV1;
 use crate::json::plan::{PlanV1, RehearsedStepV1};
-use crate::json::reasons::{ReasonKind, ReasonV1};
+use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME};
-use crate::text::phrases::{agree, argument, cut, duration, list, name};
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::{
+    display_duration, join_list, quote_argument, quoted_name, singular_or_plural, truncate_chars,
+};
 
 /// Maximum number of lines for a list of reasons or warnings. The rest are only counted.
 const MAX_LINES: usize = 3;
 const MAX_STEPS: usize = 50;
 
 /// Builds the answer for a plan. `next` is the advice to show if the plan is ready.
-pub(crate) fn of(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
-    let steps = plural(document.steps.len(), "step");
+pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
+    let steps = count_with_noun(document.steps.len(), "step");
     let mut answer = AnswerV1::new(match (document.gate.open, document.steps.len()) {
         (false, _) => {
-            format!("Not ready: the gate is closed, for {}.", plural(document.gate.texts().count(), "reason"))
+            format!(
+                "Not ready: the gate is closed, for {}.",
+                count_with_noun(document.gate.reason_texts().count(), "reason")
+            )
         }
         (true, 0) if !document.not_included.is_empty() => {
             "Nothing to change by script; the rest is for a person.".to_owned()
@@ -33,14 +38,14 @@ pub(crate) fn of(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
         (true, _) => {
             format!(
                 "Ready: {steps}. {}. {}",
-                cut(&document.title, 120),
+                truncate_chars(&document.title, 120),
                 describe_interruptions(plan, document)
             )
         }
     });
-    answer.data_loss = data_loss(plan);
+    answer.data_loss = worst_data_losses(plan);
     answer.sentences.extend(document.override_line());
-    answer.sentences.extend(truncate_lines(document.gate.texts().cloned().collect()));
+    answer.sentences.extend(truncate_lines(document.gate.reason_texts().cloned().collect()));
     if document.gate.open && !document.phases.is_empty() {
         answer.sentences.extend(document.other_orders.iter().take(1).cloned());
     }
@@ -62,23 +67,23 @@ pub(crate) fn of(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
         MAX_STEPS,
     );
     answer.roles = interrupted_roles(plan, document);
-    add_limits(&mut answer, plan);
-    add_moves(&mut answer, plan);
+    add_assumptions(&mut answer, plan);
+    add_move_risks(&mut answer, plan);
     for step in document.steps.iter().filter(|step| !step.simulated) {
-        let reason = ReasonV1::new(ReasonKind::NotSimulated, "step");
-        answer.reasons.push(ReasonV1 { object: Some(step.title.clone()), ..reason });
+        let reason = VerdictReasonV1::new(VerdictReasonKind::NotSimulated, "step");
+        answer.reasons.push(VerdictReasonV1 { object: Some(step.title.clone()), ..reason });
     }
-    let has_manual_steps = document.steps.iter().any(RehearsedStepV1::needs_person);
+    let has_manual_steps = document.steps.iter().any(RehearsedStepV1::is_manual);
     answer.verdict = Some(plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into());
     if document.gate.open && !document.steps.is_empty() {
         answer.sentences.push(format!("Hash to approve: {}", document.hash));
     }
-    let promises = if plan.gate.kept_promises > 0 {
-        format!(" {} kept.", plural(plan.gate.kept_promises, "promise"))
+    let promises = if plan.gate.kept_promise_count > 0 {
+        format!(" {} kept.", count_with_noun(plan.gate.kept_promise_count, "promise"))
     } else {
         String::new()
     };
-    let but = step_numbers(document, |step| !step.simulated)
+    let but = describe_matching_steps(document, |step| !step.simulated)
         .map(|steps| format!(" but {steps}"))
         .unwrap_or_default();
     answer.basis = format!(
@@ -87,17 +92,21 @@ pub(crate) fn of(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
     answer
 }
 
-/// The advice for a plan in a file whose gate is open.
-pub(crate) fn hand_over(file: &str) -> String {
-    format!("Write the script and the check list: callboard apply {} --backend script", argument(file))
+/// Returns the advice to generate the script and check list from a saved plan that passed its safety checks.
+pub(crate) fn apply_advice(file: &str) -> String {
+    format!("Write the script and the check list: callboard apply {} --backend script", quote_argument(file))
 }
 
-/// Sentences for the failures that would cost a role during the plan's moves, and would not before.
+/// Returns a sentence for each further failure that would take a role offline during the plan's moves, but
+/// not before the plan.
 pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
-    let of_moves = plan
-        .moves
-        .iter()
-        .flat_map(|one| risks::sentences(&one.estate, &one.assessment.effects.aftermath.risks, "Afterwards"));
+    let of_moves = plan.assessed_moves.iter().flat_map(|assessed_move| {
+        risks::describe_risks(
+            &assessed_move.estate,
+            &assessed_move.assessment.effects.aftermath.risks,
+            "Afterwards",
+        )
+    });
     let mut seen = BTreeSet::new();
     of_moves.filter(|sentence| seen.insert(sentence.clone())).collect()
 }
@@ -105,11 +114,11 @@ pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
 /// Adds the irreversible steps, the temporarily broken promises, the warnings and the remaining errors.
 fn add_warnings(answer: &mut AnswerV1, plan: &Plan, document: &PlanV1) {
     answer.sentences.extend(
-        step_numbers(document, |step| step.no_way_back.is_some())
+        describe_matching_steps(document, |step| step.no_way_back.is_some())
             .map(|steps| format!("There is no way back from {steps}.")),
     );
     answer.sentences.extend(
-        step_numbers(document, |step| {
+        describe_matching_steps(document, |step| {
             plan.steps[step.id - 1]
                 .checks
                 .broken_promises
@@ -122,15 +131,17 @@ fn add_warnings(answer: &mut AnswerV1, plan: &Plan, document: &PlanV1) {
         document
             .warnings
             .iter()
-            .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.line()))
+            .map(|warning| {
+                format!("Warning{} {}", if warning.rule.is_some() { "" } else { ":" }, warning.to_line())
+            })
             .collect(),
     ));
     if !document.older_errors.is_empty() {
         let codes: BTreeSet<String> =
-            document.older_errors.iter().flat_map(|one| one.rule).map(str::to_owned).collect();
+            document.older_errors.iter().flat_map(|error| error.rule).map(str::to_owned).collect();
         answer
             .sentences
-            .push(format!("Older errors stay, and do not close the gate: {}.", list(codes, "and")));
+            .push(format!("Older errors stay, and do not close the gate: {}.", join_list(codes, "and")));
     }
 }
 
@@ -142,10 +153,12 @@ fn truncate_lines(mut lines: Vec<String>) -> Vec<String> {
     lines
 }
 
-fn step_numbers(document: &PlanV1, fits: impl Fn(&RehearsedStepV1) -> bool) -> Option<String> {
-    let all: Vec<String> =
-        document.steps.iter().filter(|step| fits(step)).map(|step| step.id.to_string()).collect();
-    (!all.is_empty()).then(|| format!("{} {}", agree(all.len(), "step", "steps"), list(all, "and")))
+fn describe_matching_steps(document: &PlanV1, filter: impl Fn(&RehearsedStepV1) -> bool) -> Option<String> {
+    let numbers: Vec<String> =
+        document.steps.iter().filter(|step| filter(step)).map(|step| step.id.to_string()).collect();
+    (!numbers.is_empty()).then(|| {
+        format!("{} {}", singular_or_plural(numbers.len(), "step", "steps"), join_list(numbers, "and"))
+    })
 }
 
 fn describe_interruptions(plan: &Plan, document: &PlanV1) -> String {
@@ -153,11 +166,16 @@ fn describe_interruptions(plan: &Plan, document: &PlanV1) -> String {
         .interruptions
         .iter()
         .take(MAX_LINES)
-        .map(|one| format!("{} is {}", name(&one.of), one.length()))
+        .map(|interruption| {
+            format!("{} is {}", quoted_name(&interruption.of), interruption.describe_duration())
+        })
         .collect();
     let not_simulated = document.not_simulated_line();
-    let others_stay =
-        plan.workloads.names().iter().any(|name| document.interruptions.iter().all(|one| one.of != **name));
+    let others_stay = plan
+        .workloads
+        .main_workload_names()
+        .iter()
+        .any(|name| document.interruptions.iter().all(|interruption| interruption.of != **name));
     let known = match document.interruptions.len() - shown.len() {
         _ if shown.is_empty() => {
             return not_simulated.unwrap_or_else(|| "Nothing is interrupted.".to_owned());
@@ -175,14 +193,14 @@ fn table_row(step: &RehearsedStepV1) -> Vec<String> {
     let interrupts = match &step.interrupts[..] {
         _ if !step.simulated => "not simulated".to_owned(),
         [] => "-".to_owned(),
-        [_] => cut(&step.interruption, 40),
-        several => plural(several.len(), "resource"),
+        [_] => truncate_chars(&step.interruption, 40),
+        several => count_with_noun(several.len(), "resource"),
     };
     vec![
-        format!("{} {}", step.id, cut(&step.title, 70)),
+        format!("{} {}", step.id, truncate_chars(&step.title, 70)),
         step.who.to_owned(),
         interrupts,
-        cut(&step.undo, 38),
+        truncate_chars(&step.undo, 38),
     ]
 }
 
@@ -211,20 +229,22 @@ fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<RoleV1> {
     roles
 }
 
-fn add_limits(answer: &mut AnswerV1, plan: &Plan) {
+fn add_assumptions(answer: &mut AnswerV1, plan: &Plan) {
     if plan.steps.is_empty() {
         return;
     }
     let (start, interrupted) = (&plan.start, plan.workloads.interruptions(&plan.start, &plan.end));
     answer.assumed.push(format!(
         "a command takes {}, and a service outside the cluster {} to start or stop",
-        duration(COMMAND_TIME),
-        duration(SERVICE_TIME)
+        display_duration(COMMAND_TIME),
+        display_duration(SERVICE_TIME)
     ));
     let untimed = interrupted.keys().filter(|one| {
         plan.end.resource(one).is_ok_and(|id| plan.end.estate().resources[id].times_are_assumed)
     });
-    answer.assumed.extend(untimed.map(|one| format!("how long {} takes to start and stop", name(one))));
+    answer
+        .assumed
+        .extend(untimed.map(|one| format!("how long {} takes to start and stop", quoted_name(one))));
     answer.assumed.extend(
         plan.settings
             .iter()
@@ -245,42 +265,47 @@ fn add_limits(answer: &mut AnswerV1, plan: &Plan) {
                 )
             }),
     );
-    answer.unknown.extend(plan.gate.open_promises.iter().map(|promise| {
+    answer.unknown.extend(plan.gate.unproven_promises.iter().map(|promise| {
         format!(
             "whether this holds after all that it covers: {promise}; run `callboard sweep` on the desired \
          estate"
         )
     }));
-    unknown::add(answer, start.estate(), &plan.unread_facts());
+    unknown::list_missing_facts(answer, start.estate(), &plan.relevant_missing_facts());
 }
 
 /// Adds the risks and missing facts that `what-if` would report for the plan's role moves.
-fn add_moves(answer: &mut AnswerV1, plan: &Plan) {
-    for one in &plan.moves {
+fn add_move_risks(answer: &mut AnswerV1, plan: &Plan) {
+    for one in &plan.assessed_moves {
         answer.risks.extend(
-            one.assessment.effects.aftermath.risks.iter().map(|risk| risks::to_json(&one.estate, risk)),
+            one.assessment.effects.aftermath.risks.iter().map(|risk| risks::risk_to_json(&one.estate, risk)),
         );
-        let reasons = ReasonV1::all(&one.estate, &one.assessment).into_iter();
-        answer.reasons.extend(reasons.filter(|reason| reason.kind != ReasonKind::Assumption));
+        let reasons = VerdictReasonV1::from_assessment(&one.estate, &one.assessment).into_iter();
+        answer.reasons.extend(reasons.filter(|reason| reason.kind != VerdictReasonKind::Assumption));
         answer.by_coin_toss |= one.assessment.effects.aftermath.by_coin_toss;
-        let deciding: Vec<Unread> =
-            one.assessment.unread.iter().filter(|fact| fact.influence < Influence::Detail).copied().collect();
-        unknown::add(answer, &one.estate, &deciding);
+        let deciding: Vec<UnreadSetting> = one
+            .assessment
+            .unread_settings
+            .iter()
+            .filter(|fact| fact.influence < SettingInfluence::Detail)
+            .copied()
+            .collect();
+        unknown::list_missing_facts(answer, &one.estate, &deciding);
     }
     let mut seen = BTreeSet::new();
     answer.unknown.retain(|line| seen.insert(line.clone()));
 }
 
 /// Returns one failover per availability group: the one with the worst data loss, or the last one on a tie.
-fn data_loss(plan: &Plan) -> Vec<DataLossV1> {
-    let mut all = Vec::new();
-    for one in &plan.moves {
+fn worst_data_losses(plan: &Plan) -> Vec<DataLossV1> {
+    let mut losses = Vec::new();
+    for one in &plan.assessed_moves {
         let done =
             one.assessment.effects.availability.failovers.iter().filter(|failover| failover.at.is_some());
-        all.extend(done.map(|failover| (failover.loss, DataLossV1::of(&one.estate, failover))));
+        losses.extend(done.map(|failover| (failover.loss, DataLossV1::from_failover(&one.estate, failover))));
     }
-    all.sort_by_key(|(loss, _)| *loss);
+    losses.sort_by_key(|(loss, _)| *loss);
     let by_role: BTreeMap<String, DataLossV1> =
-        all.into_iter().map(|(_, one)| (one.role.clone(), one)).collect();
+        losses.into_iter().map(|(_, one)| (one.role.clone(), one)).collect();
     by_role.into_values().collect()
 }

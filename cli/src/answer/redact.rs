@@ -2,22 +2,22 @@
 
 use crate::json::answer::AnswerV1;
 use crate::json::redact::RedactV1;
-use crate::text::phrases::{argument, list};
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::{join_list, quote_argument};
 
-pub(crate) fn of(result: &RedactV1) -> AnswerV1 {
+pub(crate) fn redaction_answer(result: &RedactV1) -> AnswerV1 {
     let RedactV1 { folder, private_list, .. } = result;
     let mut answer = AnswerV1::new(format!(
         "The folder {folder} has the copy to hand on: {} with {} replaced.",
-        plural(result.files.len(), "file"),
-        plural(result.replaced, "name")
+        count_with_noun(result.files.len(), "file"),
+        count_with_noun(result.replaced, "name")
     ));
     answer.sentences.push(match (&result.rules_that_differ[..], result.findings) {
         ([], 0) => "Like the original, it has no findings.".to_owned(),
-        ([], count) => format!("It has the same {} as the original.", plural(count, "finding")),
+        ([], count) => format!("It has the same {} as the original.", count_with_noun(count, "finding")),
         (rules, _) => format!(
             "Its findings differ from the original's in {}: run `callboard validate` on both.",
-            list(rules.iter().map(|&code| code.to_owned()), "and")
+            join_list(rules.iter().map(|&code| code.to_owned()), "and")
         ),
     });
     if !result.same_order {
@@ -28,7 +28,10 @@ pub(crate) fn of(result: &RedactV1) -> AnswerV1 {
     answer.to_do = vec![
         format!("Keep {private_list} to yourself: it has the real names."),
         "Read the copy before you send it. Releases, layout, settings and times are still in it.".to_owned(),
-        format!("Translate an answer back: callboard redact --restore {} ANSWER", argument(private_list)),
+        format!(
+            "Translate an answer back: callboard redact --restore {} ANSWER",
+            quote_argument(private_list)
+        ),
     ];
     "Your own files were not changed.".clone_into(&mut answer.basis);
     answer

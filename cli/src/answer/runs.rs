@@ -7,17 +7,21 @@ use callboard_validator::finding::Finding;
 use callboard_validator::finding::{Report, Severity};
 
 use super::impact::AssessedRun;
-use super::wording::{simulated_from, spell_out_states};
+use super::wording::{simulation_disclaimer, spell_out_states};
 use crate::analysis::outcome::{Outcome, SimulatedScenario, SimulationResult};
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::text::phrases::{agree, cut};
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::{singular_or_plural, truncate_chars};
 
 const MAX_FAILURES: usize = 5;
 const MAX_SCENARIOS: usize = 18;
 
-/// Builds the answer for a single scenario or for a suite.
-pub(crate) fn of(outcomes: &[Outcome], unreadable: &[(String, Report)], seed: Option<u64>) -> AnswerV1 {
+/// Builds the answer of `callboard run`, for a single scenario or for a suite.
+pub(crate) fn scenarios_answer(
+    outcomes: &[Outcome],
+    unreadable: &[(String, Report)],
+    seed: Option<u64>,
+) -> AnswerV1 {
     match (outcomes, unreadable) {
         ([one], []) => scenario_answer(one, seed),
         _ => suite_answer(outcomes, unreadable),
@@ -28,20 +32,23 @@ fn scenario_answer(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
     let mut answer = match &outcome.course {
         SimulationResult::Played(simulated) => {
             let findings = &outcome.report.findings;
-            describe_run(&outcome.path, simulated, &simulated.assess(seed, findings), findings)
+            describe_run(&outcome.path, simulated, &simulated.assess_impact(seed, findings), findings)
         }
         SimulationResult::Refused(_) => {
             AnswerV1::new("Not simulated: Windows would reject this cluster.".to_owned())
         }
     };
-    let (all, failures) = (outcome.judgements().len(), failed_expectations(outcome));
+    let (total, failures) = (outcome.judgements().len(), failed_expectations(outcome));
     let count = match failures.len() {
-        0 if all == 0 => "the file expects nothing".to_owned(),
-        0 => format!("{all} of {} met", plural(all, "expectation")),
-        failed => format!("{failed} of {} not met", plural(all, "expectation")),
+        0 if total == 0 => "the file expects nothing".to_owned(),
+        0 => format!("{total} of {} met", count_with_noun(total, "expectation")),
+        failed => format!("{failed} of {} not met", count_with_noun(total, "expectation")),
     };
-    let mut first =
-        vec![format!("{}  {}: {count}", outcome.verdict().to_uppercase(), cut(outcome.title(), 160))];
+    let mut first = vec![format!(
+        "{}  {}: {count}",
+        outcome.verdict().to_uppercase(),
+        truncate_chars(outcome.title(), 160)
+    )];
     first.extend(failures.iter().take(MAX_FAILURES).cloned());
     if let more @ 1.. = failures.len().saturating_sub(MAX_FAILURES) {
         first.push(format!("{more} more (--show expectations)"));
@@ -80,7 +87,7 @@ fn describe_run(
     let steps = scenario.script.iter().map(|step| (step.at, &step.action)).collect();
     let answer =
         AssessedRun { path, scenario, steps, before: &World::new(scenario), run, assessment, findings }
-            .answer();
+            .build_answer();
     let table = if answer.table.columns.is_empty() { TableV1::default() } else { answer.table };
     AnswerV1 { verdict: None, reasons: Vec::new(), table, ..answer }
 }
@@ -101,7 +108,7 @@ fn failed_expectations(outcome: &Outcome) -> Vec<String> {
         spell_out_states(&format!(
             "{}{line} expects {expected}. Found: {}",
             outcome.path,
-            judgement.observed()
+            judgement.observed_state()
         ))
     };
     outcome.judgements().iter().enumerate().filter(|(_, judgement)| !judgement.held).map(failure).collect()
@@ -109,13 +116,13 @@ fn failed_expectations(outcome: &Outcome) -> Vec<String> {
 
 fn suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> AnswerV1 {
     let (passed, failed): (Vec<&Outcome>, Vec<&Outcome>) = outcomes.iter().partition(|one| one.passed());
-    let all = outcomes.len() + unreadable.len();
-    let verdict = if passed.len() == all { "PASS" } else { "FAIL" };
+    let total = outcomes.len() + unreadable.len();
+    let verdict = if passed.len() == total { "PASS" } else { "FAIL" };
     let errors =
         if unreadable.is_empty() { String::new() } else { format!(", {} not simulated", unreadable.len()) };
     let mut answer = AnswerV1::new(format!(
         "{verdict}  {}: {} passed, {} failed{errors}",
-        plural(all, "scenario"),
+        count_with_noun(total, "scenario"),
         passed.len(),
         failed.len()
     ));
@@ -130,7 +137,7 @@ fn suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> Answer
                 .unwrap_or_else(|| format!("{}: the cluster keeps changing state", one.path)),
         )
     });
-    let fine = passed.iter().filter(|_| all <= MAX_SCENARIOS).map(|one| ("pass", one.title().to_owned()));
+    let fine = passed.iter().filter(|_| total <= MAX_SCENARIOS).map(|one| ("pass", one.title().to_owned()));
     answer.table = TableV1::of(
         &["RESULT", "SCENARIO"],
         broken.chain(wrong).chain(fine).map(|(result, text)| vec![result.to_owned(), text]).collect(),
@@ -139,9 +146,9 @@ fn suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> Answer
     if !failed.is_empty() {
         answer.to_do.push(format!(
             "Run {} alone to see what happens.",
-            agree(failed.len(), "the failed scenario", "a failed scenario")
+            singular_or_plural(failed.len(), "the failed scenario", "a failed scenario")
         ));
     }
-    answer.basis = simulated_from(&plural(all, "file"));
+    answer.basis = simulation_disclaimer(&count_with_noun(total, "file"));
     answer
 }

@@ -5,22 +5,22 @@ use callboard_sim::model::time::Millis;
 use crate::analysis::sampling::subject::StoredSubject;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::sample::{CauseV1, IntervalV1, RareV1, SampleV1, SingleRunV1};
-use crate::text::phrases::{duration, list, name};
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_duration, join_list, quoted_name};
 
 const YEAR_MS: f64 = 365.0 * 86_400_000.0;
 const MAX_ROWS: usize = 8;
 
-pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
+pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
     let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
     let mut answer = headline_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
     answer.sentences.push(match &sample.outage_ms {
         Some(outage) => format!(
             "About {} outages a year, half of them {} or less. The longest in {} simulated years took {}.",
             format_number(sample.outages_per_year),
-            duration(Millis(outage.p50)),
+            display_duration(Millis(outage.p50)),
             format_number(years),
-            duration(Millis(outage.max))
+            display_duration(Millis(outage.max))
         ),
         None => format!(
             "There was no outage in {} simulated years. For rarer ones, raise --runs or use --rare.",
@@ -33,13 +33,17 @@ pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
             downtime_per_year(sample.looks_well)
         ));
     }
-    let packages = sample.packages.iter().map(|one| {
-        format!("{} of {}", format_number(one.lost_per_year.mean + one.refused_per_year), name(&one.package))
+    let packages = sample.packages.iter().map(|package| {
+        format!(
+            "{} of {}",
+            format_number(package.lost_per_year.mean + package.refused_per_year),
+            quoted_name(&package.package)
+        )
     });
     if packages.len() > 0 {
         answer.sentences.push(format!(
             "Package runs that are aborted or can't start, per year: {}.",
-            list(packages, "and")
+            join_list(packages, "and")
         ));
     }
     let row = |cause: &CauseV1| {
@@ -47,7 +51,7 @@ pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
             failure_name(cause.failure.as_deref()),
             format!("{:.0} %", cause.share * 100.0),
             format_number(cause.outages as f64 / years),
-            duration(Millis(cause.mean_ms)),
+            display_duration(Millis(cause.mean_ms)),
         ]
     };
     answer.table = TableV1::of(
@@ -58,13 +62,13 @@ pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
     if let Some(cause) = sample.causes.first().and_then(|cause| cause.failure.as_deref()) {
         answer.to_do.push(format!(
             "Start with the largest cause, {}: `callboard what-if` shows where the time goes.",
-            name(cause)
+            quoted_name(cause)
         ));
     }
     answer
 }
 
-pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
+pub(crate) fn rare_event_answer(rare: &RareV1) -> AnswerV1 {
     let mut answer = headline_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
     answer.sentences.push(match rare.hits {
         0 => format!(
@@ -87,14 +91,14 @@ pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
     answer
 }
 
-pub(crate) fn of_run(run: &SingleRunV1, parts: u16) -> AnswerV1 {
+pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
     let mark = if run.complete { "" } else { "INCOMPLETE: " };
     let mut answer = AnswerV1::new(format!(
         "{mark}Simulated run {} has {} of downtime in {}, over {}.",
         run.run,
-        duration(Millis(run.down_ms / u64::from(parts))),
-        plural(run.outages.len(), "outage"),
-        duration(Millis(run.length_ms))
+        display_duration(Millis(run.down_ms / u64::from(parts))),
+        count_with_noun(run.outages.len(), "outage"),
+        display_duration(Millis(run.length_ms))
     ));
     let mut outages: Vec<_> = run.outages.iter().collect();
     outages.sort_by_key(|outage| std::cmp::Reverse(outage.length_ms));
@@ -102,21 +106,25 @@ pub(crate) fn of_run(run: &SingleRunV1, parts: u16) -> AnswerV1 {
         &["CAUSE", "OUTAGE"],
         outages
             .iter()
-            .map(|one| vec![failure_name(one.failure.as_deref()), duration(Millis(one.length_ms))])
+            .map(|outage| {
+                vec![failure_name(outage.failure.as_deref()), display_duration(Millis(outage.length_ms))]
+            })
             .collect(),
         MAX_ROWS,
     );
-    answer.basis = closing_line(&run.path);
+    answer.basis = basis_sentence(&run.path);
     answer
 }
 
-fn headline_answer(of: &str, unavailability: &IntervalV1, complete: bool, path: &str) -> AnswerV1 {
-    let what = match StoredSubject::parse(of) {
+fn headline_answer(subject: &str, unavailability: &IntervalV1, complete: bool, path: &str) -> AnswerV1 {
+    let what = match StoredSubject::parse(subject) {
         StoredSubject::Quorum => "for the cluster".to_owned(),
         StoredSubject::Nodes => "for a node".to_owned(),
-        StoredSubject::Any(names) => format!("for {} at once", list(names.into_iter().map(name), "and")),
+        StoredSubject::Any(names) => {
+            format!("for {} at once", join_list(names.into_iter().map(quoted_name), "and"))
+        }
         StoredSubject::All(names) if names.len() > 3 => "in which at least one role is offline".to_owned(),
-        StoredSubject::All(names) => format!("for {}", list(names.into_iter().map(name), "or")),
+        StoredSubject::All(names) => format!("for {}", join_list(names.into_iter().map(quoted_name), "or")),
     };
     // Show two more digits after the leading nines.
     let digits =
@@ -129,10 +137,10 @@ fn headline_answer(of: &str, unavailability: &IntervalV1, complete: bool, path: 
     if !complete {
         answer.sentences.push("INCOMPLETE: the figures cover only the runs that were finished.".to_owned());
     }
-    AnswerV1 { basis: closing_line(path), ..answer }
+    AnswerV1 { basis: basis_sentence(path), ..answer }
 }
 
-fn closing_line(path: &str) -> String {
+fn basis_sentence(path: &str) -> String {
     format!(
         "Simulated from the failure rates in {path}, not measured. Planned work, and faults without a \
          rate, are not included."
@@ -140,11 +148,11 @@ fn closing_line(path: &str) -> String {
 }
 
 fn failure_name(failure: Option<&str>) -> String {
-    failure.map_or("not working from the start".to_owned(), name)
+    failure.map_or("not working from the start".to_owned(), quoted_name)
 }
 
 fn downtime_per_year(share: f64) -> String {
-    duration(Millis((share * YEAR_MS).round() as u64))
+    display_duration(Millis((share * YEAR_MS).round() as u64))
 }
 
 /// Formats a number with at least two significant digits.

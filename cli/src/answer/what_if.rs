@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::chain::{Chain, ChainOutcome};
-use callboard_sim::model::effect::{Effect, Maintained};
+use callboard_sim::model::effect::{RuntimeProperty, SettingEffect};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::{Action, Settable};
 use callboard_sim::verdict::{Assessment, Verdict};
@@ -12,11 +12,11 @@ use callboard_validator::words::names::same_name;
 
 use super::impact::AssessedRun;
 use super::validation;
-use super::wording::nodes;
+use super::wording::format_nodes;
 use crate::json::answer::AnswerV1;
-use crate::text::phrases::{argument, name};
+use crate::text::phrases::{quote_argument, quoted_name};
 
-pub(crate) fn of(
+pub(crate) fn what_if_answer(
     path: &str,
     chain: &Chain,
     outcome: &ChainOutcome,
@@ -36,27 +36,28 @@ pub(crate) fn of(
         assessment,
         findings,
     };
-    let mut answer = simulated.answer();
-    let (estate, effects, gone) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
+    let mut answer = simulated.build_answer();
+    let (estate, effects, lost_nodes) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
         answer.sentences.push(
             "One more failure of a node or the witness would cost no more roles than it does today."
                 .to_owned(),
         );
     }
-    if answer.to_do.is_empty() && !gone.is_empty() {
+    if answer.to_do.is_empty() && !lost_nodes.is_empty() {
         let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();
         let more = if needs_no_help { " The roles need no help." } else { "" };
-        answer.to_do.push(format!("Bring {} back.{more}", nodes(estate, gone)));
+        answer.to_do.push(format!("Bring {} back.{more}", format_nodes(estate, lost_nodes)));
     }
-    let hit: BTreeSet<_> =
+    let affected_roles: BTreeSet<_> =
         outcome.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
-    let older: Vec<Finding> = findings.iter().filter(|one| !new_findings.contains(one)).cloned().collect();
-    validation::add_new(&mut answer, new_findings);
+    let older: Vec<Finding> =
+        findings.iter().filter(|finding| !new_findings.contains(finding)).cloned().collect();
+    validation::add_new_findings(&mut answer, new_findings);
     answer.sentences.extend(script.iter().find_map(|step| next_start_note(estate, &step.action)));
-    validation::add_first_error(&mut answer, estate, &older, &|role| hit.contains(&role));
+    validation::add_first_error(&mut answer, estate, &older, &|role| affected_roles.contains(&role));
     // The advice for a wrong configuration already points to `validate`.
-    if !effects.is_wrong() {
+    if !effects.has_wrong_configuration() {
         validation::advise_validate(&mut answer, path, &older);
     }
     answer.sentences.extend(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
@@ -67,16 +68,16 @@ pub(crate) fn of(
 /// Says what is not simulated about the Cluster Shared Volumes that the run interrupts.
 fn interrupted_shared_volumes(estate: &Estate, outcome: &ChainOutcome, report: &Report) -> Option<String> {
     let interrupted = outcome.run.outages.iter().map(|outage| &estate.resources[outage.resource].name);
-    super::shared_volumes::note(interrupted.filter(|disk| report.shared_volumes.contains(disk)))
+    super::shared_volumes::unsimulated_note(interrupted.filter(|disk| report.shared_volumes.contains(disk)))
 }
 
 /// Explains that the value of a `set` action takes effect only at the resource's next start, if that is so.
 fn next_start_note(estate: &Estate, action: &Action) -> Option<String> {
     let Action::Set(setting) = action else { return None };
-    let (Settable::Resource(of), Effect::NextStart) = (setting.of, setting.consequence.effect) else {
+    let (Settable::Resource(of), SettingEffect::NextStart) = (setting.of, setting.side_effects.effect) else {
         return None;
     };
-    let (key, of) = (&setting.property, name(&estate.resources[of].name));
+    let (key, of) = (&setting.property, quoted_name(&estate.resources[of].name));
     Some(format!("A new value of `{key}` takes effect only when {of} restarts or fails over."))
 }
 
@@ -85,7 +86,9 @@ fn ambiguous_name_note(estate: &Estate, action: &Action) -> Option<String> {
     let role = match action {
         Action::OnlineGroup(role) | Action::OfflineGroup(role) => *role,
         Action::Set(setting) => match setting.of {
-            Settable::Group(role) if setting.consequence.replaces == Some(Maintained::PersistentState) => {
+            Settable::Group(role)
+                if setting.side_effects.overwritten_property == Some(RuntimeProperty::PersistentState) =>
+            {
                 role
             }
             _ => return None,
@@ -93,11 +96,11 @@ fn ambiguous_name_note(estate: &Estate, action: &Action) -> Option<String> {
         _ => return None,
     };
     let called = &estate.groups[role].name;
-    estate.resources.iter().any(|one| same_name(&one.name, called)).then(|| {
+    estate.resources.iter().any(|resource| same_name(&resource.name, called)).then(|| {
         format!(
             "{} means the role here. For the resource of that name, write {}",
-            name(called),
-            argument(&format!("resource:{called}"))
+            quoted_name(called),
+            quote_argument(&format!("resource:{called}"))
         )
     })
 }

@@ -9,28 +9,28 @@ use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::verb::StoreName;
 use callboard_sim::run::Run;
-use callboard_sim::ssis::Effective;
+use callboard_sim::ssis::EffectiveConfig;
 use callboard_sim::states::ResourceState;
 
-use crate::text::phrases::{duration, host, list, name};
+use crate::text::phrases::{display_duration, display_host, join_list, quoted_name};
 
-pub(super) fn node(estate: &Estate, node: NodeId) -> String {
-    host(&estate.cluster.nodes[node].name)
+pub(super) fn format_node(estate: &Estate, node: NodeId) -> String {
+    display_host(&estate.cluster.nodes[node].name)
 }
 
-pub(super) fn nodes(estate: &Estate, nodes: NodeSet) -> String {
-    list(nodes.iter().map(|one| node(estate, one)), "and")
+pub(super) fn format_nodes(estate: &Estate, nodes: NodeSet) -> String {
+    join_list(nodes.iter().map(|one| format_node(estate, one)), "and")
 }
 
-pub(super) fn role(estate: &Estate, role: GroupId) -> String {
-    name(&estate.groups[role].name)
+pub(super) fn format_role(estate: &Estate, role: GroupId) -> String {
+    quoted_name(&estate.groups[role].name)
 }
 
-pub(super) fn resource(estate: &Estate, resource: ResourceId) -> String {
-    name(&estate.resources[resource].name)
+pub(super) fn format_resource(estate: &Estate, resource: ResourceId) -> String {
+    quoted_name(&estate.resources[resource].name)
 }
 
-pub(super) fn store(store: StoreName) -> &'static str {
+pub(super) fn package_store_name(store: StoreName) -> &'static str {
     match store {
         StoreName::Msdb => "msdb",
         StoreName::FileSystem => "the package folder",
@@ -53,7 +53,7 @@ pub(crate) fn spell_out_states(text: &str) -> String {
 }
 
 /// Translates the verdict of a refused client request into a short reason.
-pub(super) fn refusal(verdict: &str) -> &str {
+pub(super) fn describe_refusal(verdict: &str) -> &str {
     match verdict {
         "denied-double-hop" => "double hop",
         "denied-dcom" => "no DCOM access",
@@ -66,16 +66,16 @@ pub(super) fn refusal(verdict: &str) -> &str {
 }
 
 /// Formats a client's verdict as "yes", "unknown", or "no" with the reason.
-pub(crate) fn yes_or_no(verdict: &str) -> String {
+pub(crate) fn format_access_verdict(verdict: &str) -> String {
     match verdict {
         "allowed" => "yes".to_owned(),
         "unknown" => verdict.to_owned(),
-        _ => format!("no ({})", refusal(verdict)),
+        _ => format!("no ({})", describe_refusal(verdict)),
     }
 }
 
 /// Translates a keyword such as `wrong-file` into a description of the SSIS configuration problem.
-pub(super) fn configuration(effective: &str) -> &str {
+pub(super) fn describe_wrong_configuration(effective: &str) -> &str {
     match effective {
         "wrong-file" => "it reads another configuration file",
         "wrong-values" => "its configuration file names another server or folder",
@@ -86,17 +86,22 @@ pub(super) fn configuration(effective: &str) -> &str {
 }
 
 /// Describes a service that comes online with a wrong configuration, as a clause.
-pub(super) fn wrong_start(estate: &Estate, service: ResourceId, on: NodeId, effective: Effective) -> String {
+pub(super) fn describe_misconfigured_start(
+    estate: &Estate,
+    service: ResourceId,
+    on: NodeId,
+    effective: EffectiveConfig,
+) -> String {
     format!(
         "{} comes online on {} with the wrong configuration: {}",
-        resource(estate, service),
-        node(estate, on),
-        configuration(effective.name())
+        format_resource(estate, service),
+        format_node(estate, on),
+        describe_wrong_configuration(effective.name())
     )
 }
 
 /// Describes a `[[promise]]` of the estate in plain words.
-pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
+pub(crate) fn describe_promise(estate: &Estate, promise: &Promise) -> String {
     let condition = |condition: &Condition| match condition {
         Condition::Can { client, request } => {
             format!(
@@ -107,7 +112,7 @@ pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
         }
         Condition::Is(expected) => match expected.subject {
             Subject::Resource(service)
-                if estate.intended(service).is_some()
+                if estate.intended_config(service).is_some()
                     && expected.pattern.state == ResourceState::Online.name()
                     && expected.pattern.node.is_none()
                     && expected.pattern.configuration == ConfigurationPattern::AsIntended =>
@@ -121,7 +126,7 @@ pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
         (true, Some(1)) => "losing a node",
         (true, Some(2)) => "losing two nodes",
         (true, None) => "losing nodes",
-        _ if promise.after.site_loss => "losing a site",
+        _ if promise.after.is_site_loss => "losing a site",
         (false, Some(1)) => "one fault",
         (false, Some(2)) => "two faults",
         (false, None) => "any faults",
@@ -135,21 +140,21 @@ pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
 }
 
 /// Formats an assumption with its value, such as `disk-challenge-wait = 6 s`.
-pub(crate) fn assumption(estate: &Estate, assumption: Assumption) -> String {
+pub(crate) fn format_assumption(estate: &Estate, assumption: Assumption) -> String {
     let value = match assumption.info().domain {
-        AllowedValues::Time(_) => duration(estate.assumptions.time(assumption)),
+        AllowedValues::Time(_) => display_duration(estate.assumptions.time(assumption)),
         AllowedValues::Words(_) => estate.assumptions.text(assumption),
     };
     format!("{} = {value}", assumption.name())
 }
 
 /// Returns the last line of an answer, which keeps readers from taking it for live status.
-pub(crate) fn simulated_from(files: &str) -> String {
+pub(crate) fn simulation_disclaimer(files: &str) -> String {
     format!("Simulated from {files}; your cluster was not touched.")
 }
 
 /// Lists the resource types that restart during a run and whose start and stop times are assumed.
-pub(crate) fn assumed_times(estate: &Estate, run: &Run) -> Vec<String> {
+pub(crate) fn describe_assumed_times(estate: &Estate, run: &Run) -> Vec<String> {
     let started = run
         .outages
         .iter()
@@ -157,5 +162,5 @@ pub(crate) fn assumed_times(estate: &Estate, run: &Run) -> Vec<String> {
         .map(|outage| &estate.resources[outage.resource]);
     let types: BTreeSet<&str> =
         started.filter(|one| one.times_are_assumed).map(|one| one.type_name.as_str()).collect();
-    types.into_iter().map(|kind| format!("start and stop times of {}", name(kind))).collect()
+    types.into_iter().map(|kind| format!("start and stop times of {}", quoted_name(kind))).collect()
 }

@@ -7,7 +7,7 @@ use callboard_sim::trade_off::subject::MissingComponent;
 
 use super::read_estate;
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -22,7 +22,7 @@ use crate::render;
 /// Each estate is simulated in normal operation, after the loss of each node, after a failure of SQL Server,
 /// and while SSIS moves.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(render::comparison::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::comparison::SECTIONS)))]
 pub struct Args {
     /// The estate with SSIS in the SQL Server role
     same: PathBuf,
@@ -34,7 +34,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 /// Runs `callboard compare`.
@@ -46,15 +46,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.standalone.as_ref().map(|path| measure_estate(path, &mut problems, io)).transpose()?;
     let columns = ColumnsV1 { same, different, standalone };
     let table = table(&columns);
-    let mut answer = answer::compare::of(&columns, &table);
+    let mut answer = answer::compare::comparison_answer(&columns, &table);
     problems.sentences.dedup();
     answer.sentences.extend(problems.sentences);
     answer.to_do.splice(..0, problems.to_do);
-    args.view.write(
+    args.view.write_answer(
         args.format,
         &answer,
         || &table,
-        (render::comparison::SECTIONS, &|name, out| render::comparison::section(&table, name, out)),
+        (render::comparison::SECTIONS, &|name, out| render::comparison::print_section(&table, name, out)),
         io,
     )?;
     Ok(Exit::Ok)
@@ -62,16 +62,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Reads and measures one estate, and adds its existing problems to `problems`.
 fn measure_estate(path: &Path, problems: &mut AnswerV1, io: &mut Io<'_>) -> Result<Column, Error> {
-    let path = inputs::estate(path, io)?;
+    let path = inputs::resolve_estate(path, io)?;
     let (estate, report) = read_estate(&path, io)?;
     answer::add_problems_of_estate(problems, &path, &estate, &report);
     match Measured::of(&estate) {
         Ok(measured) => Ok(Column { path, measured }),
-        Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: describe_missing(lacks) }),
+        Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: describe_missing_component(lacks) }),
     }
 }
 
-fn describe_missing(lacks: MissingComponent) -> &'static str {
+fn describe_missing_component(lacks: MissingComponent) -> &'static str {
     match lacks {
         MissingComponent::Ssis => "no SSIS service: no resource runs one, and no node has one by itself",
         MissingComponent::SqlServer => "no resource of type `SQL Server`",

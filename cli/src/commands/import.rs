@@ -1,4 +1,4 @@
-//! The `import` command.
+//! The `import` command: makes an estate from the exports of a real cluster.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -6,11 +6,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use callboard_validator::files::Origin;
-use callboard_validator::import::{COLLECTOR, ESTATE, LAST_IMPORT, Options, QUERY, import};
+use callboard_validator::import::{COLLECTOR, ESTATE, LAST_IMPORT, Options, REPLICA_QUERY, import};
 
-use super::options::view::{AnswerFormat, View, sections};
+use super::options::view::{AnswerFormat, DetailOptions, allow_sections};
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{name_of, path_of};
+use crate::disk::{name_of, path_from_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -20,11 +20,12 @@ use crate::{answer, cluster_exports, inputs, render};
 
 /// Make an estate from the exports of a real cluster
 ///
-/// It reads any mix of: the file of collect.ps1; the output of Get-Cluster* as text, CSV, JSON or CLIXML; cluster.exe listings;
-/// registry exports; SSIS configuration files; LDIF, setspn, Get-AD* and SharpHound; cluster.log; the result of --query. `-o FOLDER` says where the
-/// estate goes (default: imported). Importing into it again adds to it, and keeps your changes.
+/// It reads any mix of: the file of collect.ps1; the output of Get-Cluster* as text, CSV, JSON or CLIXML;
+/// cluster.exe listings; registry exports; SSIS configuration files; LDIF, setspn, Get-AD* and SharpHound;
+/// cluster.log; the result of --query. `-o FOLDER` says where the estate goes (default: imported). Importing
+/// into it again adds to it, and keeps your changes.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(render::import::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::import::SECTIONS)))]
 #[command(after_help = "Examples:
   callboard import --collector -o collect.ps1
   callboard import callboard-N1.json N1_cluster.log -o prod
@@ -49,19 +50,20 @@ pub(crate) struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
     #[arg(from_global)]
     output: Option<PathBuf>,
 }
 
 impl Args {
-    /// Whether `--output` names the folder of the estate, and not a file for what is printed.
-    pub(crate) fn writes_folder(&self) -> bool {
+    /// Returns true if `--output` names the folder for the estate, and not a file for the printed result.
+    pub(crate) fn has_output_folder(&self) -> bool {
         !self.collector && !self.query
     }
 }
 
-/// Imports the files, writes the result completely or not at all, and prints what is missing.
+/// Runs `callboard import`: imports the files, writes the estate completely or not at all, and prints what is
+/// missing.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.collector {
         // Notepad of Windows Server 2016 needs these line ends.
@@ -69,19 +71,19 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     }
     if args.query {
-        write!(io.out, "{QUERY}")?;
+        write!(io.out, "{REPLICA_QUERY}")?;
         return Ok(Exit::Ok);
     }
     io.keep_input();
-    let folder = path_of(&name_of(args.output.as_deref().unwrap_or(Path::new("imported"))));
-    inputs::refuse_shipped(&name_of(&folder))?;
+    let folder = path_from_name(&name_of(args.output.as_deref().unwrap_or(Path::new("imported"))));
+    inputs::ensure_not_shipped(&name_of(&folder))?;
     for name in [ESTATE, LAST_IMPORT] {
-        inputs::output_path(&folder, name, io)?;
+        inputs::confined_output_path(&folder, name, io)?;
     }
-    let names = files(&args.paths, &folder)?;
+    let names = list_input_files(&args.paths, &folder)?;
     // A file is replaced only if it is still as it was read.
     let read = RefCell::new(BTreeMap::new());
-    let present = |name: &str| {
+    let existing_content = |name: &str| {
         read.borrow_mut()
             .entry(name.to_owned())
             .or_insert_with(|| {
@@ -95,42 +97,50 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         io.files.as_ref(),
         &names,
         &Options { windows: io.windows, cluster: args.cluster.clone(), node: args.node.clone() },
-        &present,
+        &existing_content,
     )?;
     drop(progress);
     let unwritable = |why: String| Error::Unwritable { name: name_of(&folder), why };
     let mut changed = Vec::new();
     for (name, bytes) in &imported.files.0 {
-        let (path, replaces) = (inputs::output_path(&folder, name, io)?, present(name).map_err(unwritable)?);
+        let (path, replaces) =
+            (inputs::confined_output_path(&folder, name, io)?, existing_content(name).map_err(unwritable)?);
         fs::create_dir_all(path.parent().unwrap_or(&folder)).map_err(|why| unwritable(why.to_string()))?;
         inputs::remove_stale_temp_files([path.as_path()].into_iter(), io)?;
         if replaces.as_ref() != Some(bytes) {
-            changed.push(PendingWrite { path, bytes: bytes.clone(), replaces, is_user_named: false });
+            changed.push(PendingWrite {
+                path,
+                bytes: bytes.clone(),
+                expected_content: replaces,
+                is_user_named: false,
+            });
         }
     }
-    write::write(&changed)?;
-    let result = ImportV1::of(&imported, &|name| name_of(&folder.join(name)));
-    args.view.write(
+    write::write_atomically(&changed)?;
+    let result = ImportV1::from_import(&imported, &|name| name_of(&folder.join(name)));
+    args.view.write_answer(
         args.format,
-        &answer::import::of(&imported, &result),
+        &answer::import::import_answer(&imported, &result),
         || &result,
-        (render::import::SECTIONS, &|name, out| render::import::section(&result, name, out)),
+        (render::import::SECTIONS, &|name, out| render::import::print_section(&result, name, out)),
         io,
     )?;
     Ok(if result.estate.is_some() && imported.is_recognized { Exit::Ok } else { Exit::CouldNot })
 }
 
 /// Lists the input files, without those that an earlier import wrote into the output folder.
-fn files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Origin)>, Error> {
+fn list_input_files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Origin)>, Error> {
     let written = folder.join("files").canonicalize().ok();
     let is_written = |name: &str| {
         written
             .as_ref()
-            .zip(path_of(name).canonicalize().ok())
+            .zip(path_from_name(name).canonicalize().ok())
             .is_some_and(|(written, file)| file.starts_with(written))
     };
-    let mut all: Vec<(String, Origin)> =
-        inputs::expanded(paths).iter().flat_map(|path| cluster_exports::files_of(path)).collect();
+    let mut all: Vec<(String, Origin)> = inputs::expand_paths(paths)
+        .iter()
+        .flat_map(|path| cluster_exports::list_export_candidates(path))
+        .collect();
     all.retain(|(name, origin)| *origin == Origin::Typed || !is_written(name));
     if all.is_empty() {
         Err(Error::NothingFound { name: name_of(&paths[0]), what: "export" })

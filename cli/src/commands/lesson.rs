@@ -1,4 +1,4 @@
-//! `lesson`.
+//! The `lesson` command: lists the built-in lessons, prints one, or teaches it interactively.
 
 use std::io::{BufRead, Read};
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use callboard_validator::lesson::Lesson;
 use clap::ValueEnum;
 
-use super::report::reserve_page;
+use super::report::prepare_page_file;
 use crate::analysis::lessons::{self, Answer, letter};
 use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, name_of};
@@ -21,14 +21,14 @@ use crate::render;
 use crate::render::lesson::LessonWriter;
 use crate::report::lab;
 
-/// The file that gets the lab if standard output is a terminal.
-const LAB_FILE: &str = "double-hop.html";
-const STOPPED: &str = "Lesson stopped. ";
+/// The file to which the interactive HTML lab is written if standard output is a terminal.
+const LAB_PAGE_FILE: &str = "double-hop.html";
+const STOPPED_NOTICE: &str = "Lesson stopped. ";
 
 /// Learn how a cluster behaves: predict a result, then see it simulated
 ///
-/// On a terminal, the lesson waits for each prediction. Otherwise it prints all its steps and questions. Every answer
-/// comes from a simulation.
+/// On a terminal, the lesson waits for each prediction. Otherwise it prints all its steps and questions.
+/// Every answer comes from a simulation.
 ///
 /// Example: callboard lesson double-hop --format html -o lab.html
 #[derive(Debug, clap::Args)]
@@ -56,106 +56,121 @@ enum LessonFormat {
 }
 
 impl Args {
-    fn format(&self) -> LessonFormat {
+    fn effective_format(&self) -> LessonFormat {
         let is_page =
-            self.output.as_ref().is_some_and(|path| inputs::ends_with(&name_of(path), &["html", "htm"]));
-        let has_lab = self.name.as_deref().is_some_and(|name| lessons::name_in(name.trim()) == lab::LESSON);
+            self.output.as_ref().is_some_and(|path| inputs::has_extension(&name_of(path), &["html", "htm"]));
+        let has_lab = self
+            .name
+            .as_deref()
+            .is_some_and(|name| lessons::parse_lesson_name(name.trim()) == lab::LESSON_WITH_LAB);
         self.format.unwrap_or(if is_page && has_lab { LessonFormat::Html } else { LessonFormat::Text })
     }
 }
 
-/// Lists the lessons, prints one, or teaches it.
+/// Runs `callboard lesson`: lists the lessons, prints one, or teaches it interactively.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let Some(name) = &args.name else { return list(args.format(), io) };
-    let name = lessons::name_in(name.trim());
-    let lesson = lesson(name)?;
-    match args.format() {
-        LessonFormat::Html => write_lab(name, &lesson, io)?,
+    let Some(name) = &args.name else { return print_lesson_list(args.effective_format(), io) };
+    let name = lessons::parse_lesson_name(name.trim());
+    let lesson = load_lesson(name)?;
+    match args.effective_format() {
+        LessonFormat::Html => write_lab_page(name, &lesson, io)?,
         LessonFormat::Json => {
-            write_json(&LessonV1::whole(name, &lesson, &answers(name, &lesson)?, args.answers), io.out)?;
+            write_json(
+                &LessonV1::whole(name, &lesson, &simulate_answers(name, &lesson)?, args.answers),
+                io.out,
+            )?;
         }
         LessonFormat::Text => {
-            let (answers, mut writer) = (answers(name, &lesson)?, LessonWriter::new(io.out, io.width));
+            let (answers, mut writer) =
+                (simulate_answers(name, &lesson)?, LessonWriter::new(io.out, io.width));
             match io.asked.as_mut().filter(|_| !args.answers) {
                 Some(input) => {
-                    Dialog { writer, input, pauses: io.width.is_some() }.teach(&lesson, &answers)?;
+                    InteractiveLesson { writer, input, pauses_between_steps: io.width.is_some() }
+                        .teach_lesson(&lesson, &answers)?;
                 }
-                None => writer.page(&lesson, &answers, args.answers)?,
+                None => writer.write_lesson(&lesson, &answers, args.answers)?,
             }
         }
     }
     Ok(Exit::Ok)
 }
 
-fn list(format: LessonFormat, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let lessons = lessons::names().map(|name| Ok((name, lesson(name)?)));
+fn print_lesson_list(format: LessonFormat, io: &mut Io<'_>) -> Result<Exit, Error> {
+    let lessons = lessons::names().map(|name| Ok((name, load_lesson(name)?)));
     let lessons: Vec<(&str, Lesson)> = lessons.collect::<Result<_, Error>>()?;
     let lessons = lessons.iter().map(|(name, lesson)| (*name, lesson));
     match format {
         LessonFormat::Json => write_json(&LessonV1::list(lessons), io.out)?,
         LessonFormat::Text => render::lesson::list(lessons, io.out)?,
-        LessonFormat::Html => return Err(no_lab()),
+        LessonFormat::Html => return Err(no_lab_error()),
     }
     Ok(Exit::Ok)
 }
 
-fn write_lab(name: &str, lesson: &Lesson, io: &mut Io<'_>) -> Result<(), Error> {
-    if name != lab::LESSON {
-        return Err(no_lab());
+fn write_lab_page(name: &str, lesson: &Lesson, io: &mut Io<'_>) -> Result<(), Error> {
+    if name != lab::LESSON_WITH_LAB {
+        return Err(no_lab_error());
     }
-    let bytes = lab::page(&lesson.terms).map_err(|why| defect(name, &why))?.into_bytes();
+    let bytes =
+        lab::render_page(&lesson.terms).map_err(|why| defective_lesson_error(name, &why))?.into_bytes();
     if io.width.is_none() {
         return Ok(io.out.write_all(&bytes)?);
     }
-    write::write(&[PendingWrite { bytes, ..reserve_page(Path::new(LAB_FILE), false, io)? }])?;
-    Ok(writeln!(io.out, "Wrote {LAB_FILE}; open it in a browser.")?)
+    write::write_atomically(&[PendingWrite {
+        bytes,
+        ..prepare_page_file(Path::new(LAB_PAGE_FILE), false, io)?
+    }])?;
+    Ok(writeln!(io.out, "Wrote {LAB_PAGE_FILE}; open it in a browser.")?)
 }
 
-fn no_lab() -> Error {
+fn no_lab_error() -> Error {
     let help = "only one lesson has a page: `callboard lesson double-hop --format html`".to_owned();
     Error::Usage { what: "--format html", help }
 }
 
-fn lesson(name: &str) -> Result<Lesson, Error> {
-    match lessons::named(name) {
-        Some(read) => read.map_err(|unreadable| defect(name, &unreadable.to_string())),
+fn load_lesson(name: &str) -> Result<Lesson, Error> {
+    match lessons::load_lesson(name) {
+        Some(read) => read.map_err(|unreadable| defective_lesson_error(name, &unreadable.to_string())),
         None => Err(Error::unknown_name("lesson", name, &lessons::names().collect::<Vec<_>>())),
     }
 }
 
-/// The answer to each step's question, in the order of the steps.
-fn answers(name: &str, lesson: &Lesson) -> Result<Vec<Option<Answer>>, Error> {
-    let answer = |question| lessons::answer(&Library, question).map_err(|why| defect(name, &why.to_string()));
+/// Simulates the answer to each step's question, in the order of the steps. A step without a question gets
+/// `None`.
+fn simulate_answers(name: &str, lesson: &Lesson) -> Result<Vec<Option<Answer>>, Error> {
+    let answer = |question| {
+        lessons::answer(&Library, question).map_err(|why| defective_lesson_error(name, &why.to_string()))
+    };
     lesson.steps.iter().map(|step| step.question.as_ref().map(answer).transpose()).collect()
 }
 
-/// A lesson that disagrees with the simulation is refused.
-fn defect(name: &str, why: &str) -> Error {
+/// Builds the error for a built-in lesson that cannot be read or disagrees with the simulation.
+fn defective_lesson_error(name: &str, why: &str) -> Error {
     Error::Unreadable { name: lessons::file(name), why: format!("the lesson has a defect: {why}") }
 }
 
-/// An interactive lesson.
-struct Dialog<'a> {
+/// The terminal input and output of a lesson that waits for the learner's predictions.
+struct InteractiveLesson<'a> {
     writer: LessonWriter<'a>,
     input: &'a mut dyn BufRead,
-    /// Whether to wait before each step, so that the last one does not scroll off the screen.
-    pauses: bool,
+    /// Whether to wait for Enter before each step, so that the previous step does not scroll off the screen.
+    pauses_between_steps: bool,
 }
 
-impl Dialog<'_> {
-    fn teach(&mut self, lesson: &Lesson, answers: &[Option<Answer>]) -> Result<(), Error> {
-        self.writer.opening(lesson)?;
+impl InteractiveLesson<'_> {
+    fn teach_lesson(&mut self, lesson: &Lesson, answers: &[Option<Answer>]) -> Result<(), Error> {
+        self.writer.write_introduction(lesson)?;
         let (mut asked, mut correct, mut ending) = (0, 0, "");
         for (number, (step, answer)) in (1..).zip(lesson.steps.iter().zip(answers)) {
-            if self.pauses && self.prompt("Press Enter to go on")?.is_none() {
-                ending = STOPPED;
+            if self.pauses_between_steps && self.prompt_learner("Press Enter to go on")?.is_none() {
+                ending = STOPPED_NOTICE;
                 break;
             }
-            self.writer.step(number, step)?;
+            self.writer.write_step(number, step)?;
             let (Some(question), Some(answer)) = (&step.question, answer) else { continue };
-            self.writer.question(question, &answer.stage)?;
+            self.writer.write_question(question, &answer.stage)?;
             let Some(predicted) = self.ask_for_prediction(question.choices.len())? else {
-                ending = STOPPED;
+                ending = STOPPED_NOTICE;
                 break;
             };
             asked += 1;
@@ -163,7 +178,7 @@ impl Dialog<'_> {
             let grade =
                 if predicted == answer.choice { "Correct." } else { "Not quite. This is what happens:" };
             writeln!(self.writer.out, "\n   {grade}")?;
-            self.writer.answer(question, answer)?;
+            self.writer.write_answer(question, answer)?;
         }
         Ok(writeln!(self.writer.out, "\n{ending}{correct} of {asked} correct.")?)
     }
@@ -171,7 +186,7 @@ impl Dialog<'_> {
     /// Returns the index of the chosen answer; `None` if the learner quits.
     fn ask_for_prediction(&mut self, choices: usize) -> Result<Option<usize>, Error> {
         let last = letter(choices - 1);
-        while let Some(word) = self.prompt(&format!("Your prediction, a to {last}"))? {
+        while let Some(word) = self.prompt_learner(&format!("Your prediction, a to {last}"))? {
             match (0..choices).find(|choice| word == letter(*choice).to_string()) {
                 Some(choice) => return Ok(Some(choice)),
                 None => writeln!(self.writer.out, "   Type a letter from a to {last}.")?,
@@ -180,8 +195,8 @@ impl Dialog<'_> {
         Ok(None)
     }
 
-    /// Returns the reply in lower case; `None` if the learner quits or the input ends.
-    fn prompt(&mut self, text: &str) -> Result<Option<String>, Error> {
+    /// Prints a prompt, and returns the reply in lower case; `None` if the learner quits or the input ends.
+    fn prompt_learner(&mut self, text: &str) -> Result<Option<String>, Error> {
         write!(self.writer.out, "\n   {text} (q to quit): ")?;
         self.writer.out.flush()?;
         let word =
@@ -190,11 +205,11 @@ impl Dialog<'_> {
     }
 }
 
-/// The next line; `None` at the end of the input. Very long lines are read in pieces.
-fn read_line(asked: &mut dyn BufRead) -> Result<Option<String>, Error> {
-    const LONGEST: u64 = 1024;
+/// Reads the next line of input; `None` at the end. Very long lines are read in pieces.
+fn read_line(input: &mut dyn BufRead) -> Result<Option<String>, Error> {
+    const MAX_LINE_BYTES: u64 = 1024;
     let mut bytes = Vec::new();
-    let read = asked.take(LONGEST).read_until(b'\n', &mut bytes);
+    let read = input.take(MAX_LINE_BYTES).read_until(b'\n', &mut bytes);
     match read {
         Ok(0) => Ok(None),
         Ok(_) => Ok(Some(String::from_utf8_lossy(&bytes).into_owned())),

@@ -9,19 +9,23 @@ use crate::io::Io;
 
 /// Print the script for tab completion in a shell
 #[derive(Debug, clap::Args)]
-pub(crate) struct Completions {
+pub(crate) struct CompletionsArgs {
     /// The shell to generate the script for
     shell: Shell,
 }
 
 /// Print the man page
 #[derive(Debug, clap::Args)]
-pub(crate) struct Man {
+pub(crate) struct ManArgs {
     /// The page of this command (default: the overview)
     command: Option<String>,
 }
 
-pub(crate) fn completions(args: &Completions, mut program: Command, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn print_completions(
+    args: &CompletionsArgs,
+    mut program: Command,
+    io: &mut Io<'_>,
+) -> Result<Exit, Error> {
     // The generator panics on a write error, so it writes to memory first.
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut program, "callboard", &mut script);
@@ -29,7 +33,7 @@ pub(crate) fn completions(args: &Completions, mut program: Command, io: &mut Io<
     Ok(Exit::Ok)
 }
 
-pub(crate) fn man(args: &Man, mut program: Command, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn print_man_page(args: &ManArgs, mut program: Command, io: &mut Io<'_>) -> Result<Exit, Error> {
     program.build();
     let page = match &args.command {
         None => &program,

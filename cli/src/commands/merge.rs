@@ -10,19 +10,19 @@ use callboard_validator::source::input::{self, FileFormat, ReadError};
 use serde::Deserialize;
 
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::sample::SampleV1;
-use crate::json::shard::{SCHEMA, ShardV1, StudyV1};
+use crate::json::shard::{SCHEMA, SampleParametersV1, ShardV1};
 use crate::render;
 
 /// Combine the parts of a sample that ran on several computers
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(render::sample::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::sample::SECTIONS)))]
 pub struct Args {
     /// Files with the lines that `sample --shard` has written; `-` for standard input
     #[arg(required = true)]
@@ -31,64 +31,69 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 /// Runs `callboard merge`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut shards = Vec::new();
-    for path in &inputs::expanded(&args.shards) {
-        let name = inputs::file(path, io)?;
-        shards.extend(read(&name, io)?);
+    for path in &inputs::expand_paths(&args.shards) {
+        let name = inputs::resolve_file(path, io)?;
+        shards.extend(read_shards(&name, io)?);
     }
     let Some((first, _)) = shards.first() else {
         return Err(Error::NothingFound { name: name_of(&args.shards[0]), what: "shard" });
     };
     let study = first.study.clone();
-    let wrong = |why: String| Error::Unreadable { name: name_of(&args.shards[0]), why };
+    let unreadable = |why: String| Error::Unreadable { name: name_of(&args.shards[0]), why };
     let confidence =
-        study.confidence().ok_or_else(|| wrong("its confidence level is not supported".to_owned()))?;
-    let (tally, complete) = sum_shards(&shards).map_err(wrong)?;
+        study.confidence().ok_or_else(|| unreadable("its confidence level is not supported".to_owned()))?;
+    let (tally, complete) = sum_shards(&shards).map_err(unreadable)?;
     let Some(sample) = SampleV1::of(&study, confidence, &tally, complete) else {
         return Err(Error::NothingLived { name: study.path });
     };
-    args.view.write(
+    args.view.write_answer(
         args.format,
-        &answer::sample::of(&sample).and(&study.caveats),
+        &answer::sample::sample_answer(&sample).with_sentences(&study.caveats),
         || &sample,
-        (render::sample::SECTIONS, &|name, out| render::sample::section(&sample, name, out)),
+        (render::sample::SECTIONS, &|name, out| render::sample::print_section(&sample, name, out)),
         io,
     )?;
     Ok(Exit::Ok)
 }
 
 /// Reads all shards in a file. They may be JSON lines or pretty-printed JSON values.
-fn read(name: &str, io: &Io<'_>) -> Result<Vec<(ShardV1, Tally)>, Error> {
-    let wrong = |why: String| Error::Unreadable { name: name.to_owned(), why };
-    let text = input::pieces(io.files.as_ref(), name, Origin::Typed).map_err(|why| wrong(why.to_string()))?;
+fn read_shards(name: &str, io: &Io<'_>) -> Result<Vec<(ShardV1, Tally)>, Error> {
+    let unreadable = |why: String| Error::Unreadable { name: name.to_owned(), why };
+    let text = input::stream_utf8(io.files.as_ref(), name, Origin::Typed)
+        .map_err(|why| unreadable(why.to_string()))?;
     let mut text = text.take(FileFormat::Json.limit() as u64);
     let mut shards = Vec::new();
-    while skip_separators(&mut text).map_err(|why| wrong(why.to_string()))? {
+    while skip_separators(&mut text).map_err(|why| unreadable(why.to_string()))? {
         let number = shards.len() + 1;
         let shard = match ShardV1::deserialize(&mut serde_json::Deserializer::from_reader(&mut text)) {
             Ok(shard) => shard,
             Err(_) if text.limit() == 0 => break,
             Err(why) => {
-                return Err(wrong(format!("entry {number} is not what `sample --shard` writes: {why}")));
+                return Err(unreadable(format!("entry {number} is not what `sample --shard` writes: {why}")));
             }
         };
         if shard.schema != SCHEMA {
-            return Err(wrong(format!(
+            return Err(unreadable(format!(
                 "entry {number} is `{}`, and this version reads `{SCHEMA}`",
                 shard.schema
             )));
         }
         let tally = shard
             .tally()
-            .ok_or_else(|| wrong(format!("entry {number}: its figures contradict each other")))?;
+            .ok_or_else(|| unreadable(format!("entry {number}: its figures contradict each other")))?;
         shards.push((shard, tally));
     }
-    if text.limit() == 0 { Err(wrong(ReadError::TooLarge(FileFormat::Json).to_string())) } else { Ok(shards) }
+    if text.limit() == 0 {
+        Err(unreadable(ReadError::TooLarge(FileFormat::Json).to_string()))
+    } else {
+        Ok(shards)
+    }
 }
 
 /// Skips whitespace, byte order marks, end-of-file marks and JSON array punctuation. Returns true if more
@@ -107,24 +112,24 @@ fn skip_separators(text: &mut impl BufRead) -> std::io::Result<bool> {
 /// belong together.
 fn sum_shards(shards: &[(ShardV1, Tally)]) -> Result<(Tally, bool), String> {
     let (first, _) = &shards[0];
-    let mut tally = Tally::of_nothing(first.study.failures.len(), first.study.packages.len());
+    let mut tally = Tally::empty(first.study.failures.len(), first.study.packages.len());
     let mut seen = BTreeSet::new();
     for (shard, part) in shards {
-        let [number, of] = shard.shard;
+        let [number, shard_count] = shard.shard;
         // The path of the estate may differ between computers, so it is not compared.
-        let study = StudyV1 { path: first.study.path.clone(), ..shard.study.clone() };
-        if study != first.study || of != first.shard[1] {
+        let study = SampleParametersV1 { path: first.study.path.clone(), ..shard.study.clone() };
+        if study != first.study || shard_count != first.shard[1] {
             return Err(format!(
-                "shard {number}/{of} belongs to a different sample than shard {}/{}",
+                "shard {number}/{shard_count} belongs to a different sample than shard {}/{}",
                 first.shard[0], first.shard[1]
             ));
         }
         if !seen.insert(number) {
-            return Err(format!("shard {number}/{of} is there twice"));
+            return Err(format!("shard {number}/{shard_count} is there twice"));
         }
         tally.merge(part);
     }
-    let whole = shards.iter().all(|(shard, _)| shard.complete) && seen.len() as u64 == first.shard[1];
-    let whole = whole && tally.lives == first.study.runs;
-    Ok((tally, whole))
+    let is_complete = shards.iter().all(|(shard, _)| shard.complete) && seen.len() as u64 == first.shard[1];
+    let is_complete = is_complete && tally.lives == first.study.runs;
+    Ok((tally, is_complete))
 }

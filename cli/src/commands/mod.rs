@@ -47,29 +47,34 @@ pub use validate::{show_harm, suggest};
 
 /// Reads and validates an estate for simulation. Returns it with the validation report.
 fn read_estate(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
-    take_estate(check::estate(io.files.as_ref(), name), name, io)
+    take_estate_from_report(check::estate(io.files.as_ref(), name), name, io)
 }
 
-/// Reads an estate whose calls are to be followed. It may have no cluster, and must then not be given to the engine.
-fn with_or_without_cluster(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
+/// Reads an estate in order to follow its chains of calls. The estate may have no cluster, and must then not
+/// be given to the simulator.
+fn read_estate_for_calls(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     let mut report = check::estate(io.files.as_ref(), name);
     report.estate = report.estate.or(report.without_cluster.take());
-    take_estate(report, name, io)
+    take_estate_from_report(report, name, io)
 }
 
-fn take_estate(mut report: Report, name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
+fn take_estate_from_report(
+    mut report: Report,
+    name: &str,
+    io: &mut Io<'_>,
+) -> Result<(Estate, Report), Error> {
     match report.estate.take() {
         Some(estate) if Error::unreadable(&report, name).is_none() => {
             warn_about_doubtful_input(&report, &estate, io)?;
             Ok((*estate, report))
         }
-        _ => Err(cannot_simulate(&report, name, io)),
+        _ => Err(report_cannot_simulate(&report, name, io)),
     }
 }
 
 /// Prints the errors that prevent an estate or scenario from being simulated, and returns the command's
 /// error.
-fn cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error {
+fn report_cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error {
     if let Some(error) = Error::unreadable(report, name) {
         return error;
     }
@@ -111,37 +116,37 @@ fn warn_about_doubtful_input(report: &Report, estate: &Estate, io: &mut Io<'_>) 
     Ok(())
 }
 
-/// Reads an estate, or the exports of a cluster, as an editable description.
+/// Reads an estate, or the exports of a cluster, as a description whose settings can be edited.
 fn read_description(path: &Path, io: &mut Io<'_>) -> Result<Description, Error> {
-    let name = inputs::estate(path, io)?;
+    let name = inputs::resolve_estate(path, io)?;
     read_estate(&name, io)?;
     Description::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })
 }
 
 /// Writes all files into a folder, or none. `replaces` decides whether to overwrite an existing file that has
 /// different content.
-fn write_folder(
+fn write_files_to_folder(
     folder: &Path,
     files: Vec<(String, Vec<u8>)>,
     replaces: fn(&[u8], &[u8]) -> Result<bool, &'static str>,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    inputs::refuse_shipped(&name_of(folder))?;
+    inputs::ensure_not_shipped(&name_of(folder))?;
     let mut changed = Vec::new();
     for (name, bytes) in files {
-        let path = inputs::output_path(folder, &name, io)?;
+        let path = inputs::confined_output_path(folder, &name, io)?;
         let unwritable = |why: String| Error::Unwritable { name: name_of(&path), why };
         std::fs::create_dir_all(path.parent().unwrap_or(folder))
             .map_err(|why| unwritable(why.to_string()))?;
         inputs::remove_stale_temp_files([path.as_path()].into_iter(), io)?;
-        let present = write::read_existing(&path, false).map_err(unwritable)?;
-        if present
+        let existing = write::read_existing(&path, false).map_err(unwritable)?;
+        if existing
             .as_ref()
             .map_or(Ok(true), |old| if *old == bytes { Ok(false) } else { replaces(old, &bytes) })
             .map_err(|why| unwritable(why.to_owned()))?
         {
-            changed.push(PendingWrite { path, bytes, replaces: present, is_user_named: false });
+            changed.push(PendingWrite { path, bytes, expected_content: existing, is_user_named: false });
         }
     }
-    Ok(write::write(&changed)?)
+    Ok(write::write_atomically(&changed)?)
 }

@@ -34,9 +34,9 @@ pub struct Args {
 /// The JSON output of `rules`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RulesV1 {
-    /// Always `rules/1`.
+    /// The format identifier, always `rules/1`.
     schema: &'static str,
-    /// Every rule, by family and code.
+    /// Every validation rule, sorted by code prefix and number.
     rules: Vec<RuleV1>,
 }
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
 use crate::progress::Progress;
 use callboard_validator::check;
 use callboard_validator::files::{Files, Origin};
@@ -18,14 +18,14 @@ use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::junit_of_runs;
-use crate::inputs::{self, Input, ScannedFiles};
+use crate::inputs::{self, ResolvedPath, ScannedFiles};
 use crate::io::Io;
 use crate::json::runs::RunsV1;
 use crate::render;
 
 /// Simulate scenarios and check their expected results
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(render::run::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::run::SECTIONS)))]
 pub struct Args {
     /// Scenario files, `-` for standard input; a folder is a suite
     #[arg(required = true)]
@@ -40,7 +40,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: RunsFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 /// The output formats of `run`.
@@ -65,7 +65,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();
     for (name, done) in names.into_iter().zip(0..) {
-        progress.at(done, all);
+        progress.set_position(done, all);
         let is_typed = !in_folders.contains(&name);
         let in_folder = ScannedFiles(io.files.as_ref());
         let files: &dyn Files = if is_typed { io.files.as_ref() } else { &in_folder };
@@ -80,7 +80,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
     }
     drop(progress);
-    let mut write = |format| write(&args.view, format, (&outcomes, &unreadable), args.seed, io);
+    let mut write = |format| write_outcomes(&args.view, format, (&outcomes, &unreadable), args.seed, io);
     match args.format {
         RunsFormat::Text => write(AnswerFormat::Text)?,
         RunsFormat::Json => write(AnswerFormat::Json)?,
@@ -98,28 +98,28 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 /// Writes the result of one scenario or of a suite.
-pub(super) fn write(
-    view: &View,
+pub(super) fn write_outcomes(
+    view: &DetailOptions,
     format: AnswerFormat,
     (outcomes, unreadable): (&[Outcome], &[(String, Report)]),
     seed: Option<u64>,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let answer = answer::runs::of(outcomes, unreadable, seed);
+    let answer = answer::runs::scenarios_answer(outcomes, unreadable, seed);
     let result = || RunsV1::of(outcomes).with_unreadable(unreadable);
     match (outcomes, unreadable) {
-        ([one], []) => view.write(
+        ([one], []) => view.write_answer(
             format,
             &answer,
             result,
-            (render::run::SECTIONS, &|name, out| render::run::section(one, name, out)),
+            (render::run::SECTIONS, &|name, out| render::run::print_section(one, name, out)),
             io,
         ),
-        _ => view.write(
+        _ => view.write_answer(
             format,
             &answer,
             result,
-            (&["expectations"], &|_, out| render::suite::section(outcomes, unreadable, out)),
+            (&["expectations"], &|_, out| render::suite::print_section(outcomes, unreadable, out)),
             io,
         ),
     }
@@ -129,21 +129,21 @@ pub(super) fn write(
 /// that subset does not stop the others.
 fn scenario_files(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>), Error> {
     let mut names = Vec::new();
-    let mut in_folders = BTreeSet::new();
-    for path in &inputs::expanded(&args.scenarios) {
-        let mut files = match Input::of(path, io)? {
-            Input::File(name) => {
+    let mut scanned = BTreeSet::new();
+    for path in &inputs::expand_paths(&args.scenarios) {
+        let mut files = match ResolvedPath::from_path(path, io)? {
+            ResolvedPath::File(name) => {
                 names.push(name);
                 continue;
             }
-            Input::Folder(files) => files,
+            ResolvedPath::Folder(files) => files,
         };
-        files.retain(|name| inputs::ends_with(name, &["toml"]));
+        files.retain(|name| inputs::has_extension(name, &["toml"]));
         let before = names.len();
-        for name in inputs::supported_files(files, io)? {
-            let text = inputs::text(&name, Origin::Named, io);
+        for name in inputs::keep_supported_files(files, io)? {
+            let text = inputs::read_text(&name, Origin::Named, io);
             if text.map_or(true, |text| check::is_scenario_text(&text)) {
-                in_folders.insert(name.clone());
+                scanned.insert(name.clone());
                 names.push(name);
             }
         }
@@ -151,5 +151,5 @@ fn scenario_files(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet
             return Err(Error::NothingFound { name: name_of(path), what: "scenario" });
         }
     }
-    Ok((names, in_folders))
+    Ok((names, scanned))
 }

@@ -19,26 +19,26 @@ use crate::analysis::sampling::simulate::{self, SamplingOptions};
 use crate::analysis::sampling::subject::subject;
 use crate::analysis::sampling::{fingerprint, shard_range};
 use crate::answer;
-use crate::commands::options::view::{LinesFormat, View, sections};
+use crate::commands::options::view::{DetailOptions, LinesFormat, allow_sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::sample::{RareV1, SampleV1, SingleRunV1};
-use crate::json::shard::{ShardV1, StudyV1, per_mille};
+use crate::json::shard::{SampleParametersV1, ShardV1, per_mille};
 use crate::json::write_json_line;
 use crate::render;
 
 /// Maximum number of trace records that `--run` shows.
-const MAX_RECORDS: usize = 200_000;
+const MAX_TRACE_RECORDS: usize = 200_000;
 
 /// Estimate downtime per year: how often roles fail, for how long and why
 ///
 /// Failure and repair times come from `[rates]` in the estate. Each run starts with every component working.
 /// The same seed gives the same result on any number of threads.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(render::sample::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::sample::SECTIONS)))]
 pub struct Args {
     /// The estate file
     estate: PathBuf,
@@ -81,7 +81,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: LinesFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 /// The supported confidence levels, in percent.
@@ -111,16 +111,16 @@ impl From<ConfidenceLevel> for Confidence {
 
 /// Runs `callboard sample`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let path = inputs::estate(&args.estate, io)?;
+    let path = inputs::resolve_estate(&args.estate, io)?;
     let shard = args.shard.as_deref().map(shard_range::parse).transpose()?;
     let (estate, report) = read_estate(&path, io)?;
     let subject = subject(&estate, &args.names, args.any)?;
-    let length = if args.rare { rare::LENGTH } else { run_length(args.years)? };
-    let study =
-        SampledEstate::of(&estate, subject.watch, length).map_err(|unfit| cannot_sample(&path, unfit))?;
-    let described = sample_parameters(args, &path, (&estate, &report), &study, subject.text);
+    let length = if args.rare { rare::LENGTH } else { years_to_run_length(args.years)? };
+    let study = SampledEstate::of(&estate, subject.watch, length)
+        .map_err(|reason| cannot_sample_error(&path, reason))?;
+    let parameters = sample_parameters(args, &path, (&estate, &report), &study, subject.text);
     if let Some(number) = args.run {
-        return show_one_run(args, number, &study, &described, io);
+        return print_single_run(args, number, &study, &parameters, io);
     }
     let Some(format) = args.format.answer_format() else {
         return Err(Error::Usage {
@@ -129,7 +129,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         });
     };
     let options = SamplingOptions {
-        lives: shard_range::share(args.runs, shard.unwrap_or([0, 1])),
+        lives: shard_range::runs_of_shard(args.runs, shard.unwrap_or([0, 1])),
         seed: args.seed,
         threads: args.threads,
         precision: args.precision.map(|percent| percent / 100.0),
@@ -141,12 +141,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             return Err(Error::Usage { what: "--runs", help: "`--rare` needs 2 or more".to_owned() });
         }
         let sampled =
-            simulate::cycles(&options, &study, io).map_err(|unfit| cannot_sample(&path, unfit))??;
-        let rare = RareV1::of(&described, options.confidence, &sampled.sum, sampled.complete)
-            .ok_or_else(|| no_runs(path, io))?;
-        args.view.write(
+            simulate::cycles(&options, &study, io).map_err(|reason| cannot_sample_error(&path, reason))??;
+        let rare = RareV1::of(&parameters, options.confidence, &sampled.sum, sampled.complete)
+            .ok_or_else(|| no_runs_error(path, io))?;
+        args.view.write_answer(
             format,
-            &answer::sample::of_rare(&rare).and(&described.caveats),
+            &answer::sample::rare_event_answer(&rare).with_sentences(&parameters.caveats),
             || &rare,
             (&["statistics"], &|_, out| render::sample::rare(&rare, out)),
             io,
@@ -159,49 +159,51 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         writeln!(io.err, "cache {} kB", sampled.cache_bytes.div_ceil(1024))?;
     }
     if let Some(shard) = shard {
-        let line = ShardV1::of(described, shard, sampled.complete, &sampled.sum);
+        let line = ShardV1::of(parameters, shard, sampled.complete, &sampled.sum);
         write_json_line(&line, io.out)?;
         return Ok(Exit::Ok);
     }
-    let Some(sample) = SampleV1::of(&described, options.confidence, &sampled.sum, sampled.complete) else {
-        return Err(no_runs(path, io));
+    let Some(sample) = SampleV1::of(&parameters, options.confidence, &sampled.sum, sampled.complete) else {
+        return Err(no_runs_error(path, io));
     };
-    args.view.write(
+    args.view.write_answer(
         format,
-        &answer::sample::of(&sample).and(&described.caveats),
+        &answer::sample::sample_answer(&sample).with_sentences(&parameters.caveats),
         || &sample,
-        (render::sample::SECTIONS, &|name, out| render::sample::section(&sample, name, out)),
+        (render::sample::SECTIONS, &|name, out| render::sample::print_section(&sample, name, out)),
         io,
     )?;
     Ok(Exit::Ok)
 }
 
 /// Simulates the single run that `--run` selects, and prints its trace.
-fn show_one_run(
+fn print_single_run(
     args: &Args,
     number: u64,
     study: &SampledEstate,
-    described: &StudyV1,
+    parameters: &SampleParametersV1,
     io: &mut Io<'_>,
 ) -> Result<Exit, Error> {
     io.stop_when_interrupted();
     let TracedRun { tally, trace, last, cut_at } =
-        RunSimulator::of(study).trace(args.seed, number, MAX_RECORDS, &io.stop);
-    let described =
-        &StudyV1 { length_ms: cut_at.map_or(described.length_ms, |at| at.0), ..described.clone() };
-    let estate = study.scenario.in_force(last.estate);
+        RunSimulator::of(study).trace(args.seed, number, MAX_TRACE_RECORDS, &io.stop);
+    let parameters = &SampleParametersV1 {
+        length_ms: cut_at.map_or(parameters.length_ms, |at| at.0),
+        ..parameters.clone()
+    };
+    let estate = study.scenario.estate_version(last.estate);
     let result = |trace| SingleRunV1 {
         complete: cut_at.is_none(),
-        ..SingleRunV1::of(described, number, estate, &tally, trace)
+        ..SingleRunV1::of(parameters, number, estate, &tally, trace)
     };
     match args.format.answer_format() {
         None => lines::write(estate, &trace, io.out)?,
-        Some(format) => args.view.write(
+        Some(format) => args.view.write_answer(
             format,
-            &answer::sample::of_run(&result(&[]), described.parts),
+            &answer::sample::single_run_answer(&result(&[]), parameters.parts),
             || result(&trace),
             (&["timeline"], &|_, out| {
-                render::sample::single_run(described, number, estate, (&tally, &trace), out)
+                render::sample::print_single_run(parameters, number, estate, (&tally, &trace), out)
             }),
             io,
         )?,
@@ -209,7 +211,7 @@ fn show_one_run(
     if let Some(at) = cut_at {
         writeln!(
             io.err,
-            "INCOMPLETE: stopped at {at}, after {} records; a run shows at most {MAX_RECORDS}",
+            "INCOMPLETE: stopped at {at}, after {} records; a run shows at most {MAX_TRACE_RECORDS}",
             trace.len()
         )?;
     }
@@ -223,11 +225,11 @@ fn parse_percent(text: &str) -> Result<f64, String> {
         .ok_or_else(|| "write a percentage, such as 5".to_owned())
 }
 
-fn no_runs(name: String, io: &Io<'_>) -> Error {
+fn no_runs_error(name: String, io: &Io<'_>) -> Error {
     if io.stop.load(Ordering::Relaxed) { Error::StoppedEarly { name } } else { Error::NothingLived { name } }
 }
 
-fn run_length(years: f64) -> Result<Millis, Error> {
+fn years_to_run_length(years: f64) -> Result<Millis, Error> {
     let length = years * Millis::hours(24 * 365).0 as f64;
     match length.is_finite() && length >= 1.0 {
         true => Ok(Millis(length.round() as u64)),
@@ -238,8 +240,8 @@ fn run_length(years: f64) -> Result<Millis, Error> {
     }
 }
 
-fn cannot_sample(path: &str, unfit: CannotSample) -> Error {
-    match unfit {
+fn cannot_sample_error(path: &str, reason: CannotSample) -> Error {
+    match reason {
         CannotSample::NothingFails => Error::NothingToMeasure {
             name: path.to_owned(),
             lacks: "no failure rates: add `[rates]` with `mttf` and `mttr`",
@@ -269,11 +271,11 @@ fn sample_parameters(
     (estate, report): (&Estate, &Report),
     study: &SampledEstate,
     of: String,
-) -> StudyV1 {
-    StudyV1 {
+) -> SampleParametersV1 {
+    SampleParametersV1 {
         path: path.to_owned(),
         estate: estate.name.clone(),
-        fingerprint: fingerprint::of(&report.sources),
+        fingerprint: fingerprint::estate_fingerprint(&report.sources),
         of,
         runs: args.runs,
         length_ms: study.length().0,
@@ -281,19 +283,24 @@ fn sample_parameters(
         confidence: per_mille(args.confidence.into()),
         parts: study.watch.parts(estate),
         failures: study.causes().map(str::to_owned).collect(),
-        packages: estate.rates.package_runs.iter().map(|runs| package_and_service(estate, runs)).collect(),
-        caveats: answer::caveats(estate, report),
+        packages: estate
+            .rates
+            .package_runs
+            .iter()
+            .map(|runs| package_and_runner_names(estate, runs))
+            .collect(),
+        caveats: answer::estate_caveats(estate, report),
     }
 }
 
-/// Returns the name of a package, and of the resource or service that runs it.
-fn package_and_service(estate: &Estate, runs: &PackageRuns) -> [String; 2] {
-    let through = match runs.service {
+/// Returns the name of an SSIS package, and the name of the resource or service that runs it.
+fn package_and_runner_names(estate: &Estate, runs: &PackageRuns) -> [String; 2] {
+    let runner = match runs.service {
         ServiceTarget::Resource(resource) => estate.resources[resource].name.clone(),
         ServiceTarget::Service(service) => {
             let service = &estate.services[service];
             format!("{} on {}", service.name, estate.cluster.nodes[service.node].name)
         }
     };
-    [estate.packages[runs.package].clone(), through]
+    [estate.packages[runs.package].clone(), runner]
 }

@@ -10,7 +10,7 @@ use super::rules::RulesV1;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::json::answer::{AnswerV1, Answered};
+use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::apply::ApplyV1;
 use crate::json::comparison::ComparisonV1;
 use crate::json::diff::DiffV1;
@@ -43,42 +43,42 @@ pub struct Args {
 /// The name of a schema, and the function that generates it.
 pub type NamedSchema = (&'static str, fn() -> Schema);
 
-/// The schemas that the first release had, by name.
+/// The JSON Schemas of most file formats and outputs, by name. `callboard schema` knows a few more.
 pub const SCHEMAS: [NamedSchema; 19] = [
-    ("estate", schema_of::<EstateDocument>),
-    ("scenario", schema_of::<ScenarioDocument>),
-    ("findings", schema_of::<Answered<'static, FindingsV1>>),
-    ("runs", schema_of::<Answered<'static, RunsV1<'static>>>),
-    ("what-if", schema_of::<Answered<'static, WhatIfV1<'static>>>),
-    ("sweep", schema_of::<Answered<'static, SweepV1>>),
-    ("hops", schema_of::<Answered<'static, HopsV1>>),
-    ("rules", schema_of::<RulesV1>),
-    ("explain", schema_of::<ExplainV1>),
-    ("placement", schema_of::<Answered<'static, PlacementV1>>),
-    ("state", schema_of::<Answered<'static, StatesV1>>),
-    ("verify", schema_of::<VerifyV1>),
-    ("comparison", schema_of::<Answered<'static, ComparisonV1>>),
-    ("diff", schema_of::<Answered<'static, DiffV1>>),
-    ("lesson", schema_of::<LessonV1>),
-    ("sample", schema_of::<Answered<'static, SampleV1>>),
-    ("rare", schema_of::<Answered<'static, RareV1>>),
-    ("life", schema_of::<Answered<'static, SingleRunV1>>),
-    ("shard", schema_of::<ShardV1>),
+    ("estate", generate_schema::<EstateDocument>),
+    ("scenario", generate_schema::<ScenarioDocument>),
+    ("findings", generate_schema::<WithAnswer<'static, FindingsV1>>),
+    ("runs", generate_schema::<WithAnswer<'static, RunsV1<'static>>>),
+    ("what-if", generate_schema::<WithAnswer<'static, WhatIfV1<'static>>>),
+    ("sweep", generate_schema::<WithAnswer<'static, SweepV1>>),
+    ("hops", generate_schema::<WithAnswer<'static, HopsV1>>),
+    ("rules", generate_schema::<RulesV1>),
+    ("explain", generate_schema::<ExplainV1>),
+    ("placement", generate_schema::<WithAnswer<'static, PlacementV1>>),
+    ("state", generate_schema::<WithAnswer<'static, StatesV1>>),
+    ("verify", generate_schema::<VerifyV1>),
+    ("comparison", generate_schema::<WithAnswer<'static, ComparisonV1>>),
+    ("diff", generate_schema::<WithAnswer<'static, DiffV1>>),
+    ("lesson", generate_schema::<LessonV1>),
+    ("sample", generate_schema::<WithAnswer<'static, SampleV1>>),
+    ("rare", generate_schema::<WithAnswer<'static, RareV1>>),
+    ("life", generate_schema::<WithAnswer<'static, SingleRunV1>>),
+    ("shard", generate_schema::<ShardV1>),
 ];
 
-/// The schemas added later. They cannot go into [`SCHEMAS`], whose length is part of its public type.
-const FURTHER_SCHEMAS: &[NamedSchema] = &[
-    ("answer", schema_of::<AnswerV1>),
-    ("apply", schema_of::<ApplyV1>),
-    ("plan", schema_of::<Answered<'static, PlanV1>>),
-    ("import", schema_of::<Answered<'static, ImportV1>>),
-    ("redact", schema_of::<Answered<'static, RedactV1>>),
-    ("report", schema_of::<Answered<'static, ReportV1>>),
+/// The JSON Schemas that cannot go into [`SCHEMAS`], because that array's length is part of its public type.
+const ADDITIONAL_SCHEMAS: &[NamedSchema] = &[
+    ("answer", generate_schema::<AnswerV1>),
+    ("apply", generate_schema::<ApplyV1>),
+    ("plan", generate_schema::<WithAnswer<'static, PlanV1>>),
+    ("import", generate_schema::<WithAnswer<'static, ImportV1>>),
+    ("redact", generate_schema::<WithAnswer<'static, RedactV1>>),
+    ("report", generate_schema::<WithAnswer<'static, ReportV1>>),
 ];
 
 /// Runs `callboard schema`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let all = [&SCHEMAS[..], FURTHER_SCHEMAS].concat();
+    let all = [&SCHEMAS[..], ADDITIONAL_SCHEMAS].concat();
     let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
     let wanted = args.name.trim();
     let (_, schema) = all
@@ -91,7 +91,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Generates a schema without `format` keywords such as `uint32`, which are not standard and which strict
 /// validators reject.
-fn schema_of<T: JsonSchema>() -> Schema {
+fn generate_schema<T: JsonSchema>() -> Schema {
     let without_format: fn(&mut Schema) = |schema| drop(schema.remove("format"));
     let mut schema = schema_for!(T);
     RecursiveTransform(without_format).transform(&mut schema);

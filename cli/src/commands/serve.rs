@@ -5,14 +5,14 @@ use std::path::PathBuf;
 
 use callboard_validator::change::{ESTATE_FILE, LiveCluster};
 
-use super::{read_description, write_folder};
+use super::{read_description, write_files_to_folder};
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::write_json_line;
 use crate::server::{Server, module};
-use crate::text::phrases::argument;
+use crate::text::phrases::quote_argument;
 use crate::text::printable;
 
 /// Maximum size of a request in bytes. It is far above the size of any configuration file that a script
@@ -49,8 +49,8 @@ pub(crate) struct Args {
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(folder) = &args.module {
-        write_folder(folder, module::files(), module::replaces, io)?;
-        let path = argument(&name_of(&std::path::absolute(folder.join("FailoverClusters"))?));
+        write_files_to_folder(folder, module::module_files(), module::may_overwrite, io)?;
+        let path = quote_argument(&name_of(&std::path::absolute(folder.join("FailoverClusters"))?));
         writeln!(
             io.out,
             "Wrote the modules. In PowerShell 7: $env:CALLBOARD_CLUSTER = 'estate.toml'; Import-Module {}",
@@ -65,7 +65,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut server =
         Server::new(LiveCluster::new(read_description(estate, io)?, spare)?, args.state.as_deref())?;
     if let Some(folder) = &args.export {
-        write_folder(
+        write_files_to_folder(
             folder,
             server.cluster().snapshot().files().0.into_iter().collect(),
             |_, _| Err("an export never replaces an estate: name an empty folder"),
@@ -92,7 +92,10 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 });
             }
             _ => {
-                write_json_line(&server.answer(&serde_json::from_slice(&line).unwrap_or_default())?, io.out)?;
+                write_json_line(
+                    &server.handle_request(&serde_json::from_slice(&line).unwrap_or_default())?,
+                    io.out,
+                )?;
             }
         }
     }

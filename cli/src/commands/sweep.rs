@@ -6,18 +6,18 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::sweep::counter_example::CounterExample;
-use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooMany};
+use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooManyFaults};
 use callboard_sim::sweep::{Mode, Settings, explore};
-use callboard_sim::verdict::{ChainSweep, SweepEvidence};
+use callboard_sim::verdict::{CallChainSweep, SweepUncertainty};
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
 use super::read_estate;
 use crate::analysis::counter_example;
 use crate::analysis::findings::suspect_roles;
-use crate::analysis::sweep::{ShareSite, SweepResult, sweep_with_other_assumptions};
+use crate::analysis::sweep::{SweepResult, WitnessSiteRisk, sweep_with_other_assumptions};
 use crate::answer;
-use crate::commands::options::view::{LinesFormat, View, sections};
+use crate::commands::options::view::{DetailOptions, LinesFormat, allow_sections};
 use crate::disk::{STANDARD_INPUT, name_of, write};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -27,7 +27,7 @@ use crate::json::answer::AnswerV1;
 use crate::json::sweep::SweepV1;
 use crate::progress::Progress;
 use crate::render;
-use crate::report::estate::Examined;
+use crate::report::estate::EstateAnalysis;
 use callboard_sim::verdict::availability::GroupSweep;
 
 const DEFAULT_MAX_STATES: usize = 1_000_000;
@@ -38,10 +38,10 @@ pub use crate::analysis::sweep::SweepResult as Swept;
 
 /// Find the faults that hurt most, and test your recovery promises
 ///
-/// Each next fault is tried at every step of the recovery, and again after it, with every random outcome. A broken
-/// promise comes with the shortest sequence that breaks it.
+/// Each next fault is tried at every step of the recovery, and again after it, with every random outcome. A
+/// broken promise comes with the shortest sequence that breaks it.
 #[derive(Debug, Default, clap::Args)]
-#[command(mut_arg("show", sections(render::sweep::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::sweep::SECTIONS)))]
 pub struct Args {
     /// The estate; `-` for standard input
     estate: PathBuf,
@@ -80,7 +80,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: LinesFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 /// Wraps a `FaultClass` so that clap can parse it.
@@ -89,11 +89,11 @@ struct FaultClassOption(FaultClass);
 
 impl ValueEnum for FaultClassOption {
     fn value_variants<'a>() -> &'a [Self] {
-        const ALL: [FaultClassOption; FaultClass::WITH_SITES.len()] = {
-            let mut all = [FaultClassOption(FaultClass::Nodes); FaultClass::WITH_SITES.len()];
+        const ALL: [FaultClassOption; FaultClass::ALL_WITH_SITES.len()] = {
+            let mut all = [FaultClassOption(FaultClass::Nodes); FaultClass::ALL_WITH_SITES.len()];
             let mut index = 0;
             while index < all.len() {
-                all[index] = FaultClassOption(FaultClass::WITH_SITES[index]);
+                all[index] = FaultClassOption(FaultClass::ALL_WITH_SITES[index]);
                 index += 1;
             }
             all
@@ -138,35 +138,38 @@ impl From<SweepMode> for Mode {
 /// Runs `callboard sweep`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(file) = &args.counterexample {
-        inputs::refuse_shipped(&name_of(file))?;
+        inputs::ensure_not_shipped(&name_of(file))?;
     }
-    let path = inputs::estate(&args.estate, io)?;
+    let path = inputs::resolve_estate(&args.estate, io)?;
     let (estate, report) = read_estate(&path, io)?;
     if let Some(file) = &args.counterexample {
-        let most = estate.promises.len().max(1);
-        let files: Vec<PathBuf> = (0..most).map(|number| counter_example::numbered(file, number)).collect();
+        let max_files = estate.promises.len().max(1);
+        let files: Vec<PathBuf> =
+            (0..max_files).map(|number| counter_example::numbered_path(file, number)).collect();
         inputs::remove_stale_temp_files(files.iter().map(PathBuf::as_path), io)?;
-        write::can_write(file, args.force).map_err(|why| Error::Unwritable { name: name_of(file), why })?;
+        write::check_writable(file, args.force)
+            .map_err(|why| Error::Unwritable { name: name_of(file), why })?;
     }
-    let sweep = search(args, path, &estate, &report, io)?;
+    let sweep = run_sweep(args, path, &estate, &report, io)?;
     let saved = match &args.counterexample {
         Some(first) => {
-            let files: Vec<PathBuf> =
-                (0..sweep.examples.len()).map(|number| counter_example::numbered(first, number)).collect();
+            let files: Vec<PathBuf> = (0..sweep.examples.len())
+                .map(|number| counter_example::numbered_path(first, number))
+                .collect();
             counter_example::save_all(&files, &sweep.scenarios, args.force)
         }
         None => Ok(()),
     };
-    let result = result(&sweep);
+    let result = sweep_to_json(&sweep);
     match args.format.answer_format() {
         None => render::sweep::lines(&sweep, io.out)?,
         Some(format) => {
-            args.view.write(
+            args.view.write_answer(
                 format,
-                &qualified_answer(&sweep, &result, &report),
+                &answer_with_caveats(&sweep, &result, &report),
                 || &result,
-                (render::sweep::sections_of(&sweep), &|name, out| {
-                    render::sweep::section(&sweep, &result, name, out)
+                (render::sweep::available_sections(&sweep), &|name, out| {
+                    render::sweep::print_section(&sweep, &result, name, out)
                 }),
                 io,
             )?;
@@ -180,25 +183,32 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(if fails { Exit::Failed } else { Exit::Ok })
 }
 
-/// Sweeps an estate as the command does without options, or with `--faults` alone.
-pub(super) fn examine(
+/// Sweeps an estate as `callboard sweep` does without options, or with `--faults` alone.
+pub(super) fn sweep_with_defaults(
     path: String,
     estate: &Estate,
     report: Report,
     faults: Option<u8>,
     io: &mut Io<'_>,
-) -> Result<Examined, Error> {
+) -> Result<EstateAnalysis, Error> {
     let args = Args { faults, max_states: DEFAULT_MAX_STATES, ..Args::default() };
-    let sweep = match search(&args, path.clone(), estate, &report, io) {
+    let sweep = match run_sweep(&args, path.clone(), estate, &report, io) {
         // Single faults need a far smaller list. Promises about more faults are then reported as unknown.
-        Err(Error::TooMany { .. }) => search(&Args { faults: Some(1), ..args }, path, estate, &report, io)?,
+        Err(Error::TooMany { .. }) => {
+            run_sweep(&Args { faults: Some(1), ..args }, path, estate, &report, io)?
+        }
         other => other?,
     };
-    let result = result(&sweep);
-    Ok(Examined { answer: qualified_answer(&sweep, &result, &report), report, swept: sweep, result })
+    let result = sweep_to_json(&sweep);
+    Ok(EstateAnalysis {
+        sweep_answer: answer_with_caveats(&sweep, &result, &report),
+        validation: report,
+        sweep: sweep,
+        sweep_json: result,
+    })
 }
 
-fn search(
+fn run_sweep(
     args: &Args,
     path: String,
     estate: &Estate,
@@ -230,23 +240,23 @@ fn search(
         false => None,
     };
     let suspects = suspect_roles(estate, &report.findings);
-    let evidence = SweepEvidence::of(&vocabulary, &settings, &found, &suspects, &io.stop);
-    let of = |broken| CounterExample::of(&vocabulary, settings.textbook, &found, broken);
-    let examples: Vec<CounterExample> = found.broken.iter().map(of).collect();
-    let scenarios = counter_example_files(args, &path, &examples, io);
-    let share_site = ShareSite::of(&vocabulary, &settings, &found, &io.stop);
-    let groups = GroupSweep::of(&vocabulary, &settings, &io.stop);
-    let chains = ChainSweep::of(&vocabulary, &settings, &io.stop);
+    let evidence = SweepUncertainty::from_sweep(&vocabulary, &settings, &found, &suspects, &io.stop);
+    let to_example = |broken| CounterExample::of(&vocabulary, settings.textbook, &found, broken);
+    let examples: Vec<CounterExample> = found.broken.iter().map(to_example).collect();
+    let scenarios = counter_example_scenarios(args, &path, &examples, io);
+    let share_site = WitnessSiteRisk::evaluate(&vocabulary, &settings, &found, &io.stop);
+    let groups = GroupSweep::run(&vocabulary, &settings, &io.stop);
+    let chains = CallChainSweep::run(&vocabulary, &settings, &io.stop);
     Ok(SweepResult {
         path,
         classes,
         settings,
         vocabulary,
-        idle_paths,
-        share_site,
+        skipped_path_faults: idle_paths,
+        witness_site_risk: share_site,
         found,
         evidence,
-        groups,
+        availability_groups: groups,
         chains,
         examples,
         scenarios,
@@ -254,28 +264,28 @@ fn search(
     })
 }
 
-fn result(sweep: &SweepResult) -> SweepV1 {
+fn sweep_to_json(sweep: &SweepResult) -> SweepV1 {
     let mut result = SweepV1::of(sweep);
     answer::availability::sweep::add_advice(
         &mut result.availability_groups,
         &sweep.vocabulary.estate,
-        &sweep.groups,
+        &sweep.availability_groups,
     );
     result
 }
 
-/// The answer, with the unread facts and the problems of the estate that limit it.
-fn qualified_answer(sweep: &SweepResult, result: &SweepV1, report: &Report) -> AnswerV1 {
+/// Builds the short answer of a sweep, with the unread facts and the problems of the estate that limit it.
+fn answer_with_caveats(sweep: &SweepResult, result: &SweepV1, report: &Report) -> AnswerV1 {
     let estate = &sweep.vocabulary.estate;
-    let mut answer = answer::sweep::of(sweep, result);
-    answer::uncertainty::qualify_sweep(&mut answer, estate, &sweep.evidence);
-    answer::add_problems_with(&mut answer, &sweep.path, estate, report, &sweep.evidence.unread);
-    answer.sentences.extend(answer::shared_volumes::note(&report.shared_volumes));
+    let mut answer = answer::sweep::sweep_answer(sweep, result);
+    answer::uncertainty::add_sweep_caveat(&mut answer, estate, &sweep.evidence);
+    answer::add_problems_and_facts(&mut answer, &sweep.path, estate, report, &sweep.evidence.unread_settings);
+    answer.sentences.extend(answer::shared_volumes::unsimulated_note(&report.shared_volumes));
     answer
 }
 
 fn selected_classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
-    let all = FaultClass::WITH_SITES
+    let all = FaultClass::ALL_WITH_SITES
         .into_iter()
         .filter(|class| *class != FaultClass::Sites || !estate.cluster.sites.is_empty());
     all.filter(|class| args.only.is_empty() || args.only.contains(&FaultClassOption(*class))).collect()
@@ -283,7 +293,7 @@ fn selected_classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
 
 fn search_settings(args: &Args, estate: &Estate) -> Settings {
     let cores = || std::thread::available_parallelism().map_or(1, usize::from);
-    let faults = args.faults.map_or_else(|| promised_faults(estate), usize::from);
+    let faults = args.faults.map_or_else(|| max_promised_faults(estate), usize::from);
     Settings {
         faults,
         mode: args.mode.into(),
@@ -295,7 +305,7 @@ fn search_settings(args: &Args, estate: &Estate) -> Settings {
 }
 
 /// Returns the most faults that any promise covers. A promise without a limit counts as two.
-fn promised_faults(estate: &Estate) -> usize {
+fn max_promised_faults(estate: &Estate) -> usize {
     const DEFAULT_FAULTS: usize = 2;
     estate.promises.iter().map(|promise| promise.after.most.unwrap_or(DEFAULT_FAULTS)).max().unwrap_or(1)
 }
@@ -306,25 +316,29 @@ fn injectable_faults(
     settings: &Settings,
     path: &str,
 ) -> Result<(Scenario, usize), Error> {
-    let (scenario, left_out) =
-        vocabulary::for_sequences(estate, classes, settings.faults).map_err(|TooMany(count)| {
-            Error::TooMany {
-                name: path.to_owned(),
-                found: format!("{count} possible faults, and the limit is {MAX_FAULTS}"),
-                help: "choose some with --only",
-            }
-        })?;
+    let (scenario, left_out) = vocabulary::scenario_for_sweep(estate, classes, settings.faults).map_err(
+        |TooManyFaults(count)| Error::TooMany {
+            name: path.to_owned(),
+            found: format!("{count} possible faults, and the limit is {MAX_FAULTS}"),
+            help: "choose some with --only",
+        },
+    )?;
     if scenario.script.is_empty() {
         return Err(Error::NothingFound { name: path.to_owned(), what: "fault of these classes" });
     }
     Ok((scenario, left_out))
 }
 
-/// The text of each counter-example as a scenario file.
-fn counter_example_files(args: &Args, estate: &str, examples: &[CounterExample], io: &Io<'_>) -> Vec<String> {
+/// Returns the text of a scenario file for each counter-example.
+fn counter_example_scenarios(
+    args: &Args,
+    estate: &str,
+    examples: &[CounterExample],
+    io: &Io<'_>,
+) -> Vec<String> {
     let path = args.counterexample.as_deref().unwrap_or(Path::new("counter-example.toml"));
     let scenario = |(number, example)| {
-        let path = counter_example::numbered(path, number);
+        let path = counter_example::numbered_path(path, number);
         counter_example::text(io.files.as_ref(), example, estate, &path)
     };
     examples.iter().enumerate().map(scenario).collect()

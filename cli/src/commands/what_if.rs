@@ -7,7 +7,7 @@ use crate::analysis::findings;
 use callboard_sim::chain::{self, Chain, ChainOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
-use callboard_sim::verdict::{Assessment, Concerns, MissingEvidence, Options};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, FailureConditions, MissingEvidence};
 use callboard_validator::asked::RequestedAction;
 use callboard_validator::finding::Report;
 use callboard_validator::what_if::Question;
@@ -15,19 +15,19 @@ use callboard_validator::what_if::{self, InvalidArgument, Until, WhatIfError};
 use clap::ValueEnum;
 
 use super::options::verbs::Verbs;
-use super::{cannot_simulate, warn_about_doubtful_input};
+use super::{report_cannot_simulate, warn_about_doubtful_input};
 use crate::analysis::difference::lasting_changes;
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::what_if::{WhatIfV1, asked};
+use crate::json::what_if::{WhatIfV1, requested_actions};
 use crate::progress::Progress;
 use crate::render;
-use crate::text::phrases::argument;
+use crate::text::phrases::quote_argument;
 use crate::text::quoted_words;
 
 /// Show what a fault or an administrator's action does to the cluster
@@ -36,7 +36,7 @@ use crate::text::quoted_words;
 /// `callboard validate`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = verbs_help())]
-#[command(mut_arg("show", sections(render::what_if::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::what_if::SECTIONS)))]
 pub struct Args {
     /// Estate file, `-` for standard input
     estate: PathBuf,
@@ -58,7 +58,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: WhatIfFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
@@ -120,29 +120,30 @@ fn verbs_help() -> String {
 /// Runs `callboard what-if`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
-    refuse_verb_as_estate(args)?;
-    let name = inputs::estate(&args.estate, io)?;
+    check_argument_order(args)?;
+    let name = inputs::resolve_estate(&args.estate, io)?;
     let Question { mut chain, asked: verbs, report, new_findings } =
-        question(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
+        read_question(&name, &args.verbs.0, end_time_option("--horizon", args.horizon.as_deref()), io)?;
     let progress = Progress::start("simulating", io);
-    let outcome = simulate(&chain, &verbs, args.seed)?;
+    let outcome = simulate_actions(&chain, &verbs, args.seed)?;
     let is_needed = args.format != WhatIfFormat::Lines || !args.fail_on.is_empty();
-    let mut assessment = is_needed.then(|| assess(&mut chain, &outcome, args.seed, &report, false));
+    let mut assessment = is_needed.then(|| assess_outcome(&mut chain, &outcome, args.seed, &report, false));
     if let Some(assessment) =
         assessment.as_mut().filter(|_| new_findings.iter().any(findings::forbids_change))
     {
         assessment.add_missing_evidence(MissingEvidence::NewError);
     }
     drop(progress);
-    let requested = asked(&verbs, &chain, &outcome);
-    let answer_of =
-        |assessment| answer::what_if::of(&name, &chain, &outcome, assessment, &report, &new_findings);
+    let requested = requested_actions(&verbs, &chain, &outcome);
+    let build_answer = |assessment| {
+        answer::what_if::what_if_answer(&name, &chain, &outcome, assessment, &report, &new_findings)
+    };
     if let Some((format, assessment)) = args.format.answer_format().zip(assessment.as_ref()) {
-        let answer = answer_of(assessment);
+        let answer = build_answer(assessment);
         let section = |name: &str, out: &mut dyn Write| {
-            render::what_if::section((&chain, &requested, &outcome), &answer.risks, name, out)
+            render::what_if::print_section((&chain, &requested, &outcome), &answer.risks, name, out)
         };
-        args.view.write(
+        args.view.write_answer(
             format,
             &answer,
             || WhatIfV1::of(&name, &verbs, &chain, &outcome, args.diff),
@@ -160,33 +161,37 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (WhatIfFormat::Text, true) => render::what_if::differences(&chain, &requested, &outcome, &mut out)?,
         (WhatIfFormat::Html, _) => {
             let assessment = assessment.as_ref().expect("only `lines` needs no assessment");
-            let page = crate::report::what_if_page(
+            let page = crate::report::render_what_if_page(
                 &name,
                 &chain,
                 &outcome,
                 assessment,
                 args.seed,
-                answer_of(assessment),
+                build_answer(assessment),
             );
             out.write_all(page.as_bytes())?;
         }
         _ => {}
     }
     out.flush()?;
-    let is_shown = |concerns: Concerns| {
+    let matches_fail_on = |concerns: FailureConditions| {
         args.fail_on.iter().any(|concern| match concern {
-            FailCondition::Offline => concerns.offline,
-            FailCondition::Wrong => concerns.wrong,
-            FailCondition::DataLoss => concerns.data_loss,
-            FailCondition::AtRisk => concerns.at_risk,
-            FailCondition::Unknown => concerns.unknown,
+            FailCondition::Offline => concerns.is_offline,
+            FailCondition::Wrong => concerns.has_wrong_configuration,
+            FailCondition::DataLoss => concerns.may_lose_data,
+            FailCondition::AtRisk => concerns.is_at_risk,
+            FailCondition::Unknown => concerns.is_unknown,
         })
     };
-    Ok(if assessment.is_some_and(|one| is_shown(one.concerns())) { Exit::Failed } else { Exit::Ok })
+    Ok(if assessment.is_some_and(|one| matches_fail_on(one.failure_conditions())) {
+        Exit::Failed
+    } else {
+        Exit::Ok
+    })
 }
 
 /// Assesses the impact of a run. `seed` must be the one that the run was simulated with.
-pub(super) fn assess(
+pub(super) fn assess_outcome(
     chain: &mut Chain,
     outcome: &ChainOutcome,
     seed: Option<u64>,
@@ -194,18 +199,18 @@ pub(super) fn assess(
     skips_risks: bool,
 ) -> Assessment {
     let suspects = findings::suspect_roles(&chain.scenario.estate, &report.findings);
-    let options = Options { suspects: &suspects, skips_risks };
+    let options = AssessmentOptions { suspect_roles: &suspects, skips_further_failures: skips_risks };
     match seed {
-        None => Assessment::of_chain(chain, outcome, &mut Nominal, options),
-        Some(seed) => Assessment::of_chain(chain, outcome, &mut Seeded::new(seed), options),
+        None => Assessment::from_chain(chain, outcome, &mut Nominal, options),
+        Some(seed) => Assessment::from_chain(chain, outcome, &mut Seeded::new(seed), options),
     }
 }
 
 /// Fails with the corrected command line if the user put the verb before the estate.
-fn refuse_verb_as_estate(args: &Args) -> Result<(), Error> {
+fn check_argument_order(args: &Args) -> Result<(), Error> {
     let first = args.estate.to_string_lossy();
     let is_file = |word: &&str| {
-        inputs::ends_with(word, &["toml"]) && !word.contains('=') || word.starts_with("shipped:")
+        inputs::has_extension(word, &["toml"]) && !word.contains('=') || word.starts_with("shipped:")
     };
     let (files, rest): (Vec<&str>, Vec<&str>) =
         args.verbs.0.iter().take(1).flat_map(|verb| &verb.words).map(String::as_str).partition(is_file);
@@ -215,8 +220,11 @@ fn refuse_verb_as_estate(args: &Args) -> Result<(), Error> {
     if !is_verb || args.estate.exists() {
         return Ok(());
     }
-    let words: Vec<String> =
-        [files.first().copied().unwrap_or("ESTATE"), &first].into_iter().chain(rest).map(argument).collect();
+    let words: Vec<String> = [files.first().copied().unwrap_or("ESTATE"), &first]
+        .into_iter()
+        .chain(rest)
+        .map(quote_argument)
+        .collect();
     Err(Error::Misspoken {
         said: vec![InvalidArgument {
             message: format!("the estate comes first: callboard what-if {}", words.join(" ")),
@@ -225,13 +233,14 @@ fn refuse_verb_as_estate(args: &Args) -> Result<(), Error> {
     })
 }
 
-/// Wraps the value of an option that sets the end time of the simulation.
-pub(super) fn until<'a>(option: &'static str, text: Option<&'a str>) -> Option<Until<'a>> {
+/// Pairs the value of an option that sets the simulation's end time with the option's name, for error
+/// messages.
+pub(super) fn end_time_option<'a>(option: &'static str, text: Option<&'a str>) -> Option<Until<'a>> {
     text.map(|text| Until { option, text })
 }
 
 /// Reads an estate and resolves the requested actions against it.
-pub(super) fn question(
+pub(super) fn read_question(
     name: &str,
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
@@ -240,7 +249,7 @@ pub(super) fn question(
     let question =
         what_if::question(io.files.as_ref(), name, asked, until).map_err(|refusal| match refusal {
             WhatIfError::Words(said) => Error::Misspoken { said },
-            WhatIfError::Estate(report) => cannot_simulate(&report, name, io),
+            WhatIfError::Estate(report) => report_cannot_simulate(&report, name, io),
         })?;
     warn_about_doubtful_input(&question.report, &question.chain.scenario.estate, io)?;
     Ok(question)
@@ -248,7 +257,7 @@ pub(super) fn question(
 
 /// Simulates the requested actions. Fails if one is due while the cluster is still recovering from the
 /// previous one.
-pub(super) fn simulate(
+pub(super) fn simulate_actions(
     chain: &Chain,
     asked: &[RequestedAction],
     seed: Option<u64>,

@@ -15,7 +15,7 @@ use callboard_validator::files::{Files, OpenFile, Origin};
 use callboard_validator::source::input;
 
 pub use names::name_of;
-pub(crate) use names::{canonical_path, path_of};
+pub(crate) use names::{canonical_path, path_from_name};
 
 /// The file name that stands for standard input.
 pub const STANDARD_INPUT: &str = "-";
@@ -40,7 +40,7 @@ impl Files for DiskFiles {
             Origin::Typed if name == STANDARD_INPUT => {
                 return Ok(OpenFile { bytes: Box::new(std::io::stdin().lock()), size: None });
             }
-            Origin::Named if cfg!(windows) && is_device(name) => {
+            Origin::Named if cfg!(windows) && is_windows_device(name) => {
                 return Err("it is a device or a pipe".to_owned());
             }
             // Opening a pipe blocks until it has a writer, and some system files block every reader.
@@ -53,12 +53,12 @@ impl Files for DiskFiles {
             }
             _ => {}
         }
-        let path = path_of(name);
+        let path = path_from_name(name);
         let file = options.read(true).open(&path).map_err(|error| describe_error(&path, &error))?;
         let size = match file.metadata() {
             Ok(about) if about.is_file() => Some(about.len()),
             Ok(about) if about.is_dir() || origin == Origin::Named => {
-                return Err(not_a_file(&about).to_owned());
+                return Err(describe_non_file(&about).to_owned());
             }
             Err(error) if origin == Origin::Named => return Err(describe_error(&path, &error)),
             _ => None,
@@ -72,20 +72,25 @@ pub(crate) fn read_to_end(files: &dyn Files, name: &str, origin: Origin) -> Resu
     input::bytes(files, name, origin).map_err(|error| error.to_string())
 }
 
+/// Former name of [`CachedInput`].
+#[deprecated(note = "renamed: `CachedInput`")]
+#[doc(hidden)]
+pub use self::CachedInput as KeptInput;
+
 /// A file reader that caches standard input and pipes, so that they can be read more than once.
-pub struct KeptInput<'a> {
+pub struct CachedInput<'a> {
     files: Box<dyn Files + 'a>,
-    pipes: RefCell<BTreeMap<String, Result<Vec<u8>, String>>>,
+    cached_pipes: RefCell<BTreeMap<String, Result<Vec<u8>, String>>>,
 }
 
-impl<'a> KeptInput<'a> {
+impl<'a> CachedInput<'a> {
     /// Wraps a reader, with an empty cache.
     pub fn new(files: Box<dyn Files + 'a>) -> Self {
-        KeptInput { files, pipes: RefCell::default() }
+        CachedInput { files, cached_pipes: RefCell::default() }
     }
 }
 
-impl Files for KeptInput<'_> {
+impl Files for CachedInput<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         read_to_end(self, name, Origin::Typed)
     }
@@ -95,18 +100,19 @@ impl Files for KeptInput<'_> {
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
-        let is_pipe =
-            || name == STANDARD_INPUT || fs::metadata(path_of(name)).is_ok_and(|about| !about.is_file());
+        let is_pipe = || {
+            name == STANDARD_INPUT || fs::metadata(path_from_name(name)).is_ok_and(|about| !about.is_file())
+        };
         if origin == Origin::Named || !is_pipe() {
             return self.files.open(name, origin);
         }
-        let mut pipes = self.pipes.borrow_mut();
+        let mut pipes = self.cached_pipes.borrow_mut();
         pipes.entry(name.to_owned()).or_insert_with(|| self.files.read(name)).clone().map(OpenFile::from)
     }
 }
 
 /// Returns true if Windows treats the name as a device or a pipe, such as `NUL` in any folder.
-fn is_device(name: &str) -> bool {
+fn is_windows_device(name: &str) -> bool {
     const DEVICES: [&str; 6] = ["CON", "PRN", "AUX", "NUL", "CONIN$", "CONOUT$"];
     let name = name.replace('\\', "/").to_uppercase();
     let is_pipe = name.starts_with("//") && name.split('/').nth(3) == Some("PIPE");
@@ -129,18 +135,18 @@ fn describe_error(name: &Path, error: &std::io::Error) -> String {
 }
 
 /// Returns the error text for a path that is not a regular file.
-fn not_a_file(about: &fs::Metadata) -> &'static str {
-    if about.is_dir() { "it is a folder" } else { "it is not a regular file" }
+fn describe_non_file(metadata: &fs::Metadata) -> &'static str {
+    if metadata.is_dir() { "it is a folder" } else { "it is not a regular file" }
 }
 
 /// Lists the files below a folder that have one of these extensions, sorted by path.
 ///
 /// Unreadable folders are included, so that they get reported. Dangling links are skipped, because editors
 /// use them as lock files.
-pub fn files_below(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
+pub fn files_below(folder: &Path, extensions: &[&str]) -> Vec<PathBuf> {
     let wanted = |path: &Path| {
-        let ending = path.extension().unwrap_or_default();
-        endings.iter().any(|wanted| ending.eq_ignore_ascii_case(wanted))
+        let extension = path.extension().unwrap_or_default();
+        extensions.iter().any(|wanted| extension.eq_ignore_ascii_case(wanted))
     };
     let mut found = Vec::new();
     let mut folders = vec![folder.to_owned()];
@@ -168,17 +174,17 @@ fn is_dangling_link(path: &Path) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::is_device;
+    use super::is_windows_device;
 
     #[test]
     fn windows_device_names_are_detected_in_any_folder() {
         for name in ["CON", "k2/nul.reg", r"k2\com1.reg", r"\\.\pipe\x", r"\\server\pipe\x", "aux .reg"] {
-            assert!(is_device(name), "{name}");
+            assert!(is_windows_device(name), "{name}");
         }
         for name in
             ["k2/n1.reg", "pipe/x.reg", "console.reg", "com.reg", "com10.reg", "//server/share/pipe/x.reg"]
         {
-            assert!(!is_device(name), "{name}");
+            assert!(!is_windows_device(name), "{name}");
         }
     }
 }

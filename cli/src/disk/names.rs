@@ -5,8 +5,8 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The first private-use code point. A path byte that is not valid UTF-8 is stored in a name as this plus its
-/// value.
+/// The start of a range of private-use code points. A path byte that is not valid UTF-8 is stored in a file
+/// name as this code point plus the byte's value.
 const RAW_BYTE_BASE: u32 = 0x10_fe00;
 
 /// Converts a path to a portable name. Backslashes become slashes, unless they are part of a Unix file name.
@@ -24,21 +24,21 @@ pub fn name_of(path: &Path) -> String {
 
 /// Converts a portable name to a path. Case is ignored unless several files match, because estates are
 /// written on Windows.
-pub(crate) fn path_of(name: &str) -> PathBuf {
-    let path = with_raw_bytes(name);
-    let is_there = |path: &Path| fs::symlink_metadata(path).is_ok();
-    if is_there(&path) {
+pub(crate) fn path_from_name(name: &str) -> PathBuf {
+    let path = decode_raw_bytes(name);
+    let exists = |path: &Path| fs::symlink_metadata(path).is_ok();
+    if exists(&path) {
         return path;
     }
     let found = path.iter().try_fold(PathBuf::new(), |folder, part| {
-        Some(folder.join(part)).filter(|exact| is_there(exact)).or_else(|| find_ignoring_case(&folder, part))
+        Some(folder.join(part)).filter(|exact| exists(exact)).or_else(|| find_ignoring_case(&folder, part))
     });
     found.unwrap_or(path)
 }
 
 /// Returns the canonical path, which is equal for all names of one file.
 pub(crate) fn canonical_path(name: &str) -> PathBuf {
-    path_of(name).canonicalize().unwrap_or_else(|_| name.into())
+    path_from_name(name).canonicalize().unwrap_or_else(|_| name.into())
 }
 
 fn find_ignoring_case(folder: &Path, name: &OsStr) -> Option<PathBuf> {
@@ -49,7 +49,7 @@ fn find_ignoring_case(folder: &Path, name: &OsStr) -> Option<PathBuf> {
 }
 
 #[cfg(unix)]
-fn with_raw_bytes(name: &str) -> PathBuf {
+fn decode_raw_bytes(name: &str) -> PathBuf {
     use std::os::unix::ffi::OsStrExt;
 
     let mut bytes = Vec::with_capacity(name.len());
@@ -63,6 +63,6 @@ fn with_raw_bytes(name: &str) -> PathBuf {
 }
 
 #[cfg(not(unix))]
-fn with_raw_bytes(name: &str) -> PathBuf {
+fn decode_raw_bytes(name: &str) -> PathBuf {
     name.into()
 }

@@ -5,16 +5,17 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use callboard_validator::files::{Files, OpenFile, Origin};
 
-use super::{path_of, read_to_end};
+use super::{path_from_name, read_to_end};
 
-/// A file reader that applies the restrictions of the command line. Both paths are canonical.
+/// A file reader that enforces `--confine-to` and refuses the `--output` file as an input. Its paths are
+/// canonical.
 pub(crate) struct RestrictedFiles<'a> {
     pub(crate) files: &'a dyn Files,
     /// The folder that must contain every file not named on the command line.
-    pub(crate) folder: Option<PathBuf>,
+    pub(crate) confined_to: Option<PathBuf>,
     /// The file that the result will replace.
-    pub(crate) output: Option<PathBuf>,
-    /// Set when the output file is opened, which happens if it lies in an input folder.
+    pub(crate) output_file: Option<PathBuf>,
+    /// Whether the output file was opened for reading, which happens if it lies in an input folder.
     pub(crate) output_was_read: &'a AtomicBool,
 }
 
@@ -28,10 +29,10 @@ impl Files for RestrictedFiles<'_> {
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
-        let real = || path_of(name).canonicalize().ok();
-        let is_output = self.output.is_some() && real() == self.output;
+        let real = || path_from_name(name).canonicalize().ok();
+        let is_output = self.output_file.is_some() && real() == self.output_file;
         self.output_was_read.fetch_or(is_output, Ordering::Relaxed);
-        match (origin, &self.folder) {
+        match (origin, &self.confined_to) {
             // Missing and forbidden files get the same error, so that it does not reveal which files exist
             // outside.
             (Origin::Named, Some(folder)) if !real().is_some_and(|path| path.starts_with(folder)) => {

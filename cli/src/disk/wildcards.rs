@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 
 use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 
-use super::{name_of, path_of};
+use super::{name_of, path_from_name};
 
 /// Expands an argument to paths. Returns it unchanged if a file has that exact name or nothing matches.
-pub(crate) fn expand(typed: &Path) -> Vec<PathBuf> {
+pub(crate) fn expand_argument(typed: &Path) -> Vec<PathBuf> {
     let name = name_of(typed);
-    if path_of(&name).exists() {
+    if path_from_name(&name).exists() {
         return vec![typed.to_owned()];
     }
     // Windows PowerShell passes `'.\my folder\'` with a quote in place of the last backslash.
@@ -32,7 +32,8 @@ fn matching_paths(pattern: &str) -> Option<Vec<PathBuf>> {
             continue;
         }
         let only_wildcards = globset::escape(part).replace("[*]", "*").replace("[?]", "?");
-        let wanted = compile(GlobBuilder::new(&only_wildcards).case_insensitive(true).build().ok()?).ok()?;
+        let wanted =
+            compile_glob(GlobBuilder::new(&only_wildcards).case_insensitive(true).build().ok()?).ok()?;
         let within = |folder: &PathBuf| {
             let names = fs::read_dir(Path::new(".").join(folder))
                 .into_iter()
@@ -51,6 +52,6 @@ fn matching_paths(pattern: &str) -> Option<Vec<PathBuf>> {
 
 /// Compiles one glob as a set. Unlike a single matcher, a set returns an error instead of panicking if the
 /// pattern is too complex.
-pub(crate) fn compile(glob: Glob) -> Result<GlobSet, globset::Error> {
+pub(crate) fn compile_glob(glob: Glob) -> Result<GlobSet, globset::Error> {
     GlobSetBuilder::new().add(glob).build()
 }

@@ -18,10 +18,10 @@ use crate::error::Error;
 pub(crate) struct PendingWrite {
     /// The path of the file, or of a link to it.
     pub(crate) path: PathBuf,
-    /// The new content.
+    /// The content to write to the file.
     pub(crate) bytes: Vec<u8>,
-    /// The expected current content; `None` if the file must not exist yet.
-    pub(crate) replaces: Option<Vec<u8>>,
+    /// The content that the file must have before it is replaced; `None` if the file must not exist yet.
+    pub(crate) expected_content: Option<Vec<u8>>,
     /// Whether the user named the file directly, as opposed to an estate referring to it.
     pub(crate) is_user_named: bool,
 }
@@ -29,34 +29,35 @@ pub(crate) struct PendingWrite {
 /// The error for a file that could not be written.
 #[derive(Debug)]
 pub(crate) struct WriteError {
-    /// The path as the caller gave it.
+    /// The path of the file that could not be written, as the caller gave it.
     pub(crate) path: PathBuf,
-    /// The reason, as a clause for an error message.
-    pub(crate) why: String,
+    /// The reason why the write failed, as a clause for an error message.
+    pub(crate) reason: String,
 }
 
 impl From<WriteError> for Error {
-    fn from(WriteError { path, why }: WriteError) -> Self {
+    fn from(WriteError { path, reason: why }: WriteError) -> Self {
         Error::Unwritable { name: name_of(&path), why }
     }
 }
 
-/// The suffixes of the temporary files that hold the new content and the backup of the old.
-const NEW_SUFFIX: &str = ".callboard-new";
+/// The suffix of a temporary file that holds a file's new content.
+const NEW_CONTENT_SUFFIX: &str = ".callboard-new";
+/// The suffix of a temporary file that holds a backup of a file's old content.
 const BACKUP_SUFFIX: &str = ".callboard-old";
 
 /// The number of random characters in the name of a temporary file.
-const RANDOM_CHARS: usize = 8;
+const RANDOM_NAME_LENGTH: usize = 8;
 
 /// The error text for a file that already exists.
 pub(crate) const ALREADY_EXISTS: &str = "it is there already; --force overwrites it";
 
 /// Writes all files, or none if any write fails.
-pub(crate) fn write(files: &[PendingWrite]) -> Result<(), WriteError> {
-    let about = |file: &PendingWrite, why| WriteError { path: file.path.clone(), why };
+pub(crate) fn write_atomically(files: &[PendingWrite]) -> Result<(), WriteError> {
+    let write_error = |file: &PendingWrite, why| WriteError { path: file.path.clone(), reason: why };
     let mut prepared = Vec::new();
     for file in files {
-        prepared.push(StagedWrite::of(file, files.len() > 1).map_err(|why| about(file, why))?);
+        prepared.push(StagedWrite::stage(file, files.len() > 1).map_err(|why| write_error(file, why))?);
     }
     let mut done: Vec<(&PendingWrite, CommittedWrite)> = Vec::new();
     for (file, prepared) in files.iter().zip(prepared) {
@@ -64,43 +65,43 @@ pub(crate) fn write(files: &[PendingWrite]) -> Result<(), WriteError> {
             Ok(written) => done.push((file, written)),
             Err(mut why) => {
                 for (file, written) in done.into_iter().rev() {
-                    if let Err(stays) = written.roll_back(file) {
-                        why += &format!("; `{}` stays changed: {stays}", file.path.display());
+                    if let Err(rollback_error) = written.roll_back(file) {
+                        why += &format!("; `{}` stays changed: {rollback_error}", file.path.display());
                     }
                 }
-                return Err(about(file, why));
+                return Err(write_error(file, why));
             }
         }
     }
     Ok(())
 }
 
-/// Like [`write()`], plus one new private file. On Unix only its owner can read it; on Windows it inherits the
-/// folder's permissions.
-pub(crate) fn write_with_private(
+/// Writes all files like [`write_atomically`], plus one new private file. On Unix only its owner can read
+/// that; on Windows it inherits the folder's permissions.
+pub(crate) fn write_with_private_file(
     files: &[PendingWrite],
     path: &Path,
     bytes: &[u8],
 ) -> Result<(), WriteError> {
-    let about = |why| WriteError { path: path.to_owned(), why };
-    let mut private = temp_file_beside(path, NEW_SUFFIX, true).map_err(about)?;
+    let write_error = |why| WriteError { path: path.to_owned(), reason: why };
+    let mut private = create_temp_file(path, NEW_CONTENT_SUFFIX, true).map_err(write_error)?;
     let filled = private.write_all(bytes).and_then(|()| private.as_file().sync_all());
     filled
         .and_then(|()| Ok(private.persist_noclobber(path)?))
-        .map_err(|error| about(describe_error(path, &error)))?;
+        .map_err(|error| write_error(describe_error(path, &error)))?;
     // A failure to clean up is ignored, so that the original error is reported.
-    write(files).inspect_err(|_| drop(fs::remove_file(path)))
+    write_atomically(files).inspect_err(|_| drop(fs::remove_file(path)))
 }
 
 /// Checks that a file could be written, before expensive work starts. With `force`, the file may already
 /// exist.
-pub(crate) fn can_write(path: &Path, force: bool) -> Result<(), String> {
+pub(crate) fn check_writable(path: &Path, force: bool) -> Result<(), String> {
     let target = match fs::symlink_metadata(path) {
         Ok(_) if force => check_replaceable(path, true)?,
         Ok(_) => return Err(ALREADY_EXISTS.to_owned()),
         Err(_) => path.to_owned(),
     };
-    temp_file_beside(&target, NEW_SUFFIX, false).map(drop)
+    create_temp_file(&target, NEW_CONTENT_SUFFIX, false).map(drop)
 }
 
 /// Reads a file that is about to be replaced; `None` if it does not exist. Fails if it may not be replaced.
@@ -115,34 +116,34 @@ pub(crate) fn read_existing(path: &Path, is_user_named: bool) -> Result<Option<V
 struct StagedWrite {
     /// The path of the target, with links resolved.
     target: PathBuf,
-    new: NamedTempFile,
+    new_content: NamedTempFile,
     /// A backup of the old content, if the write may have to be rolled back.
-    old: Option<NamedTempFile>,
+    backup: Option<NamedTempFile>,
 }
 
 /// A completed write that can still be rolled back.
 struct CommittedWrite {
     target: PathBuf,
-    old: Option<NamedTempFile>,
+    backup: Option<NamedTempFile>,
 }
 
 impl StagedWrite {
-    fn of(file: &PendingWrite, needs_backup: bool) -> Result<StagedWrite, String> {
-        let Some(before) = &file.replaces else {
-            let new = temp_file_with(&file.path, NEW_SUFFIX, &file.bytes, None)?;
-            return Ok(StagedWrite { target: file.path.clone(), new, old: None });
+    fn stage(file: &PendingWrite, needs_backup: bool) -> Result<StagedWrite, String> {
+        let Some(before) = &file.expected_content else {
+            let new = write_temp_file(&file.path, NEW_CONTENT_SUFFIX, &file.bytes, None)?;
+            return Ok(StagedWrite { target: file.path.clone(), new_content: new, backup: None });
         };
         let target = check_replaceable(&file.path, file.is_user_named)?;
-        let new = temp_file_with(&target, NEW_SUFFIX, &file.bytes, Some(&target))?;
+        let new = write_temp_file(&target, NEW_CONTENT_SUFFIX, &file.bytes, Some(&target))?;
         let old = needs_backup
-            .then(|| temp_file_with(&target, BACKUP_SUFFIX, before, Some(&target)))
+            .then(|| write_temp_file(&target, BACKUP_SUFFIX, before, Some(&target)))
             .transpose()?;
-        Ok(StagedWrite { target, new, old })
+        Ok(StagedWrite { target, new_content: new, backup: old })
     }
 
     fn commit(self, file: &PendingWrite) -> Result<CommittedWrite, String> {
-        let StagedWrite { target, new, old } = self;
-        match &file.replaces {
+        let StagedWrite { target, new_content: new, backup: old } = self;
+        match &file.expected_content {
             None => new.persist_noclobber(&target).map(drop).map_err(|failed| match failed.error.kind() {
                 io::ErrorKind::AlreadyExists => ALREADY_EXISTS.to_owned(),
                 _ => describe_error(&target, &failed.error),
@@ -150,7 +151,7 @@ impl StagedWrite {
             Some(before) if read_bytes(&target)? != *before => return Err(CHANGED_SINCE_READ.to_owned()),
             Some(_) => replace(new, &target).map_err(|error| describe_error(&target, &error))?,
         }
-        Ok(CommittedWrite { target, old })
+        Ok(CommittedWrite { target, backup: old })
     }
 }
 
@@ -163,7 +164,7 @@ impl CommittedWrite {
         if read_bytes(&self.target)? != file.bytes {
             return Err("somebody else changed it too".to_owned());
         }
-        let done = match self.old {
+        let done = match self.backup {
             Some(old) => replace(old, &self.target),
             None => fs::remove_file(&self.target),
         };
@@ -178,18 +179,18 @@ fn check_replaceable(path: &Path, is_user_named: bool) -> Result<PathBuf, String
         Ok(_) if error.kind() == io::ErrorKind::NotFound => "it links to a file that is not there".to_owned(),
         _ => failed(error),
     })?;
-    let about = fs::metadata(&target).map_err(failed)?;
-    if !about.is_file() {
-        return Err(super::not_a_file(&about).to_owned());
+    let metadata = fs::metadata(&target).map_err(failed)?;
+    if !metadata.is_file() {
+        return Err(super::describe_non_file(&metadata).to_owned());
     }
     // An administrator can write to read-only files. As in an editor, that is allowed for a file that the
     // user named, but not for one that only an estate refers to.
-    if about.permissions().readonly() && !is_user_named {
+    if metadata.permissions().readonly() && !is_user_named {
         return Err("it is read-only".to_owned());
     }
     OpenOptions::new().write(true).open(&target).map_err(failed)?;
     #[cfg(unix)]
-    if std::os::unix::fs::MetadataExt::nlink(&about) > 1 {
+    if std::os::unix::fs::MetadataExt::nlink(&metadata) > 1 {
         return Err(
             "it has more than one name (hard links), and only one of them would be changed".to_owned()
         );
@@ -202,13 +203,13 @@ fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
 }
 
 /// Creates a temporary file next to `path` with these bytes, and with the owner and permissions of `like`.
-fn temp_file_with(
+fn write_temp_file(
     path: &Path,
-    ending: &str,
+    suffix: &str,
     bytes: &[u8],
     like: Option<&Path>,
 ) -> Result<NamedTempFile, String> {
-    let mut file = temp_file_beside(path, ending, like.is_some())?;
+    let mut file = create_temp_file(path, suffix, like.is_some())?;
     let write = |file: &mut NamedTempFile| {
         file.write_all(bytes)?;
         // Without the sync, a power failure after the rename can leave an empty file.
@@ -223,14 +224,14 @@ fn temp_file_with(
 
 /// Creates an empty, locked temporary file next to `path`.
 #[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix has a mask"))]
-fn temp_file_beside(path: &Path, ending: &str, is_private: bool) -> Result<NamedTempFile, String> {
+fn create_temp_file(path: &Path, suffix: &str, is_private: bool) -> Result<NamedTempFile, String> {
     let failed = |error: io::Error| match error.kind() {
         io::ErrorKind::NotFound => "there is no such folder".to_owned(),
         _ => format!("no file can be created in its folder: {error}"),
     };
     let start = temp_prefix(path);
     let mut builder = Builder::new();
-    builder.prefix(&start).rand_bytes(RANDOM_CHARS).suffix(ending);
+    builder.prefix(&start).rand_bytes(RANDOM_NAME_LENGTH).suffix(suffix);
     // A new file gets the permissions of the user's umask. A replacement stays private until it gets the
     // permissions of the old file.
     #[cfg(unix)]
@@ -238,7 +239,7 @@ fn temp_file_beside(path: &Path, ending: &str, is_private: bool) -> Result<Named
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
     }
     loop {
-        let file = builder.tempfile_in(folder_of(path)).map_err(failed)?;
+        let file = builder.tempfile_in(parent_folder(path)).map_err(failed)?;
         // Another process may delete the file as stale before it is locked, so check and retry.
         locks::lock(file.as_file());
         if file.path().exists() {
@@ -247,7 +248,7 @@ fn temp_file_beside(path: &Path, ending: &str, is_private: bool) -> Result<Named
     }
 }
 
-fn folder_of(path: &Path) -> &Path {
+fn parent_folder(path: &Path) -> &Path {
     path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
@@ -264,34 +265,36 @@ fn temp_prefix(path: &Path) -> OsString {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum InterruptedWrite {
     /// The file still has its old content.
-    Before,
+    BeforeReplace,
     /// The file already has its new content.
-    After,
+    AfterReplace,
 }
 
-/// Removes the stale temporary files of `path`, and reports when their run was interrupted. Those of a
-/// running process are kept.
+/// Removes the temporary files that an interrupted process left for `path`, and returns when it was
+/// interrupted. Temporary files of a running process are kept.
 pub(crate) fn remove_stale_temp_files(path: &Path) -> Option<InterruptedWrite> {
     let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
     let start = temp_prefix(&target);
-    let entries = fs::read_dir(folder_of(&target)).ok()?;
-    let ours = entries.flatten().filter_map(|entry| {
-        let left = parse_temp_name(&entry.file_name(), &start)?;
+    let entries = fs::read_dir(parent_folder(&target)).ok()?;
+    let removed = entries.flatten().filter_map(|entry| {
+        let interrupted = parse_temp_name(&entry.file_name(), &start)?;
         // This program never creates links or pipes.
         let is_file = entry.file_type().is_ok_and(|kind| kind.is_file());
-        (is_file && locks::remove_unless_locked(&entry.path())).then_some(left)
+        (is_file && locks::remove_unless_locked(&entry.path())).then_some(interrupted)
     });
-    ours.min()
+    removed.min()
 }
 
 fn parse_temp_name(name: &OsStr, start: &OsStr) -> Option<InterruptedWrite> {
     let rest = name.to_str()?.strip_prefix(start.to_str()?)?;
-    let (random, left) = match (rest.strip_suffix(NEW_SUFFIX), rest.strip_suffix(BACKUP_SUFFIX)) {
-        (Some(random), _) => (random, InterruptedWrite::Before),
-        (_, Some(random)) => (random, InterruptedWrite::After),
-        _ => return None,
-    };
-    (random.len() == RANDOM_CHARS && random.bytes().all(|byte| byte.is_ascii_alphanumeric())).then_some(left)
+    let (random, interrupted) =
+        match (rest.strip_suffix(NEW_CONTENT_SUFFIX), rest.strip_suffix(BACKUP_SUFFIX)) {
+            (Some(random), _) => (random, InterruptedWrite::BeforeReplace),
+            (_, Some(random)) => (random, InterruptedWrite::AfterReplace),
+            _ => return None,
+        };
+    (random.len() == RANDOM_NAME_LENGTH && random.bytes().all(|byte| byte.is_ascii_alphanumeric()))
+        .then_some(interrupted)
 }
 
 /// Atomically replaces `target` with the temporary file.
@@ -442,11 +445,12 @@ mod tests {
         let new = |name: &str, replaces: Option<&str>| PendingWrite {
             path: path(name),
             bytes: format!("new {name}").into_bytes(),
-            replaces: replaces.map(|text| text.as_bytes().to_vec()),
+            expected_content: replaces.map(|text| text.as_bytes().to_vec()),
             is_user_named: true,
         };
-        let failed = write(&[new("a", Some("old a")), new("b", None), new("c", Some("old c"))]).unwrap_err();
-        assert_eq!((failed.path, failed.why.as_str()), (path("c"), CHANGED_SINCE_READ));
+        let failed = write_atomically(&[new("a", Some("old a")), new("b", None), new("c", Some("old c"))])
+            .unwrap_err();
+        assert_eq!((failed.path, failed.reason.as_str()), (path("c"), CHANGED_SINCE_READ));
         assert_eq!(fs::read_to_string(path("a")).unwrap(), "old a");
         assert_eq!(fs::read_to_string(path("c")).unwrap(), "somebody's");
         assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2);
@@ -456,13 +460,13 @@ mod tests {
     fn only_unlocked_temp_files_are_removed() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("a");
-        let at_work = temp_file_beside(&file, NEW_SUFFIX, false).unwrap();
+        let at_work = create_temp_file(&file, NEW_CONTENT_SUFFIX, false).unwrap();
         assert_eq!(remove_stale_temp_files(&file), None);
         assert!(at_work.path().exists());
         // Imitate a killed process, which leaves the file behind but unlocked.
         let (open, left) = at_work.keep().unwrap();
         drop(open);
-        assert_eq!(remove_stale_temp_files(&file), Some(InterruptedWrite::Before));
+        assert_eq!(remove_stale_temp_files(&file), Some(InterruptedWrite::BeforeReplace));
         assert!(!left.exists());
     }
 }

@@ -5,15 +5,15 @@ use std::io::{self, Write};
 
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 
-use super::{Checked, SourcePosition, repository_path, rule_heading};
+use super::{SourcePosition, ValidationResults, repository_path, rule_heading};
 use crate::text::printable_lines;
 
 /// Writes one command per distinct finding. Rules that were not checked become debug messages.
-pub(super) fn write(checked: Checked<'_>, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write_annotations(checked: ValidationResults<'_>, out: &mut dyn Write) -> io::Result<()> {
     let mut written = BTreeSet::new();
-    for (name, report) in checked.files() {
+    for (name, report) in checked.reports_by_file() {
         let findings = report.findings.iter().map(|finding| finding_command(finding, name, report));
-        let skipped = report.not_checked.iter().map(|skipped| skipped_command(skipped, name));
+        let skipped = report.not_checked.iter().map(|skipped| skipped_rule_command(skipped, name));
         for line in findings.chain(skipped) {
             if !written.contains(&line) {
                 writeln!(out, "{line}")?;
@@ -30,7 +30,7 @@ fn finding_command(finding: &Finding, name: &str, report: &Report) -> String {
         Severity::Warning => "warning",
         Severity::Info => "notice",
     };
-    let position = SourcePosition::of_finding(finding, report);
+    let position = SourcePosition::from_finding(finding, report);
     let mut properties = format!(
         "file={}",
         escape_property(&repository_path(position.map_or(name, |position| position.path)))
@@ -46,7 +46,7 @@ fn finding_command(finding: &Finding, name: &str, report: &Report) -> String {
     )
 }
 
-fn skipped_command(skipped: &NotChecked, name: &str) -> String {
+fn skipped_rule_command(skipped: &NotChecked, name: &str) -> String {
     let NotChecked { object, detail, why, .. } = skipped;
     let text =
         format!("{name}: not checked: {}: {object}: {detail} ({})", rule_heading(skipped.code), why.name());

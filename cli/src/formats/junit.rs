@@ -7,14 +7,16 @@ use callboard_validator::rule::{Check, Rule};
 use callboard_validator::rules::RULES;
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
-use super::{Checked, SourcePosition, rule_heading, strip_dot_slash};
+use super::{SourcePosition, ValidationResults, rule_heading, strip_dot_slash};
 use crate::text::{printable, printable_lines};
 
 /// Writes the JUnit report for all checked files.
-pub(super) fn write(checked: Checked<'_>, out: &mut dyn Write) -> io::Result<()> {
-    let mut whole = quick_junit::Report::new("callboard validate");
-    whole.add_test_suites(checked.files().map(|(name, report)| suite(name, report, checked)));
-    write_report(&whole, out)
+pub(super) fn write_junit(checked: ValidationResults<'_>, out: &mut dyn Write) -> io::Result<()> {
+    let mut junit = quick_junit::Report::new("callboard validate");
+    junit.add_test_suites(
+        checked.reports_by_file().map(|(name, report)| file_test_suite(name, report, checked)),
+    );
+    write_report(&junit, out)
 }
 
 /// Serializes a report. XML forbids most control characters, so its texts must have passed through
@@ -24,37 +26,42 @@ pub(super) fn write_report(report: &quick_junit::Report, out: &mut dyn Write) ->
     out.write_all(text.as_bytes())
 }
 
-fn suite(name: &str, report: &Report, checked: Checked<'_>) -> TestSuite {
+fn file_test_suite(name: &str, report: &Report, checked: ValidationResults<'_>) -> TestSuite {
     let mut suite = TestSuite::new(printable(name));
-    suite.add_test_cases(RULES.iter().filter_map(|rule| rule_case(rule, name, report, checked)));
+    suite.add_test_cases(RULES.iter().filter_map(|rule| rule_test_case(rule, name, report, checked)));
     if suite.test_cases.is_empty() {
         // Build servers treat a suite without test cases as an error.
-        suite.add_test_case(test_case("nothing to report", name, TestCaseStatus::success()));
+        suite.add_test_case(new_test_case("nothing to report", name, TestCaseStatus::success()));
     }
     suite
 }
 
 /// Builds the test case for a rule: failed if a finding reaches `--fail-on`, skipped if the rule was not
 /// checked, otherwise passed. Returns `None` if it is unknown whether the rule ran.
-fn rule_case(rule: &Rule, name: &str, report: &Report, checked: Checked<'_>) -> Option<TestCase> {
+fn rule_test_case(
+    rule: &Rule,
+    name: &str,
+    report: &Report,
+    checked: ValidationResults<'_>,
+) -> Option<TestCase> {
     let found: Vec<&Finding> = report.findings.iter().filter(|finding| finding.code == rule.code).collect();
     let skipped: Vec<&NotChecked> = report.not_checked.iter().filter(|one| one.code == rule.code).collect();
     let failing = found.iter().copied().find(|finding| finding.severity >= checked.fail_on);
     let status = match failing {
         Some(finding) => {
-            failure(finding.severity.name(), &finding.message, &describe_findings(&found, report))
+            failure_status(finding.severity.name(), &finding.message, &describe_findings(&found, report))
         }
         None if found.is_empty() && !skipped.is_empty() => {
             let mut status = TestCaseStatus::skipped();
-            status.set_message(printable(&skip_reasons(&skipped, "; ")));
+            status.set_message(printable(&join_skip_reasons(&skipped, "; ")));
             status
         }
         None if found.is_empty() && !was_checked(rule, report, checked) => return None,
         None => TestCaseStatus::success(),
     };
-    let mut case = test_case(&rule_heading(rule.code), name, status);
+    let mut case = new_test_case(&rule_heading(rule.code), name, status);
     let position =
-        failing.or(found.first().copied()).and_then(|finding| SourcePosition::of_finding(finding, report));
+        failing.or(found.first().copied()).and_then(|finding| SourcePosition::from_finding(finding, report));
     case.extra.insert(
         "file".into(),
         printable(strip_dot_slash(position.map_or(name, |position| position.path))).into(),
@@ -62,24 +69,27 @@ fn rule_case(rule: &Rule, name: &str, report: &Report, checked: Checked<'_>) -> 
     if let Some(position) = position {
         case.extra.insert("line".into(), position.start.line.to_string().into());
     }
-    let beside = if failing.is_some() { String::new() } else { describe_findings(&found, report) };
-    let beside =
-        if found.is_empty() { beside } else { format!("{beside}\n{}", skip_reasons(&skipped, "\n")) };
-    if !beside.trim().is_empty() {
-        case.set_system_out(escape_lines(beside.trim()));
+    let system_out = if failing.is_some() { String::new() } else { describe_findings(&found, report) };
+    let system_out = if found.is_empty() {
+        system_out
+    } else {
+        format!("{system_out}\n{}", join_skip_reasons(&skipped, "\n"))
+    };
+    if !system_out.trim().is_empty() {
+        case.set_system_out(escape_lines(system_out.trim()));
     }
     Some(case)
 }
 
 /// Creates a test case with an XML-safe title and class name.
-pub(super) fn test_case(title: &str, class: &str, status: TestCaseStatus) -> TestCase {
+pub(super) fn new_test_case(title: &str, class: &str, status: TestCaseStatus) -> TestCase {
     let mut case = TestCase::new(printable(title), status);
     case.set_classname(printable(class));
     case
 }
 
 /// Creates the status of a failed test case.
-pub(super) fn failure(kind: &str, message: &str, description: &str) -> TestCaseStatus {
+pub(super) fn failure_status(kind: &str, message: &str, description: &str) -> TestCaseStatus {
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
     status.set_message(printable(message));
     status.set_type(kind);
@@ -92,7 +102,7 @@ pub(super) fn escape_lines(text: &str) -> String {
     printable_lines(text).replace('\t', "\\u{9}")
 }
 
-fn skip_reasons(skipped: &[&NotChecked], between: &str) -> String {
+fn join_skip_reasons(skipped: &[&NotChecked], between: &str) -> String {
     let reason =
         |one: &&NotChecked| format!("not checked ({}): {}: {}", one.why.name(), one.object, one.detail);
     skipped.iter().map(reason).collect::<Vec<_>>().join(between)
@@ -100,26 +110,26 @@ fn skip_reasons(skipped: &[&NotChecked], between: &str) -> String {
 
 /// Formats findings like compiler diagnostics: message, locations and help.
 pub(super) fn describe_findings(findings: &[&Finding], report: &Report) -> String {
-    let words = |finding: &&Finding| {
+    let describe = |finding: &&Finding| {
         let mut text = format!("{}[{}]: {}", finding.severity.name(), finding.code, finding.message);
-        if let Some(position) = SourcePosition::of_finding(finding, report) {
+        if let Some(position) = SourcePosition::from_finding(finding, report) {
             text.push_str(&format!("\n  --> {position}"));
         }
         for (place, label) in &finding.related {
-            text.push_str(&format!("\n  --> {}: {label}", SourcePosition::of(*place, report)));
+            text.push_str(&format!("\n  --> {}: {label}", SourcePosition::from_place(*place, report)));
         }
         if let Some(help) = &finding.help {
             text.push_str(&format!("\n  help: {help}"));
         }
         text
     };
-    findings.iter().map(words).collect::<Vec<_>>().join("\n\n")
+    findings.iter().map(describe).collect::<Vec<_>>().join("\n\n")
 }
 
 /// Returns true if a rule without findings is known to have run. That is certain only for the estate rules,
 /// and only if the estate could be built.
-fn was_checked(rule: &Rule, report: &Report, checked: Checked<'_>) -> bool {
-    let of_an_estate = |check: &Check| {
+fn was_checked(rule: &Rule, report: &Report, checked: ValidationResults<'_>) -> bool {
+    let is_estate_check = |check: &Check| {
         matches!(
             check,
             Check::Reading
@@ -130,8 +140,8 @@ fn was_checked(rule: &Rule, report: &Report, checked: Checked<'_>) -> bool {
                 | Check::State(_)
         )
     };
-    report.any_estate().is_some()
+    report.estate_for_calls().is_some()
         && !rule.code.starts_with("EXP")
         && checked.rules.iter().any(|one| one.code == rule.code)
-        && rule.checks.iter().any(of_an_estate)
+        && rule.checks.iter().any(is_estate_check)
 }

@@ -10,30 +10,31 @@ use callboard_sim::run::step_limit;
 use callboard_validator::finding::{Finding, Report, Severity};
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
-use super::junit::{describe_findings, escape_lines, failure, test_case, write_report};
+use super::junit::{describe_findings, escape_lines, failure_status, new_test_case, write_report};
 use super::strip_dot_slash;
 use crate::text::printable;
 
-/// Writes the report. A scenario that could not be simulated is a JUnit error, not a failure.
+/// Writes the results of scenarios as JUnit XML. A scenario that could not be simulated is a JUnit error, not
+/// a failure.
 pub fn write(outcomes: &[Outcome], unreadable: &[(String, Report)], out: &mut dyn Write) -> io::Result<()> {
-    let mut whole = quick_junit::Report::new("callboard run");
-    whole.add_test_suites(outcomes.iter().map(suite));
-    whole.add_test_suites(unreadable.iter().map(|(path, report)| unreadable_suite(path, report)));
-    write_report(&whole, out)
+    let mut junit = quick_junit::Report::new("callboard run");
+    junit.add_test_suites(outcomes.iter().map(scenario_test_suite));
+    junit.add_test_suites(unreadable.iter().map(|(path, report)| unreadable_file_suite(path, report)));
+    write_report(&junit, out)
 }
 
-fn suite(outcome: &Outcome) -> TestSuite {
+fn scenario_test_suite(outcome: &Outcome) -> TestSuite {
     let mut suite = TestSuite::new(printable(outcome.title()));
-    let mut known: BTreeMap<String, usize> = BTreeMap::new();
+    let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
     for judgement in outcome.judgements() {
-        let count = known.entry(judgement.text.clone()).or_default();
+        let count = name_counts.entry(judgement.text.clone()).or_default();
         *count += 1;
         // Build servers merge test cases that have the same name.
-        let again = if *count > 1 { format!(" ({count})") } else { String::new() };
-        suite.add_test_case(case_in_file(
-            &format!("{}{again}", judgement.text),
+        let suffix = if *count > 1 { format!(" ({count})") } else { String::new() };
+        suite.add_test_case(test_case_in_file(
+            &format!("{}{suffix}", judgement.text),
             &outcome.path,
-            status(&judgement),
+            expectation_status(&judgement),
         ));
     }
     let given_up = match &outcome.course {
@@ -44,43 +45,47 @@ fn suite(outcome: &Outcome) -> TestSuite {
     };
     if let Some(limit) = given_up {
         let why = format!("stopped after {limit} steps: the cluster keeps changing state");
-        suite.add_test_case(case_in_file("the rehearsal ends", &outcome.path, error(&why, &why)));
+        suite.add_test_case(test_case_in_file("the rehearsal ends", &outcome.path, error_status(&why, &why)));
     } else if suite.test_cases.is_empty() {
-        suite.add_test_case(case_in_file("the rehearsal ends", &outcome.path, TestCaseStatus::success()));
+        suite.add_test_case(test_case_in_file(
+            "the rehearsal ends",
+            &outcome.path,
+            TestCaseStatus::success(),
+        ));
     }
     suite
 }
 
-fn status(judgement: &Judgement) -> TestCaseStatus {
+fn expectation_status(judgement: &Judgement) -> TestCaseStatus {
     if judgement.held {
         return TestCaseStatus::success();
     }
     let at = judgement.at.map_or(String::new(), |at| format!("\ndecided at {} ms", at.0));
-    failure("EXP001", &judgement.detail, &format!("{}: {}{at}", judgement.text, judgement.detail))
+    failure_status("EXP001", &judgement.detail, &format!("{}: {}{at}", judgement.text, judgement.detail))
 }
 
-fn unreadable_suite(path: &str, report: &Report) -> TestSuite {
+fn unreadable_file_suite(path: &str, report: &Report) -> TestSuite {
     let errors: Vec<&Finding> =
         report.findings.iter().filter(|finding| finding.severity == Severity::Error).collect();
     let first = errors.first().map_or("cannot be simulated", |finding| &finding.message);
     let mut suite = TestSuite::new(printable(path));
-    suite.add_test_case(case_in_file(
+    suite.add_test_case(test_case_in_file(
         "the scenario can be simulated",
         path,
-        error(first, &describe_findings(&errors, report)),
+        error_status(first, &describe_findings(&errors, report)),
     ));
     suite
 }
 
-fn error(message: &str, description: &str) -> TestCaseStatus {
+fn error_status(message: &str, description: &str) -> TestCaseStatus {
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
     status.set_message(printable(message));
     status.set_description(escape_lines(description));
     status
 }
 
-fn case_in_file(title: &str, path: &str, status: TestCaseStatus) -> TestCase {
-    let mut case = test_case(title, path, status);
+fn test_case_in_file(title: &str, path: &str, status: TestCaseStatus) -> TestCase {
+    let mut case = new_test_case(title, path, status);
     case.extra.insert("file".into(), printable(strip_dot_slash(path)).into());
     case
 }

@@ -18,7 +18,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::record::{Object, Record, RecordKind};
 use callboard_sim::record_text::{self, RecordText};
 
-use crate::text::Quoted;
+use crate::text::QuotedIfNeeded;
 pub use crate::text::quoted_words;
 
 /// Writes one line for each record of the trace.
@@ -28,10 +28,10 @@ pub fn write(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Resu
 
 fn write_line(estate: &Estate, record: &Record, out: &mut dyn Write) -> io::Result<()> {
     let text = record_text::describe(estate, record);
-    write!(out, "t={} {}={}", record.at.0, object_key(text.about), Quoted(&text.object))?;
+    write!(out, "t={} {}={}", record.at.0, object_key(text.about), QuotedIfNeeded(&text.object))?;
     if let Some(node) = record.node.filter(|node| text.about != Object::Node(*node)) {
         let key = if matches!(text.about, Object::Node(_)) { "by" } else { "node" };
-        write!(out, " {key}={}", Quoted(&estate.cluster.nodes[node].name))?;
+        write!(out, " {key}={}", QuotedIfNeeded(&estate.cluster.nodes[node].name))?;
     }
     write_action(record, &text, out)?;
     for (index, rule) in record.rules().iter().enumerate() {
@@ -56,7 +56,7 @@ fn write_action(record: &Record, text: &RecordText, out: &mut dyn Write) -> io::
             write!(out, " action={}", text.kind)?;
             let changes = [("from", &text.from), ("to", &text.to)];
             let stated = changes.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?)));
-            stated.into_iter().try_for_each(|(key, value)| write!(out, " {key}={}", Quoted(value)))
+            stated.into_iter().try_for_each(|(key, value)| write!(out, " {key}={}", QuotedIfNeeded(value)))
         }
     }
 }

@@ -19,7 +19,7 @@ use crate::answer;
 use crate::disk::repository;
 use crate::error::Error;
 use crate::io::Io;
-use crate::json::answer::Answered;
+use crate::json::answer::WithAnswer;
 use crate::json::findings::FindingsV1;
 use crate::json::write_json;
 use crate::render;
@@ -48,9 +48,14 @@ pub enum FindingsFormat {
     Brief,
 }
 
+/// Former name of [`ValidationResults`].
+#[deprecated(note = "renamed: `ValidationResults`")]
+#[doc(hidden)]
+pub use self::ValidationResults as Checked;
+
 /// The inputs and results of one `validate` call.
 #[derive(Debug, Clone, Copy)]
-pub struct Checked<'a> {
+pub struct ValidationResults<'a> {
     /// The names of the checked files.
     pub names: &'a [String],
     /// The report for each file in `names`.
@@ -61,26 +66,26 @@ pub struct Checked<'a> {
     pub fail_on: Severity,
 }
 
-impl<'a> Checked<'a> {
-    fn files(self) -> impl Iterator<Item = (&'a str, &'a Report)> {
+impl<'a> ValidationResults<'a> {
+    fn reports_by_file(self) -> impl Iterator<Item = (&'a str, &'a Report)> {
         self.names.iter().map(String::as_str).zip(self.reports)
     }
 }
 
 /// Writes the findings in the given format.
-pub fn write(format: FindingsFormat, checked: Checked<'_>, io: &mut Io<'_>) -> Result<(), Error> {
-    let answer = || answer::findings::of(checked.names, checked.reports);
+pub fn write(format: FindingsFormat, checked: ValidationResults<'_>, io: &mut Io<'_>) -> Result<(), Error> {
+    let answer = || answer::findings::validation_answer(checked.names, checked.reports);
     match format {
         FindingsFormat::Text => render::findings::render(checked.names, checked.reports, io)?,
         FindingsFormat::Json => write_json(
-            &Answered { answer: Some(&answer()), result: FindingsV1::of(checked.reports) },
+            &WithAnswer { answer: Some(&answer()), result: FindingsV1::of(checked.reports) },
             io.out,
         )?,
-        FindingsFormat::Brief => render::answer::brief(&answer(), io.out)?,
-        FindingsFormat::Sarif => write_json(&sarif::log(checked), io.out)?,
-        FindingsFormat::Junit => junit::write(checked, io.out)?,
-        FindingsFormat::Github => github::write(checked, io.out)?,
-        FindingsFormat::Csv => csv::write(checked, io.out)?,
+        FindingsFormat::Brief => render::answer::print_brief(&answer(), io.out)?,
+        FindingsFormat::Sarif => write_json(&sarif::build_log(checked), io.out)?,
+        FindingsFormat::Junit => junit::write_junit(checked, io.out)?,
+        FindingsFormat::Github => github::write_annotations(checked, io.out)?,
+        FindingsFormat::Csv => csv::write_csv(checked, io.out)?,
     }
     Ok(())
 }
@@ -95,14 +100,14 @@ struct SourcePosition<'a> {
 }
 
 impl<'a> SourcePosition<'a> {
-    fn of(place: Place, report: &'a Report) -> SourcePosition<'a> {
+    fn from_place(place: Place, report: &'a Report) -> SourcePosition<'a> {
         let source = report.sources.get(place.source);
         let start = source.position(place.start as usize);
         SourcePosition { path: &source.name, start, end: source.position(place.end as usize).max(start) }
     }
 
-    fn of_finding(finding: &Finding, report: &'a Report) -> Option<SourcePosition<'a>> {
-        finding.place.map(|place| SourcePosition::of(place, report))
+    fn from_finding(finding: &Finding, report: &'a Report) -> Option<SourcePosition<'a>> {
+        finding.place.map(|place| SourcePosition::from_place(place, report))
     }
 }
 
@@ -124,5 +129,5 @@ fn strip_dot_slash(path: &str) -> &str {
 
 /// Returns a path relative to the repository root, as code scanning and annotations require.
 fn repository_path(path: &str) -> String {
-    repository::relative_to_root(path).unwrap_or_else(|| strip_dot_slash(path).to_owned())
+    repository::path_in_repository(path).unwrap_or_else(|| strip_dot_slash(path).to_owned())
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 use callboard_validator::suggestion::Corrected;
 use similar::{Algorithm, DiffTag, TextDiff};
 
-use crate::disk::{path_of, repository};
+use crate::disk::{path_from_name, repository};
 use crate::text::printable_lines;
 
 /// The number of context lines around a change.
@@ -22,32 +22,37 @@ pub(crate) enum PatchKind {
     Binary,
 }
 
-/// Writes the change of one file, given its bytes before and after.
-pub(crate) fn write(
+/// Writes the patch for one corrected file, given the file's bytes before and after the correction.
+pub(crate) fn write_patch(
     file: &Corrected,
     [before, after]: [&[u8]; 2],
     out: &mut dyn Write,
 ) -> io::Result<PatchKind> {
-    let name = repository::relative_to(Path::new("."), &file.name).unwrap_or_else(|| file.name.clone());
+    let name = repository::path_relative_to(Path::new("."), &file.name).unwrap_or_else(|| file.name.clone());
     if let (Ok(before), Ok(after)) = (str::from_utf8(before), str::from_utf8(after)) {
-        let hunks = hunks(before, after);
+        let hunks = unified_hunks(before, after);
         if is_printable(&hunks.replace("\r\n", "\n").replace('\u{feff}', "")) {
             // The `./` prefix works with both `-p0` and `-p1`. A tab terminates a name that contains spaces.
             let start = if Path::new(&name).is_absolute() { "" } else { "./" };
             let end = if name.contains(' ') { "\t" } else { "" };
-            let name = quote_name(&format!("{start}{name}"));
+            let name = quote_git_path(&format!("{start}{name}"));
             write!(out, "--- {name}{end}\n+++ {name}{end}\n{hunks}")?;
             return Ok(PatchKind::Unified);
         }
     }
-    writeln!(out, "# {}", quote_name(&name))?;
-    for line in hunks(&file.before, &file.after).lines() {
+    writeln!(out, "# {}", quote_git_path(&name))?;
+    for line in unified_hunks(&file.before, &file.after).lines() {
         writeln!(out, "# {}", printable_lines(line))?;
     }
     // In a git patch, paths are relative to the repository root.
-    let name = repository::relative_to_root(&file.name).unwrap_or(name);
-    writeln!(out, "diff --git {} {}", quote_name(&format!("a/{name}")), quote_name(&format!("b/{name}")))?;
-    writeln!(out, "index {}..{}\nGIT binary patch", blob_id(before), blob_id(after))?;
+    let name = repository::path_in_repository(&file.name).unwrap_or(name);
+    writeln!(
+        out,
+        "diff --git {} {}",
+        quote_git_path(&format!("a/{name}")),
+        quote_git_path(&format!("b/{name}"))
+    )?;
+    writeln!(out, "index {}..{}\nGIT binary patch", git_blob_id(before), git_blob_id(after))?;
     // The second delta is for `git apply --reverse`.
     for delta in [git_delta(before, after), git_delta(after, before)] {
         writeln!(out, "delta {}", delta.len())?;
@@ -56,7 +61,7 @@ pub(crate) fn write(
     Ok(PatchKind::Binary)
 }
 
-fn hunks(before: &str, after: &str) -> String {
+fn unified_hunks(before: &str, after: &str) -> String {
     TextDiff::from_lines(before, after).unified_diff().context_radius(CONTEXT_LINES).to_string()
 }
 
@@ -65,8 +70,8 @@ fn is_printable(text: &str) -> bool {
 }
 
 /// Quotes a file name with C-style octal escapes if it has special characters, as git does.
-fn quote_name(name: &str) -> String {
-    let path = path_of(name);
+fn quote_git_path(name: &str) -> String {
+    let path = path_from_name(name);
     if is_printable(name) && !name.contains(['"', '\\', '\n', '\t']) && path.to_str().is_some() {
         return name.to_owned();
     }
@@ -77,7 +82,7 @@ fn quote_name(name: &str) -> String {
     format!("\"{}\"", path.as_os_str().as_encoded_bytes().iter().map(escaped).collect::<String>())
 }
 
-fn blob_id(bytes: &[u8]) -> sha1_smol::Digest {
+fn git_blob_id(bytes: &[u8]) -> sha1_smol::Digest {
     let mut hash = sha1_smol::Sha1::from(format!("blob {}\0", bytes.len()));
     hash.update(bytes);
     hash.digest()

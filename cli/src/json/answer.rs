@@ -5,12 +5,12 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::availability::{DataLossV1, ListenerV1};
-use super::reasons::ReasonV1;
+use super::reasons::VerdictReasonV1;
 
 /// The short answer of a command: verdict, explanation and advice.
 #[derive(Debug, Clone, Default, Serialize, JsonSchema)]
 pub struct AnswerV1 {
-    /// Always `answer/1`.
+    /// The format identifier, always `answer/1`.
     pub schema: &'static str,
     /// Whether the cluster survives the fault or change. Only `what-if` and `plan` have a verdict.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -19,7 +19,7 @@ pub struct AnswerV1 {
     pub sentences: Vec<String>,
     /// The reasons for the verdict, the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub reasons: Vec<ReasonV1>,
+    pub reasons: Vec<VerdictReasonV1>,
     /// The roles that are interrupted, the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub roles: Vec<RoleV1>,
@@ -51,9 +51,9 @@ pub struct AnswerV1 {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// Everything works afterwards.
+    /// Everything works after the fault or change.
     Yes,
-    /// Everything works afterwards, provided that nothing in `risks` fails too.
+    /// Everything works after the fault or change, provided that nothing in `risks` fails too.
     YesIf,
     /// The result depends on a missing fact or a random choice, or the simulation ended before the cluster
     /// was stable.
@@ -144,17 +144,22 @@ impl AnswerV1 {
     }
 
     /// Appends sentences to the answer.
-    pub(crate) fn and(mut self, sentences: &[String]) -> AnswerV1 {
+    pub(crate) fn with_sentences(mut self, sentences: &[String]) -> AnswerV1 {
         self.sentences.extend_from_slice(sentences);
         self
     }
 }
 
+/// Former name of [`WithAnswer`].
+#[deprecated(note = "renamed: `WithAnswer`")]
+#[doc(hidden)]
+pub use self::WithAnswer as Answered;
+
 /// The full result of a command, together with its short answer.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "{T}")]
-pub struct Answered<'a, T> {
-    /// The short answer. Stored results may lack it.
+pub struct WithAnswer<'a, T> {
+    /// The short answer of the command. Stored results may lack it.
     pub answer: Option<&'a AnswerV1>,
     /// The full result, whose fields are serialized at the top level.
     #[serde(flatten)]

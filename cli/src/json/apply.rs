@@ -3,17 +3,17 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::plan::{LineageV1, PlanV1};
+use super::plan::{ClusterIdentityV1, PlanV1};
 use crate::text::printable;
 
 /// The result of running the change script.
 #[derive(Serialize, Deserialize, JsonSchema)]
 pub(crate) struct ApplyV1 {
-    /// Always `apply/1`.
+    /// The format identifier, always `apply/1`.
     pub(crate) schema: String,
     /// The hash of the plan.
     pub(crate) plan: String,
-    lineage: LineageV1,
+    lineage: ClusterIdentityV1,
     /// The script's exit code: 0 done; 1 failed; 2 started in the wrong place; 3 another cluster or a stale
     /// plan; 3010 waiting for a manual step.
     pub(crate) exit: u32,
@@ -28,6 +28,7 @@ pub(crate) struct ApplyV1 {
     pub(crate) steps: Vec<AppliedStepV1>,
 }
 
+/// A setting whose actual value differs from the one that the plan expects.
 #[derive(Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "DifferenceV1")]
 pub(crate) struct SettingMismatchV1 {
@@ -36,6 +37,7 @@ pub(crate) struct SettingMismatchV1 {
     pub(crate) found: String,
 }
 
+/// The result of one step of the change script.
 #[derive(Serialize, Deserialize, JsonSchema)]
 pub(crate) struct AppliedStepV1 {
     id: usize,
@@ -50,11 +52,11 @@ pub(crate) struct AppliedStepV1 {
 impl ApplyV1 {
     /// Creates the result of a call that changed nothing. `done` is the number of steps that were already
     /// complete.
-    pub(crate) fn unchanged(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyV1 {
+    pub(crate) fn without_changes(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyV1 {
         ApplyV1 {
             schema: "apply/1".to_owned(),
             plan: plan.hash.clone(),
-            lineage: LineageV1 { cluster: plan.lineage.cluster.clone(), id: plan.lineage.id.clone() },
+            lineage: ClusterIdentityV1 { cluster: plan.lineage.cluster.clone(), id: plan.lineage.id.clone() },
             exit,
             message: lines
                 .iter()

@@ -5,15 +5,15 @@ use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::run::{Failover, ListenerChange};
-use callboard_sim::verdict::availability::{Downtime, FaultSequence};
+use callboard_sim::verdict::availability::{FaultSequence, GroupDowntime};
 use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::reasons::cause_name;
+use super::reasons::offline_cause_keyword;
 
-/// An availability group that fails over, or waits for a failover. If there are several failovers, the one
-/// with the worst data loss.
+/// The possible data loss of an availability group that fails over, or waits for a failover. Of several
+/// failovers, the one with the worst loss is shown.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct DataLossV1 {
     /// The role of the availability group.
@@ -34,7 +34,7 @@ pub struct DataLossV1 {
 }
 
 impl DataLossV1 {
-    pub(crate) fn of(estate: &Estate, failover: &Failover) -> DataLossV1 {
+    pub(crate) fn from_failover(estate: &Estate, failover: &Failover) -> DataLossV1 {
         DataLossV1 {
             role: role_name(estate, failover.availability_group),
             to: estate.cluster.nodes[failover.to].name.clone(),
@@ -75,7 +75,7 @@ pub struct ClientDelayV1 {
 }
 
 impl ListenerV1 {
-    pub(crate) fn of(estate: &Estate, change: &ListenerChange) -> ListenerV1 {
+    pub(crate) fn from_change(estate: &Estate, change: &ListenerChange) -> ListenerV1 {
         let delay = |multi_subnet_failover| match change.delay(multi_subnet_failover) {
             ClientDelay::None => ClientDelayV1 { delay: "none", up_to_ms: 0 },
             ClientDelay::TriesOfflineAddress => {
@@ -97,16 +97,19 @@ impl ListenerV1 {
 
 /// A case, found by a sweep, in which an availability group stays down.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct DowntimeV1 {
+#[schemars(rename = "DowntimeV1")]
+pub struct AvailabilityGroupDowntimeV1 {
     /// The role of the availability group.
     pub role: String,
-    /// The fault sequences that cause it. A pair is listed only if it is worse than each of its faults alone.
+    /// The fault sequences that cause the downtime. A pair is listed only if it is worse than each of its
+    /// faults alone.
     pub after: Vec<FaultSequenceV1>,
     /// Whether the downtime happens only for some outcomes of a random choice.
     pub by_chance: bool,
     /// The longest time until the cluster's own retry restores the group; null if somebody must act.
     pub offline_ms: Option<u64>,
-    /// The reason, as in the `detail` of a `role-offline` reason.
+    /// The keyword for why the group stays down, such as `no-quorum`. It is the `detail` of a `role-offline`
+    /// reason.
     pub cause: &'static str,
     /// The data loss of a failover away from the failed components: `none`, `possible` or `unknown`.
     pub loss: &'static str,
@@ -125,21 +128,21 @@ pub struct FaultSequenceV1 {
     pub at_once: bool,
 }
 
-impl DowntimeV1 {
+impl AvailabilityGroupDowntimeV1 {
     /// Converts a downtime to JSON. `to_do` is left empty for the `answer` module to fill in.
-    pub(crate) fn of(estate: &Estate, downtime: &Downtime) -> DowntimeV1 {
+    pub(crate) fn from_downtime(estate: &Estate, downtime: &GroupDowntime) -> AvailabilityGroupDowntimeV1 {
         let sequence = |one: &FaultSequence| FaultSequenceV1 {
-            faults: one.faults.iter().map(|fault| written::line(estate, fault)).collect(),
-            at_once: one.at_once,
+            faults: one.faults.iter().map(|fault| written::describe_fault(estate, fault)).collect(),
+            at_once: one.is_simultaneous,
         };
-        DowntimeV1 {
+        AvailabilityGroupDowntimeV1 {
             role: role_name(estate, downtime.availability_group),
             after: downtime.sequences.iter().map(sequence).collect(),
-            by_chance: downtime.by_chance,
-            offline_ms: downtime.back_after.map(|time| time.0),
-            cause: cause_name(&downtime.cause),
-            loss: downtime.loss.name(),
-            failover: downtime.failover.as_ref().map(|failover| DataLossV1::of(estate, failover)),
+            by_chance: downtime.depends_on_chance,
+            offline_ms: downtime.recovers_after.map(|time| time.0),
+            cause: offline_cause_keyword(&downtime.cause),
+            loss: downtime.data_loss.name(),
+            failover: downtime.failover.as_ref().map(|failover| DataLossV1::from_failover(estate, failover)),
             to_do: String::new(),
         }
     }

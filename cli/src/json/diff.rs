@@ -20,7 +20,7 @@ pub use OutageChangeV1 as AwayV1;
 /// The differences between two estates or two sets of runs.
 #[derive(Debug, Default, Serialize, JsonSchema)]
 pub struct DiffV1 {
-    /// Always `diff/1`.
+    /// The format identifier, always `diff/1`.
     pub schema: &'static str,
     /// The path of the first file.
     pub a: String,
@@ -52,21 +52,21 @@ pub struct DiffV1 {
 /// A chain of calls whose result differs.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ChainDifferenceV1 {
-    /// The names of the client and the services.
+    /// The names of the chain's client and services, in call order.
     pub path: Vec<String>,
-    /// Role to node; null for the owners that each estate states.
+    /// The owner node of each role; null if the roles are where each estate states them.
     pub placement: Option<BTreeMap<String, String>>,
-    /// The verdict of `hop` in the first; null if it has no such chain.
+    /// The chain's verdict in the first estate, as `hop` gives it; null if that estate has no such chain.
     pub a: Option<&'static str>,
-    /// The same in the second.
+    /// The chain's verdict in the second estate, as `hop` gives it; null if that estate has no such chain.
     pub b: Option<&'static str>,
-    /// `worse`, `better` or `differs`.
+    /// How the second verdict compares with the first: `worse`, `better` or `differs`.
     pub direction: &'static str,
 }
 
 impl ChainDifferenceV1 {
-    pub(crate) fn of(difference: ChainDifference) -> Self {
-        let direction = match difference.direction() {
+    pub(crate) fn from_difference(difference: ChainDifference) -> Self {
+        let direction = match difference.severity_change() {
             Ordering::Greater => "worse",
             Ordering::Less => "better",
             Ordering::Equal => "differs",
@@ -153,7 +153,7 @@ impl DiffV1 {
             only_in_a: found.only_in_a,
             only_in_b: found.only_in_b,
             differences: differences.map(|(when, difference)| DifferenceV1::of(when, difference)).collect(),
-            incomplete: found.incomplete,
+            incomplete: found.incomplete_faults,
             settings: Vec::new(),
             chains: Vec::new(),
         }
@@ -161,7 +161,7 @@ impl DiffV1 {
 }
 
 /// Formats a data loss, such as `possible (4000 ms)`.
-fn format_loss(loss: DataLoss) -> String {
+fn format_data_loss(loss: DataLoss) -> String {
     match loss {
         DataLoss::Possible { estimate: Some(lag) } => format!("{} ({} ms)", loss.name(), lag.0),
         _ => loss.name().to_owned(),
@@ -184,7 +184,7 @@ impl DifferenceV1 {
             data_loss: difference
                 .data_loss
                 .into_iter()
-                .map(|(object, [a, b])| ChangeV1 { object, a: format_loss(a), b: format_loss(b) })
+                .map(|(object, [a, b])| ChangeV1 { object, a: format_data_loss(a), b: format_data_loss(b) })
                 .collect(),
             clients: changes(difference.clients),
             outages: outages

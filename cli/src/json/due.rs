@@ -8,21 +8,22 @@ use serde::Serialize;
 
 /// An event that is still scheduled when the simulation ends.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct DueV1 {
+#[schemars(rename = "DueV1")]
+pub struct PendingEventV1 {
     /// The time at which the event will happen.
     pub at_ms: u64,
     /// The name of the affected object.
     pub object: String,
     /// A description of the event.
     pub text: String,
-    /// The ids of the rules that determine its time.
+    /// The ids of the rules that determine the event's time.
     pub rules: Vec<&'static str>,
 }
 
-impl DueV1 {
+impl PendingEventV1 {
     /// Converts a pending event to JSON, with ids resolved to names.
-    pub fn of(estate: &Estate, due: &Due) -> DueV1 {
-        DueV1 {
+    pub fn of(estate: &Estate, due: &Due) -> PendingEventV1 {
+        PendingEventV1 {
             at_ms: due.at.0,
             object: record_text::object_name(estate, due.object),
             text: due::text(estate, due),

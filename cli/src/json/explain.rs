@@ -1,138 +1,145 @@
-//! `explain/1`.
+//! `explain/1`: the JSON output of `explain`.
 
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::incident::LogsV1;
+use super::incident::LogAnalysisV1;
 use crate::reference::coverage::Source;
 use crate::reference::messages::{Code, Entry};
 
-/// `explain/1`.
+/// The result of `explain`: a rule's page, a source, known messages, or the incidents in logs.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ExplainV1 {
-    /// `explain/1`.
+    /// The format identifier, always `explain/1`.
     schema: &'static str,
     /// The text that was searched for; for a log, the arguments. Empty with `--list`.
     query: String,
-    /// The rule whose code was asked for.
+    /// The validation rule that the query names, if any.
     rule: Option<RulePageV1>,
     /// The known messages and codes in the query, the best match first.
-    matches: Vec<MatchV1>,
-    /// If nothing matches, entries that resemble the query. They may be unrelated.
-    guesses: Vec<GuessV1>,
-    /// The source whose id was asked for.
+    matches: Vec<KnownMessageV1>,
+    /// If nothing matches, the known messages that resemble the query. They may be unrelated.
+    guesses: Vec<SimilarMessageV1>,
+    /// The source statement that the query names by its id, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
-    source: Option<SourceV1>,
-    /// The incidents, if the input has log records.
+    source: Option<SourceStatementV1>,
+    /// The incidents in the input, if it has log records.
     #[serde(flatten)]
-    logs: Option<LogsV1>,
+    logs: Option<LogAnalysisV1>,
 }
 
-/// A statement that rules rest on.
+/// A statement from documentation or an observation, on which rules are based.
 #[derive(Debug, Serialize, JsonSchema)]
-struct SourceV1 {
-    /// Its id.
+#[schemars(rename = "SourceV1")]
+struct SourceStatementV1 {
+    /// The id of the source statement, such as `wsfc:W-FO-02`.
     id: &'static str,
-    /// The statement.
+    /// The text of the source statement.
     says: &'static str,
-    /// The decision of callboard where sources disagree.
+    /// The behavior that callboard chose, if sources disagree about the statement.
     decided: Option<&'static str>,
-    /// The reliability, such as `documented` or `derived`.
+    /// The strength of the evidence, such as `documented` or `derived`.
     grade: Option<&'static str>,
-    /// The rules that name it.
-    rules: Vec<RuleLineV1>,
+    /// The validation rules that cite the statement.
+    rules: Vec<RuleSummaryV1>,
 }
 
-/// A rule and its page.
+/// A validation rule with its documentation page.
 #[derive(Debug, Serialize, JsonSchema)]
 struct RulePageV1 {
-    /// Its code.
+    /// The rule's code, such as `SSIS001`.
     code: &'static str,
     /// The name of the mistake that the rule finds.
     name: &'static str,
-    /// Its usual severity.
+    /// The rule's default severity: `error`, `warning` or `info`.
     severity: &'static str,
-    /// The meaning, in one line.
+    /// A one-line statement of what the rule requires.
     summary: &'static str,
-    /// The page, as Markdown.
+    /// The rule's documentation page, as Markdown.
     page: &'static str,
-    /// The web addresses or statements on which it rests.
+    /// The URLs or ids of the sources that the rule is based on.
     sources: &'static [&'static str],
-    /// The reliability, such as `documented` or `derived`.
+    /// The strength of the evidence, such as `documented` or `derived`.
     grade: &'static str,
 }
 
-/// A message or code that is known.
+/// A Windows or SQL Server message or error code that callboard knows, with its cause and fix.
 #[derive(Debug, Serialize, JsonSchema)]
-struct MatchV1 {
-    /// The unique name.
+#[schemars(rename = "MatchV1")]
+struct KnownMessageV1 {
+    /// The unique id of the known message.
     id: &'static str,
-    /// The meaning, in one line.
+    /// The meaning of the message, in one line.
     title: &'static str,
-    /// The texts that people see; `%1` stands for any text.
+    /// The wordings in which the message appears; `%1` stands for any text.
     texts: &'static [&'static str],
-    /// Its numbers and names.
-    codes: Vec<CodeV1>,
+    /// The event ids, error numbers and symbolic names of the message.
+    codes: Vec<MessageCodeV1>,
     /// The reasons why the message appears.
     cause: &'static str,
-    /// The rules that find the cause in files.
-    rules: Vec<RuleLineV1>,
-    /// The remedy.
+    /// The validation rules that detect the message's cause in an estate.
+    rules: Vec<RuleSummaryV1>,
+    /// Advice on how to fix the cause of the message.
     fix: &'static str,
-    /// A command to run first, with placeholders in capitals.
+    /// A diagnostic command to run first, with placeholders in capitals.
     check: Option<&'static str>,
     /// A command that simulates the fault.
     rehearse: Option<&'static str>,
     /// Commands that inspect or fix the cause.
     powershell: &'static [&'static str],
-    /// The web addresses or statements on which it rests.
+    /// The URLs or ids of the sources that the explanation is based on.
     sources: &'static [&'static str],
-    /// The reliability, such as `documented` or `derived`.
+    /// The strength of the evidence, such as `documented` or `derived`.
     grade: &'static str,
 }
 
-/// An entry that resembles the query.
+/// A known message that resembles the query, but does not match it.
 #[derive(Debug, Serialize, JsonSchema)]
-struct GuessV1 {
-    /// The name by which `explain` shows the entry.
+#[schemars(rename = "GuessV1")]
+struct SimilarMessageV1 {
+    /// The id of the message, which can be passed to `explain`.
     id: &'static str,
-    /// The meaning, in one line.
+    /// The meaning of the message, in one line.
     title: &'static str,
 }
 
-/// A number or name of a message.
+/// An event id, error number or symbolic name that identifies a message.
 #[derive(Debug, Serialize, JsonSchema)]
-struct CodeV1 {
-    /// `event`, `hresult`, `ntstatus`, `win32`, `sql`, `kerberos`, `bugcheck` or `name`.
+#[schemars(rename = "CodeV1")]
+struct MessageCodeV1 {
+    /// The kind of code: `event`, `hresult`, `ntstatus`, `win32`, `sql`, `kerberos`, `bugcheck` or `name`.
     kind: &'static str,
-    /// The value in its usual notation.
+    /// The code in its usual notation, such as `0x80070005`.
     value: String,
-    /// The source of an event.
+    /// The Windows event source, if the code is an event id.
     source: Option<&'static str>,
 }
 
-/// A rule in one line.
+/// The code and one-line summary of a validation rule.
 #[derive(Debug, Serialize, JsonSchema)]
-struct RuleLineV1 {
-    /// Its code.
+#[schemars(rename = "RuleLineV1")]
+struct RuleSummaryV1 {
+    /// The rule's code, such as `SSIS001`.
     code: &'static str,
     /// The condition that the rule checks.
     summary: &'static str,
 }
 
 impl ExplainV1 {
-    /// The result for a rule.
+    /// Creates the output for a query that names a validation rule.
     pub fn rule(query: &str, rule: &'static Rule) -> ExplainV1 {
-        ExplainV1 { rule: Some(page(rule)), ..ExplainV1::matches(query, []) }
+        ExplainV1 { rule: Some(rule_page_to_json(rule)), ..ExplainV1::matches(query, []) }
     }
 
-    /// The result for a source.
+    /// Creates the output for a query that names a source statement.
     pub fn source(query: &str, source: &Source) -> ExplainV1 {
-        let rules =
-            source.rules().map(|rule| RuleLineV1 { code: rule.code, summary: rule.summary }).collect();
-        let source = SourceV1 {
+        let rules = source
+            .citing_rules()
+            .map(|rule| RuleSummaryV1 { code: rule.code, summary: rule.summary })
+            .collect();
+        let source = SourceStatementV1 {
             id: source.id,
             says: source.says,
             decided: source.decided,
@@ -142,9 +149,9 @@ impl ExplainV1 {
         ExplainV1 { source: Some(source), ..ExplainV1::matches(query, []) }
     }
 
-    /// The result for a message or a code.
+    /// Creates the output for a query that matches these known messages.
     pub fn matches(query: &str, entries: impl IntoIterator<Item = &'static Entry>) -> ExplainV1 {
-        let matches = entries.into_iter().map(entry_match).collect();
+        let matches = entries.into_iter().map(message_to_json).collect();
         ExplainV1 {
             schema: "explain/1",
             query: query.to_owned(),
@@ -156,19 +163,20 @@ impl ExplainV1 {
         }
     }
 
-    /// Adds the entries that only resemble the query.
+    /// Adds the known messages that only resemble the query.
     pub(crate) fn with_guesses(self, entries: &[&Entry]) -> ExplainV1 {
-        let guesses = entries.iter().map(|entry| GuessV1 { id: entry.id, title: entry.title }).collect();
+        let guesses =
+            entries.iter().map(|entry| SimilarMessageV1 { id: entry.id, title: entry.title }).collect();
         ExplainV1 { guesses, ..self }
     }
 
     /// Adds the incidents of a log.
-    pub(crate) fn with_logs(self, logs: Option<LogsV1>) -> ExplainV1 {
+    pub(crate) fn with_logs(self, logs: Option<LogAnalysisV1>) -> ExplainV1 {
         ExplainV1 { logs, ..self }
     }
 }
 
-fn page(rule: &'static Rule) -> RulePageV1 {
+fn rule_page_to_json(rule: &'static Rule) -> RulePageV1 {
     RulePageV1 {
         code: rule.code,
         name: rule.name,
@@ -180,15 +188,15 @@ fn page(rule: &'static Rule) -> RulePageV1 {
     }
 }
 
-fn entry_match(entry: &'static Entry) -> MatchV1 {
+fn message_to_json(entry: &'static Entry) -> KnownMessageV1 {
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
-    MatchV1 {
+    KnownMessageV1 {
         id: entry.id,
         title: entry.title,
         texts: entry.texts,
-        codes: entry.codes.iter().map(|code| code_value(*code)).collect(),
+        codes: entry.codes.iter().map(|code| code_to_json(*code)).collect(),
         cause: entry.cause,
-        rules: rules.map(|rule| RuleLineV1 { code: rule.code, summary: rule.summary }).collect(),
+        rules: rules.map(|rule| RuleSummaryV1 { code: rule.code, summary: rule.summary }).collect(),
         fix: entry.fix,
         check: Some(entry.check).filter(|command| !command.is_empty()),
         rehearse: Some(entry.rehearse).filter(|command| !command.is_empty()),
@@ -198,6 +206,6 @@ fn entry_match(entry: &'static Entry) -> MatchV1 {
     }
 }
 
-fn code_value(code: Code) -> CodeV1 {
-    CodeV1 { kind: code.kind(), value: code.value(), source: code.source() }
+fn code_to_json(code: Code) -> MessageCodeV1 {
+    MessageCodeV1 { kind: code.kind(), value: code.value(), source: code.source() }
 }

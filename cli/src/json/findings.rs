@@ -8,7 +8,7 @@ use serde::Serialize;
 /// The result of `validate`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct FindingsV1 {
-    /// Always `findings/1`.
+    /// The format identifier, always `findings/1`.
     pub schema: &'static str,
     /// The findings, sorted by file and position.
     pub findings: Vec<FindingV1>,
@@ -43,7 +43,7 @@ pub struct FindingV1 {
     pub sources: Vec<&'static str>,
     /// Other source locations that are relevant to the finding.
     pub related: Vec<RelatedV1>,
-    /// The reason from `[[acknowledge]]`, if that downgraded this warning to `info`.
+    /// The reason from the estate's `[[acknowledge]]` entry, if that downgraded this warning to `info`.
     pub acknowledged: Option<String>,
     /// Whether `validate --suggest` has an automatic fix.
     pub has_suggestion: bool,
@@ -95,7 +95,7 @@ impl FindingsV1 {
             findings: reports.iter().flat_map(findings).collect(),
             not_checked: reports
                 .iter()
-                .flat_map(|report| report.not_checked.iter().map(not_checked))
+                .flat_map(|report| report.not_checked.iter().map(not_checked_to_json))
                 .collect(),
             summary: SummaryV1 {
                 error: count(Severity::Error),
@@ -144,7 +144,7 @@ fn related_to_json(place: Place, label: &str, sources: &Sources) -> RelatedV1 {
     }
 }
 
-fn not_checked(not_checked: &NotChecked) -> NotCheckedV1 {
+fn not_checked_to_json(not_checked: &NotChecked) -> NotCheckedV1 {
     NotCheckedV1 {
         rule: not_checked.code,
         object: not_checked.object.clone(),

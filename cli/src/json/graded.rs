@@ -5,9 +5,15 @@ use serde::Serialize;
 
 use crate::reference::coverage::Source;
 
+/// Former name of [`GradedRuleV1`].
+#[deprecated(note = "renamed: `GradedRuleV1`")]
+#[doc(hidden)]
+pub use self::GradedRuleV1 as GradedV1;
+
 /// A rule of cluster behavior, with the strength of its evidence.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct GradedV1 {
+#[schemars(rename = "GradedV1")]
+pub struct GradedRuleV1 {
     /// The rule's id with its source prefix, such as `wsfc:W-PLC-05`.
     pub rule: &'static str,
     /// The strength of the evidence: `documented`, `observed`, `derived`, `secondary` or `assumed`; null if
@@ -15,15 +21,25 @@ pub struct GradedV1 {
     pub grade: Option<&'static str>,
 }
 
+/// Former name of [`grade_rules`].
+#[deprecated(note = "renamed: `grade_rules`")]
+#[doc(hidden)]
+pub use self::grade_rules as graded;
+
 /// Looks up the evidence grade of each rule.
-pub fn graded(rules: &[&'static str]) -> Vec<GradedV1> {
+pub fn grade_rules(rules: &[&'static str]) -> Vec<GradedRuleV1> {
     let grade = |rule: &str| Some(Source::named(rule)?.grade?.name());
-    rules.iter().map(|rule| GradedV1 { rule, grade: grade(rule) }).collect()
+    rules.iter().map(|rule| GradedRuleV1 { rule, grade: grade(rule) }).collect()
 }
+
+/// Former name of [`format_graded_rules`].
+#[deprecated(note = "renamed: `format_graded_rules`")]
+#[doc(hidden)]
+pub use self::format_graded_rules as in_brackets;
 
 /// Formats rules as `[wsfc:W-PLC-05 documented]` with a leading space. Returns an empty string if there are
 /// none.
-pub fn in_brackets(rules: &[GradedV1]) -> String {
+pub fn format_graded_rules(rules: &[GradedRuleV1]) -> String {
     let texts = rules.iter().map(|known| match known.grade {
         Some(grade) => format!("{} {grade}", known.rule),
         None => known.rule.to_owned(),

@@ -1,206 +1,230 @@
-//! `hops/1`.
+//! `hops/1`: the JSON output of `hop`.
 
 use callboard_sim::clients::{Connect, RequestVerdict};
 use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::delegation::message;
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::step::HopStep;
 use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::NOT_SUPPORTED;
-use callboard_sim::second_hop::conditions::{self, Cell};
+use callboard_sim::second_hop::conditions::{self, ConditionCase};
 use callboard_sim::second_hop::domain;
 use callboard_sim::second_hop::follow::{CredentialPathKind, StoreAccess};
 use callboard_sim::second_hop::remedy::Remedy;
 use callboard_sim::second_hop::table::Row;
-use callboard_sim::second_hop::target::Target;
+use callboard_sim::second_hop::target::StoreTarget;
 use callboard_sim::second_hop::words;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::chains::ChainV1;
 
-/// `hops/1`.
+/// The results of all simulated double hops: SSIS requests and chains of calls.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct HopsV1 {
-    /// `hops/1`.
+    /// The format identifier, always `hops/1`.
     schema: &'static str,
-    /// The kind of domain controller (KDC) to simulate: `windows`, `samba-4.17` or `samba-4.22`.
+    /// The kind of domain controller (KDC) that was simulated: `windows`, `samba-4.17` or `samba-4.22`.
     pub mode: &'static str,
-    /// Each client against each store, with the roles on each possible owner.
+    /// The result for each client and SSIS package store, with the roles on each possible owner node.
     pub hops: Vec<HopV1>,
-    /// Who may use the SSIS service's DCOM application on which node, from elsewhere.
+    /// The remote DCOM access of each client to the SSIS service on each node.
     pub dcom: Vec<DcomV1>,
-    /// The documentation's two conditions, tried for each instance of the cluster.
+    /// The verdicts under Microsoft's two conditions for a double hop, for each SQL Server instance of the
+    /// cluster.
     pub conditions: Vec<ConditionsV1>,
-    /// What the estate does not state about its domain, and is taken to be so.
+    /// The facts about the domain that callboard assumed, because the estate does not state them.
     pub assumed: Vec<String>,
-    /// Each chain of calls, once for each placement of its roles that gives another result.
+    /// Each chain of calls, once for each placement of its roles that gives a different result.
     pub chains: Vec<ChainV1>,
 }
 
-/// The two conditions of the documentation: separate (virtual) servers, and a client on neither of them.
+/// The verdicts for one package store under Microsoft's two conditions for a double hop: SSIS and SQL Server
+/// are separate (virtual) servers, and the client is on neither of them.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ConditionsV1 {
-    /// The store.
+    /// The name of the SSIS package store.
     pub target: String,
-    /// All four combinations.
-    pub cells: Vec<CellV1>,
+    /// The verdict for each of the four combinations of the two conditions.
+    pub cells: Vec<ConditionVerdictV1>,
 }
 
-/// A combination.
+/// Former name of [`ConditionVerdictV1`].
+#[deprecated(note = "renamed: `ConditionVerdictV1`")]
+#[doc(hidden)]
+pub use self::ConditionVerdictV1 as CellV1;
+
+/// The verdict for one combination of Microsoft's two conditions for a double hop.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct CellV1 {
+#[schemars(rename = "CellV1")]
+pub struct ConditionVerdictV1 {
     /// Whether SSIS and SQL Server are separate (virtual) servers.
     pub separate: bool,
-    /// Whether the user is at a computer that runs neither.
+    /// Whether the user is at a computer that runs neither SSIS nor SQL Server.
     pub third_computer: bool,
-    /// The verdict of the documented rules.
+    /// The result according to Microsoft's documented rules, such as `allowed` or `denied-double-hop`.
     pub verdict: &'static str,
-    /// The rules behind it.
+    /// The ids of the rules that determined the verdict.
     pub rules: Vec<&'static str>,
 }
 
-/// One client against one store.
+/// The result of one client's request to one SSIS package store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct HopV1 {
-    /// The client, or the node where the user logs on.
+    /// The name of the client, or of the node where the user logs on.
     pub client: String,
-    /// The computer it is at.
+    /// The computer from which the client connects.
     pub computer: String,
-    /// The user.
+    /// The Windows account of the client's user.
     pub user: String,
-    /// The store.
+    /// The name of the SSIS package store.
     pub target: String,
-    /// Where the groups are.
+    /// The owner nodes of the roles for this request, as text.
     pub placement: String,
-    /// The exchanges, in order.
+    /// The protocol exchanges of the request, in order.
     pub steps: Vec<StepV1>,
-    /// The verdict of the documented rules.
+    /// The result according to Microsoft's documented rules, such as `allowed` or `denied-double-hop`.
     pub verdict: &'static str,
-    /// Why, in words.
+    /// The reason for the verdict, in words.
     pub detail: &'static str,
-    /// The rules behind the verdict.
+    /// The ids of the rules that determined the verdict.
     pub rules: Vec<&'static str>,
-    /// Microsoft's statement, where the service would have to delegate.
+    /// Microsoft's statement that SSIS does not support delegation, if the request would need it.
     pub vendor: Option<&'static str>,
-    /// What the KDC would do; null where it is not asked.
+    /// The expected answer of the domain controller (KDC); null if none is involved.
     pub kdc: Option<String>,
-    /// What becomes of the user's token where both services are on one machine; derived.
+    /// A description of how the user's token is passed on if both services are on one computer. It is
+    /// derived, not documented.
     pub token_path: Option<String>,
-    /// What people would see if the service did try, and where.
-    pub seen: Vec<SeenV1>,
-    /// Changes that make the verdict `allowed`, each tried.
+    /// The error messages that would appear if the service tried the request.
+    pub seen: Vec<ErrorMessageV1>,
+    /// The changes that make the verdict `allowed`. Each was simulated.
     pub remedies: Vec<RemedyV1>,
-    /// Changes that would satisfy the KDC, each tried; they do not make it supported.
+    /// The changes that make the domain controller issue the ticket, although Microsoft still does not
+    /// support the request. Each was simulated.
     pub kdc_only: Vec<RemedyV1>,
 }
 
-/// An exchange.
+/// One protocol exchange in a double hop, such as a Kerberos ticket request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct StepV1 {
-    /// Which: `dcom-permission`, `open`, or an exchange as the table of recorded cases names it, such as `client-tgs`.
+    /// The keyword of the exchange: `dcom-permission`, `open`, or one from the table of recorded cases, such
+    /// as `client-tgs`.
     pub step: &'static str,
-    /// The same as the protocol calls it, such as `TGS-REQ, S4U2Proxy`.
+    /// The name that the protocol has for the exchange, such as `TGS-REQ, S4U2Proxy`.
     pub exchange: &'static str,
-    /// Who.
+    /// The account or service that sends the request.
     pub from: String,
-    /// To whom: an account, an SPN, or the KDC (`krbtgt`).
+    /// The recipient of the request: an account, an SPN, or the KDC (`krbtgt`).
     pub to: String,
-    /// In whose name.
+    /// The account on whose behalf the request is made.
     #[serde(rename = "as")]
     pub acting_as: String,
-    /// `kerberos`, `ntlm`, `dcom` or `local`.
+    /// The protocol of the exchange: `kerberos`, `ntlm`, `dcom` or `local`.
     pub protocol: &'static str,
-    /// Whether it went well.
+    /// Whether the exchange succeeded.
     pub allowed: bool,
-    /// The error, where it did not.
+    /// The error with which the exchange failed; null if it succeeded.
     pub error: Option<String>,
-    /// The rules that decided.
+    /// The ids of the rules that decided the exchange.
     pub rules: Vec<&'static str>,
 }
 
-/// A message.
+/// Former name of [`ErrorMessageV1`].
+#[deprecated(note = "renamed: `ErrorMessageV1`")]
+#[doc(hidden)]
+pub use self::ErrorMessageV1 as SeenV1;
+
+/// An error message that a failed double hop causes, and where it appears.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct SeenV1 {
-    /// Who sees it, or in which log it is.
+#[schemars(rename = "SeenV1")]
+pub struct ErrorMessageV1 {
+    /// The program or log in which the message appears.
     pub at: &'static str,
-    /// Its text.
+    /// The text of the error message.
     pub text: String,
 }
 
-/// A change.
+/// A configuration change that fixes a refused SSIS request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct RemedyV1 {
-    /// What is changed.
+    /// A description of the configuration change.
     pub change: String,
-    /// What comes of it, and what else it does.
+    /// The result of the change, with its side effects.
     pub effect: String,
 }
 
-/// Remote DCOM access to a node.
+/// The remote DCOM access of one client to the SSIS service on one node.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct DcomV1 {
-    /// The node.
+    /// The node whose DCOM permissions apply.
     pub node: String,
-    /// The client, or the node where the user logs on.
+    /// The name of the client, or of the node where the user logs on.
     pub client: String,
-    /// The user.
+    /// The Windows account of the client's user.
     pub user: String,
-    /// `granted`, `denied` or `not-stated`.
+    /// The user's DCOM access: `granted`, `denied` or `not-stated`.
     pub access: &'static str,
 }
 
 impl HopsV1 {
-    /// The rows of a table.
-    pub fn of(estate: &Estate, mode: Mode, rows: &[Row]) -> Self {
+    /// Converts the simulated SSIS requests to JSON. `chains` is left empty for the caller to fill in.
+    pub fn of(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Self {
         HopsV1 {
             schema: "hops/1",
             mode: mode.name(),
-            hops: rows.iter().map(|row| hop(estate, row)).collect(),
-            dcom: dcom(estate, rows),
-            conditions: conditions(estate, mode, rows),
-            assumed: domain::known(estate).assumed.iter().cloned().chain(credential_guard(rows)).collect(),
+            hops: rows.iter().map(|row| request_to_json(estate, row)).collect(),
+            dcom: dcom_access_to_json(estate, rows),
+            conditions: double_hop_conditions(estate, mode, rows),
+            assumed: domain::directory_with_assumptions(estate)
+                .assumed
+                .iter()
+                .cloned()
+                .chain(credential_guard_note(rows))
+                .collect(),
             chains: Vec::new(),
         }
     }
 }
 
-/// Unconstrained delegation that works in the simulation fails from a new computer (`delegation:D-62`).
-fn credential_guard(rows: &[Row]) -> Option<String> {
-    let mut ways = rows.iter().filter_map(|row| row.followed.way.as_ref());
-    ways.any(|way| way.played.mechanism == Some(Mechanism::ForwardedTgt)).then(|| "Credential Guard is off on the client. It is on by default from Windows 11 22H2 and Windows Server 2025, and stops unconstrained delegation: set `credential-guard = 1`".to_owned())
+/// Returns a note if a request relies on unconstrained delegation, which works in the simulation but fails
+/// from a client with Credential Guard (`delegation:D-62`).
+fn credential_guard_note(rows: &[Row]) -> Option<String> {
+    let mut paths = rows.iter().filter_map(|row| row.followed.way.as_ref());
+    paths.any(|way| way.played.mechanism == Some(Mechanism::ForwardedTgt)).then(|| "Credential Guard is off on the client. It is on by default from Windows 11 22H2 and Windows Server 2025, and stops unconstrained delegation: set `credential-guard = 1`".to_owned())
 }
 
-/// For each instance that is asked about, with the groups in the first place that is.
-fn conditions(estate: &Estate, mode: Mode, rows: &[Row]) -> Vec<ConditionsV1> {
-    let mut asked: Vec<&Row> = Vec::new();
+/// Evaluates Microsoft's two conditions for a double hop for each requested SQL Server instance, with the
+/// roles placed as in its first row.
+fn double_hop_conditions(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Vec<ConditionsV1> {
+    let mut first_rows: Vec<&Row> = Vec::new();
     for row in rows {
-        if !asked.iter().any(|known| known.target == row.target) {
-            asked.push(row);
+        if !first_rows.iter().any(|known| known.target == row.target) {
+            first_rows.push(row);
         }
     }
-    let cell = |cell: Cell| CellV1 {
+    let cell = |cell: ConditionCase| ConditionVerdictV1 {
         separate: cell.separate,
         third_computer: cell.third_computer,
         verdict: cell.answer.verdict.name(),
         rules: cell.answer.rules.to_vec(),
     };
-    let of_row = |row: &&Row| {
-        let cells = conditions::cells(estate, &row.placement, mode, row.target)?;
+    let row_conditions = |row: &&Row| {
+        let cells = conditions::simulate_conditions(estate, &row.placement, mode, row.target)?;
         Some(ConditionsV1 { target: row.target.name(estate), cells: cells.into_iter().map(cell).collect() })
     };
-    asked.iter().filter_map(of_row).collect()
+    first_rows.iter().filter_map(row_conditions).collect()
 }
 
-fn dcom(estate: &Estate, rows: &[Row]) -> Vec<DcomV1> {
+fn dcom_access_to_json(estate: &Estate, rows: &[Row]) -> Vec<DcomV1> {
     let mut clients: Vec<_> = rows.iter().map(|row| row.client).collect();
     clients.sort();
     clients.dedup();
-    let mut doors = Vec::new();
+    let mut entries = Vec::new();
     for (id, node) in estate.cluster.nodes.pairs() {
         for client in clients.iter().filter(|client| estate.clients[**client].node != Some(id)) {
-            doors.push(DcomV1 {
+            entries.push(DcomV1 {
                 node: node.name.clone(),
                 client: estate.clients[*client].name.clone(),
                 user: estate.clients[*client].user.clone(),
@@ -212,14 +236,14 @@ fn dcom(estate: &Estate, rows: &[Row]) -> Vec<DcomV1> {
             });
         }
     }
-    doors
+    entries
 }
 
-fn hop(estate: &Estate, row: &Row) -> HopV1 {
+fn request_to_json(estate: &Estate, row: &Row) -> HopV1 {
     let client = &estate.clients[row.client];
     let StoreAccess { answer, way } = &row.followed;
-    let is_hop = way.as_ref().is_some_and(|way| way.kind == CredentialPathKind::SecondHop);
-    let at_the_door = answer.connect == Connect::DeniedDcom;
+    let is_double_hop = way.as_ref().is_some_and(|way| way.kind == CredentialPathKind::SecondHop);
+    let is_denied_by_dcom = answer.connect == Connect::DeniedDcom;
     let is_denied = answer.verdict == RequestVerdict::DeniedDoubleHop;
     HopV1 {
         client: client.name.clone(),
@@ -227,50 +251,50 @@ fn hop(estate: &Estate, row: &Row) -> HopV1 {
         user: client.user.clone(),
         target: row.target.name(estate),
         placement: row.placement.name(estate),
-        steps: steps(estate, row),
+        steps: request_exchanges(estate, row),
         verdict: answer.verdict.name(),
         detail: answer.detail,
         rules: answer.rules.to_vec(),
-        vendor: (is_hop || is_denied).then_some(NOT_SUPPORTED),
+        vendor: (is_double_hop || is_denied).then_some(NOT_SUPPORTED),
         kdc: way.as_ref().map(|way| {
-            if at_the_door {
-                format!("if DCOM let the user in: {}", words::kdc(way))
+            if is_denied_by_dcom {
+                format!("if DCOM let the user in: {}", words::describe_kdc_result(way))
             } else {
-                words::kdc(way)
+                words::describe_kdc_result(way)
             }
         }),
         token_path: way.as_ref().and_then(words::token_path),
-        seen: seen(estate, &row.followed),
-        remedies: row.remedies.iter().map(remedy).collect(),
-        kdc_only: row.kdc_only.iter().map(remedy).collect(),
+        seen: error_messages(estate, &row.followed),
+        remedies: row.remedies.iter().map(remedy_to_json).collect(),
+        kdc_only: row.kdc_only.iter().map(remedy_to_json).collect(),
     }
 }
 
-fn steps(estate: &Estate, row: &Row) -> Vec<StepV1> {
+fn request_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
     let StoreAccess { answer, way } = &row.followed;
     let client = &estate.clients[row.client];
     let Some(node) = answer.node else { return Vec::new() };
     let host = &estate.cluster.nodes[node].name;
-    let at_home = client.node == Some(node);
+    let is_local = client.node == Some(node);
     let mut steps = Vec::new();
     if answer.connect != Connect::Unavailable {
         let denied = answer.connect == Connect::DeniedDcom;
         steps.push(StepV1 {
             step: "dcom-permission",
-            exchange: if at_home { "local call" } else { "DCOM activation" },
+            exchange: if is_local { "local call" } else { "DCOM activation" },
             from: client.credentials.user.clone(),
             to: format!("SSIS service on {host}"),
             acting_as: client.credentials.user.clone(),
-            protocol: if at_home { "local" } else { "dcom" },
+            protocol: if is_local { "local" } else { "dcom" },
             allowed: !denied,
             error: denied.then(|| "E_ACCESSDENIED (0x80070005): Access is denied".to_owned()),
-            rules: if at_home { vec!["seed:041"] } else { vec!["delegation:D-54", "ssis:S-20"] },
+            rules: if is_local { vec!["seed:041"] } else { vec!["delegation:D-54", "ssis:S-20"] },
         });
     }
-    let beyond = way.iter().filter(|_| answer.connect == Connect::Ok);
-    steps.extend(beyond.flat_map(|way| way.played.steps.iter().map(step)));
+    let onward_path = way.iter().filter(|_| answer.connect == Connect::Ok);
+    steps.extend(onward_path.flat_map(|way| way.played.steps.iter().map(exchange_to_json)));
     let is_refused = answer.connect == Connect::Ok && answer.verdict != RequestVerdict::Allowed;
-    if matches!(row.target, Target::Folder(_)) && is_refused {
+    if matches!(row.target, StoreTarget::Folder(_)) && is_refused {
         steps.push(StepV1 {
             step: "open",
             exchange: "opening the folder",
@@ -286,7 +310,7 @@ fn steps(estate: &Estate, row: &Row) -> Vec<StepV1> {
     steps
 }
 
-pub(super) fn step(step: &HopStep) -> StepV1 {
+pub(super) fn exchange_to_json(step: &HopStep) -> StepV1 {
     StepV1 {
         step: step.kind.name(),
         exchange: step.kind.exchange(),
@@ -300,7 +324,7 @@ pub(super) fn step(step: &HopStep) -> StepV1 {
     }
 }
 
-fn seen(estate: &Estate, followed: &StoreAccess) -> Vec<SeenV1> {
+fn error_messages(estate: &Estate, followed: &StoreAccess) -> Vec<ErrorMessageV1> {
     let messages = match (followed.answer.connect, &followed.way) {
         (Connect::DeniedDcom, _) => vec![message::access_denied()],
         (Connect::Unavailable, _) => vec![message::server_unavailable()],
@@ -310,9 +334,9 @@ fn seen(estate: &Estate, followed: &StoreAccess) -> Vec<SeenV1> {
         ),
         (Connect::Ok, None) => Vec::new(),
     };
-    messages.into_iter().map(|message| SeenV1 { at: message.at, text: message.text }).collect()
+    messages.into_iter().map(|message| ErrorMessageV1 { at: message.at, text: message.text }).collect()
 }
 
-fn remedy(Remedy { change, effect }: &Remedy) -> RemedyV1 {
+fn remedy_to_json(Remedy { change, effect }: &Remedy) -> RemedyV1 {
     RemedyV1 { change: change.clone(), effect: effect.clone() }
 }

@@ -7,36 +7,41 @@ use serde::Serialize;
 /// The files that `import` read and wrote, with its findings.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct ImportV1 {
-    /// Always `import/1`.
+    /// The format identifier, always `import/1`.
     pub(crate) schema: &'static str,
-    /// The estate that was written; null if the files describe no cluster.
+    /// The path of the estate that was written; null if the files describe no cluster.
     pub(crate) estate: Option<String>,
-    /// The scenarios of recorded failovers.
+    /// The paths of the scenarios that were written for recorded failovers.
     pub(crate) scenarios: Vec<String>,
     /// Each input file with its format.
-    pub(crate) files: Vec<NoteV1>,
+    pub(crate) files: Vec<ImportNoteV1>,
     /// Unhealthy states of the cluster, and problems with the files.
-    pub(crate) findings: Vec<NoteV1>,
-    /// The keys that are unknown anywhere in the estate.
+    pub(crate) findings: Vec<ImportNoteV1>,
+    /// The estate keys whose value the exports do not give for at least one object.
     pub(crate) unknown: Vec<String>,
-    /// Items that are in a file but not in the estate.
-    pub(crate) not_understood: Vec<NoteV1>,
+    /// The items of the input files that could not be taken into the estate.
+    pub(crate) not_understood: Vec<ImportNoteV1>,
 }
 
-/// A message about a place in a file.
+/// A message of `import` about a place in an input file.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct NoteV1 {
-    /// The place, as `file` or `file:line`.
+#[schemars(rename = "NoteV1")]
+pub(crate) struct ImportNoteV1 {
+    /// The place that the message is about, as `file` or `file:line`.
     pub(crate) place: String,
-    /// The message.
+    /// The text of the message.
     pub(crate) text: String,
 }
 
 impl ImportV1 {
-    /// Builds the output. `path` maps the name of a generated file to its path on disk.
-    pub(crate) fn of(imported: &Imported, path: &dyn Fn(&str) -> String) -> ImportV1 {
+    /// Converts the result of an import to JSON. `path` maps the name of a generated file to its path on
+    /// disk.
+    pub(crate) fn from_import(imported: &Imported, path: &dyn Fn(&str) -> String) -> ImportV1 {
         let notes = |notes: &[Note]| {
-            notes.iter().map(|note| NoteV1 { place: note.place.clone(), text: note.text.clone() }).collect()
+            notes
+                .iter()
+                .map(|note| ImportNoteV1 { place: note.place.clone(), text: note.text.clone() })
+                .collect()
         };
         ImportV1 {
             schema: "import/1",
@@ -45,7 +50,7 @@ impl ImportV1 {
             files: imported
                 .formats
                 .iter()
-                .map(|(name, format)| NoteV1 { place: name.clone(), text: (*format).to_owned() })
+                .map(|(name, format)| ImportNoteV1 { place: name.clone(), text: (*format).to_owned() })
                 .collect(),
             findings: notes(&imported.notes.findings),
             unknown: imported.unknown.iter().cloned().collect(),

@@ -1,80 +1,84 @@
-//! The part of `explain/1` about logs.
+//! The part of `explain/1` that describes the incidents in logs.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// The result for one or more logs.
+/// The incidents and warnings that `explain` found in one or more logs.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct LogsV1 {
-    /// The incidents, oldest first. An empty list means "nothing in these lines", not that the cluster is healthy.
+#[schemars(rename = "LogsV1")]
+pub(crate) struct LogAnalysisV1 {
+    /// The incidents, oldest first. An empty list means "nothing in these lines", not that the cluster is
+    /// healthy.
     pub(crate) incidents: Vec<IncidentV1>,
     /// Records that report trouble but belong to no incident, one of each kind.
-    pub(crate) warnings: Vec<RecordV1>,
+    pub(crate) warnings: Vec<LogRecordV1>,
     /// Limits of this answer, such as logs whose clocks could not be compared.
     pub(crate) notes: Vec<String>,
     /// The number of lines that were read.
     pub(crate) lines: usize,
 }
 
-/// Records that belong together, and their first cause.
+/// A group of log records that belong to one failure, with its first cause.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct IncidentV1 {
-    /// The first cause, such as `heartbeats-lost`, or `unknown`.
+    /// The keyword for the incident's first cause, such as `heartbeats-lost`, or `unknown`.
     pub(crate) cause: &'static str,
-    /// False if the records also allow another first cause.
+    /// Whether the log records allow no other first cause.
     pub(crate) certain: bool,
-    /// The other causes that the records show, in order.
+    /// The keywords for the later failures that the log records show, in order.
     pub(crate) consequences: Vec<&'static str>,
-    /// The place and time of the first sign.
+    /// The file, line and time of the first log record that shows the incident.
     #[serde(flatten)]
-    pub(crate) first: PlaceV1,
+    pub(crate) first: LogPositionV1,
     /// The time zone of `time`: `utc`, `local`, or null if the log does not say.
     pub(crate) clock: Option<&'static str>,
     /// The node that the cause affected.
     pub(crate) node: Option<String>,
-    /// The role that was affected.
+    /// The role that the incident affected.
     pub(crate) role: Option<String>,
     /// The incident in one sentence.
     pub(crate) summary: String,
-    /// The records, oldest first, without repetitions.
-    pub(crate) timeline: Vec<RecordV1>,
+    /// The incident's log records, oldest first, without repetitions.
+    pub(crate) timeline: Vec<LogRecordV1>,
     /// The questions that these logs leave open.
     pub(crate) cannot_tell: Vec<&'static str>,
-    /// The next step.
+    /// Advice on the next step of the investigation.
     pub(crate) to_do: String,
     /// A command that simulates the same fault on a shipped estate.
     pub(crate) rehearse: Option<String>,
-    /// The date and time zone, for people.
+    /// The incident's date and time zone, for text output.
     #[serde(skip)]
     pub(crate) date: String,
-    /// Whether the cause is known and was not ordered by anybody.
+    /// Whether the incident's cause is known and is not an administrator's action.
     #[serde(skip)]
     pub(crate) is_fault: bool,
 }
 
-/// A record of a log.
+/// One log record, with its location and meaning.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct RecordV1 {
-    /// Its place and time.
+#[schemars(rename = "RecordV1")]
+pub(crate) struct LogRecordV1 {
+    /// The file, line and time of the log record.
     #[serde(flatten)]
-    pub(crate) place: PlaceV1,
-    /// Its meaning.
+    pub(crate) place: LogPositionV1,
+    /// The meaning of the log record, in words.
     pub(crate) text: String,
-    /// Whether it shows a cause or a failure, rather than the circumstances.
+    /// Whether the record shows a cause or a failure, rather than the circumstances.
     #[serde(skip)]
     pub(crate) is_sign: bool,
 }
 
-/// The place and time of a record.
+/// The file, line and time of a log record.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct PlaceV1 {
+#[schemars(rename = "PlaceV1")]
+pub(crate) struct LogPositionV1 {
     /// The time as the log has it, without a zone; null if the log gives no full date.
     pub(crate) time: Option<String>,
-    /// The file; null for text on the command line.
+    /// The name of the log file; null for text on the command line.
     pub(crate) file: Option<String>,
-    /// The line, counted from 1.
+    /// The line number in the log, from 1.
     pub(crate) line: usize,
-    /// The time of day, also where the date is missing.
+    /// The record's time of day, which is available even if the log gives no date.
     #[serde(skip)]
     pub(crate) time_of_day: String,
 }

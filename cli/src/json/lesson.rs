@@ -1,144 +1,156 @@
-//! `lesson/1`.
+//! `lesson/1`: the JSON output of `lesson`.
 
 use callboard_validator::finding::Grade;
 use callboard_validator::lesson::{Lesson, Question};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::lessons::{Answer, Fact, Situation, cited, letter};
+use crate::analysis::lessons::{Answer, Situation, TimelineEntry, find_citation, letter};
 
-/// What `lesson` teaches.
+/// The list of built-in lessons, or the content of one lesson.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct LessonV1 {
-    /// `lesson/1`.
+    /// The format identifier, always `lesson/1`.
     pub schema: &'static str,
-    /// Every lesson, when none was named.
+    /// A summary of every lesson; empty if the command named a lesson.
     pub lessons: Vec<SummaryV1>,
-    /// The lesson that was named.
-    pub lesson: Option<WholeV1>,
+    /// The content of the lesson that the command named, if any.
+    pub lesson: Option<FullLessonV1>,
 }
 
-/// A lesson in the list.
+/// The summary of a lesson in the list of lessons.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SummaryV1 {
-    /// Its name.
+    /// The name by which `callboard lesson` selects the lesson.
     pub name: String,
-    /// Its title.
+    /// The title of the lesson.
     pub title: String,
-    /// The question that it answers.
+    /// The question that the lesson answers.
     pub about: String,
-    /// How many questions it has.
+    /// The number of questions in the lesson.
     pub questions: usize,
 }
 
-/// A whole lesson.
+/// Former name of [`FullLessonV1`].
+#[deprecated(note = "renamed: `FullLessonV1`")]
+#[doc(hidden)]
+pub use self::FullLessonV1 as WholeV1;
+
+/// The full content of a lesson: its terms, steps and questions.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct WholeV1 {
-    /// Its name.
+#[schemars(rename = "WholeV1")]
+pub struct FullLessonV1 {
+    /// The name by which `callboard lesson` selects the lesson.
     pub name: String,
-    /// Its title.
+    /// The title of the lesson.
     pub title: String,
-    /// The question that it answers.
+    /// The question that the lesson answers.
     pub about: String,
-    /// The statements of Microsoft's procedure that it demonstrates.
+    /// The ids of the statements in Microsoft's procedure that the lesson demonstrates.
     pub sources: Vec<String>,
-    /// The terms that it defines.
+    /// The technical terms that the lesson defines.
     pub terms: Vec<TermV1>,
-    /// What it explains and asks.
+    /// The steps of the lesson, in order.
     pub steps: Vec<StepV1>,
 }
 
-/// A term.
+/// A technical term that a lesson defines.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct TermV1 {
-    /// The term.
+    /// The technical term that is defined.
     pub name: String,
-    /// What it means.
+    /// The definition of the term.
     pub says: String,
 }
 
-/// A step.
+/// One step of a lesson: an explanation, optionally followed by a question.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct StepV1 {
-    /// Its heading.
+    /// The heading of the lesson's step.
     pub heading: String,
-    /// What is explained first.
+    /// The explanation that precedes the step's question.
     pub text: String,
-    /// What is asked, if anything.
+    /// The question that ends the step, if any.
     pub question: Option<QuestionV1>,
 }
 
-/// A question.
+/// A multiple-choice question that asks the learner to predict a simulation's result.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct QuestionV1 {
-    /// The question itself.
+    /// The text of the question.
     pub text: String,
-    /// Computers with what is on them, or accounts with their rights.
+    /// The starting situation: computers with what runs on them, or accounts with their rights.
     pub stage: Vec<String>,
-    /// What is done to them.
+    /// The faults and actions whose result the learner must predict.
     pub done: Vec<FactV1>,
-    /// What can be predicted.
+    /// The predictions that the learner can choose from.
     pub choices: Vec<ChoiceV1>,
-    /// The answer; only with `--answers`.
+    /// The simulated answer to the question; null without `--answers`.
     pub answer: Option<AnswerV1>,
 }
 
-/// A prediction.
+/// One possible prediction in a lesson's multiple-choice question.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ChoiceV1 {
-    /// Its letter.
+    /// The letter that the learner types to choose this prediction.
     pub letter: char,
-    /// In words.
+    /// The text of the prediction.
     pub text: String,
 }
 
-/// The simulated answer.
+/// The answer to a lesson's question, as the simulation found it.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct AnswerV1 {
     /// The letter of the prediction that came true.
     pub letter: char,
-    /// The result, as runs name it.
+    /// The simulated result, in the keywords of the JSON output of runs.
     pub result: String,
-    /// The file that was simulated.
+    /// The file that was simulated to answer the question.
     pub played: String,
-    /// Its title.
+    /// The title of the simulated scenario or case.
     pub title: String,
-    /// What happened to the things that are watched.
+    /// The simulated events of the objects that the question is about.
     pub timeline: Vec<FactV1>,
-    /// Why.
+    /// The explanation of the simulated result.
     pub because: String,
-    /// The rules behind it.
-    pub rules: Vec<CitedV1>,
+    /// The rules and source statements that explain the result.
+    pub rules: Vec<CitedRuleV1>,
 }
 
-/// A fact of a run.
+/// One simulated event in the timeline of a lesson.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct FactV1 {
-    /// When, since the start.
+    /// The simulated time of the event.
     pub t_ms: u64,
     /// The time as text; for a delegation case, the name of the exchange.
     pub at: String,
-    /// The node it happened on, where it has one.
+    /// The node on which the event happened, if any.
     pub node: Option<String>,
-    /// What happened.
+    /// A description of the event.
     pub text: String,
-    /// The rules behind it.
+    /// The ids of the rules that caused the event.
     pub rules: Vec<String>,
 }
 
-/// A rule or statement.
+/// Former name of [`CitedRuleV1`].
+#[deprecated(note = "renamed: `CitedRuleV1`")]
+#[doc(hidden)]
+pub use self::CitedRuleV1 as CitedV1;
+
+/// A rule or source statement that a lesson's answer cites.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct CitedV1 {
-    /// Its id.
+#[schemars(rename = "CitedV1")]
+pub struct CitedRuleV1 {
+    /// The id of the cited rule or statement.
     pub id: String,
-    /// What it says.
+    /// The text of the cited rule or statement; null if the id is unknown.
     pub says: Option<&'static str>,
-    /// How far to trust it.
+    /// The strength of the evidence, such as `documented` or `derived`.
     pub grade: Option<&'static str>,
 }
 
 impl LessonV1 {
-    /// The list.
+    /// Creates the output that lists a summary of each lesson.
     pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>) -> LessonV1 {
         let summary = |(name, lesson): (&str, &Lesson)| SummaryV1 {
             name: name.to_owned(),
@@ -149,18 +161,19 @@ impl LessonV1 {
         LessonV1 { schema: "lesson/1", lessons: lessons.map(summary).collect(), lesson: None }
     }
 
-    /// One lesson, with its answers if they are wanted.
-    pub fn whole(name: &str, lesson: &Lesson, answers: &[Option<Answer>], shown: bool) -> LessonV1 {
-        let steps = lesson.steps.iter().zip(answers).map(|(step, came)| StepV1 {
+    /// Creates the output for one lesson. The answers to its questions are included if `show_answers` is
+    /// true.
+    pub fn whole(name: &str, lesson: &Lesson, answers: &[Option<Answer>], show_answers: bool) -> LessonV1 {
+        let steps = lesson.steps.iter().zip(answers).map(|(step, simulated)| StepV1 {
             heading: step.heading.clone(),
             text: step.text.clone(),
-            question: step.question.as_ref().zip(came.as_ref()).map(|(asked, came)| {
-                let stage = came.stage.clone();
-                question(asked, stage, shown.then(|| answer(asked, came)))
+            question: step.question.as_ref().zip(simulated.as_ref()).map(|(asked, simulated)| {
+                let stage = simulated.stage.clone();
+                question_to_json(asked, stage, show_answers.then(|| answer_to_json(asked, simulated)))
             }),
         });
         let term = |(name, says): &(String, String)| TermV1 { name: name.clone(), says: says.clone() };
-        let whole = WholeV1 {
+        let whole = FullLessonV1 {
             name: name.to_owned(),
             title: lesson.title.clone(),
             about: lesson.about.clone(),
@@ -172,12 +185,12 @@ impl LessonV1 {
     }
 }
 
-fn question(asked: &Question, stage: Situation, answer: Option<AnswerV1>) -> QuestionV1 {
+fn question_to_json(asked: &Question, stage: Situation, answer: Option<AnswerV1>) -> QuestionV1 {
     let choices = asked.choices.iter().enumerate();
     QuestionV1 {
         text: asked.text.clone(),
         stage: stage.parts,
-        done: stage.done.iter().map(fact).collect(),
+        done: stage.done.iter().map(event_to_json).collect(),
         choices: choices
             .map(|(number, choice)| ChoiceV1 { letter: letter(number), text: choice.text.clone() })
             .collect(),
@@ -185,19 +198,19 @@ fn question(asked: &Question, stage: Situation, answer: Option<AnswerV1>) -> Que
     }
 }
 
-fn answer(asked: &Question, came: &Answer) -> AnswerV1 {
+fn answer_to_json(asked: &Question, simulated: &Answer) -> AnswerV1 {
     AnswerV1 {
-        letter: letter(came.choice),
-        result: came.result.clone(),
-        played: came.played.clone(),
-        title: came.title.clone(),
-        timeline: came.timeline.iter().map(fact).collect(),
-        because: came.because.clone(),
-        rules: asked.rules.iter().map(|id| rule(id)).collect(),
+        letter: letter(simulated.choice),
+        result: simulated.result.clone(),
+        played: simulated.played.clone(),
+        title: simulated.title.clone(),
+        timeline: simulated.timeline.iter().map(event_to_json).collect(),
+        because: simulated.because.clone(),
+        rules: asked.rules.iter().map(|id| cited_rule_to_json(id)).collect(),
     }
 }
 
-fn fact(fact: &Fact) -> FactV1 {
+fn event_to_json(fact: &TimelineEntry) -> FactV1 {
     FactV1 {
         t_ms: fact.at_ms,
         at: fact.at.clone(),
@@ -207,9 +220,9 @@ fn fact(fact: &Fact) -> FactV1 {
     }
 }
 
-fn rule(id: &str) -> CitedV1 {
-    let cited = cited(id);
-    CitedV1 {
+fn cited_rule_to_json(id: &str) -> CitedRuleV1 {
+    let cited = find_citation(id);
+    CitedRuleV1 {
         id: id.to_owned(),
         says: cited.map(|cited| cited.says),
         grade: cited.and_then(|cited| cited.grade).map(Grade::name),

@@ -10,7 +10,7 @@ use serde::Serialize;
 pub struct OverlapV1 {
     /// The name of the role.
     pub role: String,
-    /// The node outside the running cluster.
+    /// The isolated node that kept running the role outside the cluster.
     pub node: String,
     /// The time from which both nodes considered themselves the owner.
     pub from_ms: u64,
@@ -21,7 +21,7 @@ pub struct OverlapV1 {
 }
 
 impl OverlapV1 {
-    pub(super) fn of(estate: &Estate, overlap: &Overlap) -> Self {
+    pub(super) fn from_overlap(estate: &Estate, overlap: &Overlap) -> Self {
         OverlapV1 {
             role: estate.groups[overlap.role].name.clone(),
             node: estate.cluster.nodes[overlap.node].name.clone(),

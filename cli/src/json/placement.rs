@@ -1,80 +1,93 @@
-//! `placement/1`.
+//! `placement/1`: the JSON output of `explain placement`.
 
 use callboard_sim::judge::state_text;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::*;
-use callboard_sim::placement::{self, Drawbacks, Exclusion, Explained, NodeEvaluation};
+use callboard_sim::placement::{self, Drawbacks, Exclusion, ExplainedPlacement, NodeEvaluation};
 use callboard_sim::record::RecordKind;
 use callboard_sim::run::Run;
 use callboard_sim::world::{MoveCause, World};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::graded::{GradedV1, graded};
+use super::graded::{GradedRuleV1, grade_rules};
 use super::runs::{RecordV1, record};
 
-/// Where a group would go, and why.
+/// The node that would take over a role, with the reasons for and against each node.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct PlacementV1 {
-    /// `placement/1`.
+    /// The format identifier, always `placement/1`.
     pub schema: &'static str,
-    /// The group.
+    /// The name of the role (resource group).
     pub group: String,
-    /// The moment.
+    /// The simulated time at which the role would move.
     pub at_ms: u64,
-    /// Its state and owner at that moment.
+    /// The role's state and owner node before the move.
     pub state: String,
-    /// Why it would have to move.
+    /// The reason why the role would have to move, in words.
     pub cause: &'static str,
-    /// Every node, in the order in which they are gone through.
-    pub nodes: Vec<ConsideredV1>,
-    /// The rules that made the order.
-    pub order: Vec<GradedV1>,
-    /// How many equally good nodes chance decides between; 0 or 1 where it does not.
+    /// The evaluation of every node, in the order in which the cluster considers them.
+    pub nodes: Vec<NodeEvaluationV1>,
+    /// The rules of cluster behavior that determine the order of the nodes.
+    pub order: Vec<GradedRuleV1>,
+    /// The number of equally good nodes among which the cluster chooses at random; 0 or 1 if the choice is
+    /// not random.
     pub drawn_from: usize,
-    /// Whether enforced anti-affinity rules every node out.
+    /// Whether enforced anti-affinity excludes every node.
     pub blocked: bool,
-    /// The node for every other cause; null where there is none.
-    pub otherwise: Vec<OtherwiseV1>,
-    /// Where it went up to that moment, and why.
+    /// The node that would take over the role for each other cause of a move.
+    pub otherwise: Vec<AlternativeMoveV1>,
+    /// The role's earlier moves in this simulation, with their reasons.
     pub moves: Vec<RecordV1>,
 }
 
-/// A node that was considered.
+/// Former name of [`NodeEvaluationV1`].
+#[deprecated(note = "renamed: `NodeEvaluationV1`")]
+#[doc(hidden)]
+pub use self::NodeEvaluationV1 as ConsideredV1;
+
+/// The evaluation of one node as the next owner of a role.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ConsideredV1 {
-    /// Which.
+#[schemars(rename = "ConsideredV1")]
+pub struct NodeEvaluationV1 {
+    /// The name of the evaluated node.
     pub node: String,
-    /// `chosen`, `candidate` or `skipped`.
+    /// The result for the node: `chosen`, `candidate` or `skipped`.
     pub verdict: &'static str,
-    /// The place among the candidates, from 1; null when skipped.
+    /// The node's rank among the candidates, from 1; null if it is skipped.
     pub place: Option<usize>,
-    /// Why it is skipped, or what speaks against it.
+    /// The reasons why the node is skipped, or is a worse candidate.
     pub why: Vec<String>,
-    /// The rules behind that.
-    pub rules: Vec<GradedV1>,
+    /// The rules of cluster behavior that the node's evaluation is based on.
+    pub rules: Vec<GradedRuleV1>,
 }
 
-/// Another cause.
+/// Former name of [`AlternativeMoveV1`].
+#[deprecated(note = "renamed: `AlternativeMoveV1`")]
+#[doc(hidden)]
+pub use self::AlternativeMoveV1 as OtherwiseV1;
+
+/// The node that would take over a role if the role moved for another cause than the requested one.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct OtherwiseV1 {
-    /// Why it would have to move.
+#[schemars(rename = "OtherwiseV1")]
+pub struct AlternativeMoveV1 {
+    /// The reason why the role would have to move, in words.
     pub cause: &'static str,
-    /// Where to.
+    /// The node that would take over the role; null if none can.
     pub node: Option<String>,
-    /// Whether chance decides.
+    /// Whether the cluster chooses at random among equally good nodes.
     pub drawn: bool,
-    /// The rules that made the order.
-    pub order: Vec<GradedV1>,
+    /// The rules of cluster behavior that determine the order of the nodes.
+    pub order: Vec<GradedRuleV1>,
 }
 
-/// The causes for which the placement alone decides. A failback goes to the owner it prefers, and what a cluster that
-/// has just formed does depends on who is up in time.
-const CAUSES: [MoveCause; 4] =
+/// The causes of a move for which the placement rules alone choose the node. A failback goes to a preferred
+/// owner, and placement in a newly formed cluster depends on which nodes are up in time.
+const PLACEMENT_CAUSES: [MoveCause; 4] =
     [MoveCause::NodeDown, MoveCause::ResourceFailure, MoveCause::Operator, MoveCause::Drain];
 
-fn cause_text(cause: MoveCause) -> &'static str {
+fn describe_move_cause(cause: MoveCause) -> &'static str {
     match cause {
         MoveCause::NodeDown => "its owner is lost",
         MoveCause::ResourceFailure => "a resource reaches its restart threshold",
@@ -87,84 +100,87 @@ fn cause_text(cause: MoveCause) -> &'static str {
 }
 
 impl PlacementV1 {
-    /// What the engine decides for a group as things stand at the end of a run.
+    /// Explains which node would take over a role, given the cluster's state at the end of a run.
     pub fn of(estate: &Estate, run: &Run, group: GroupId, cause: MoveCause, at_ms: u64) -> Self {
         let world = &run.last;
         let explained = placement::explain(estate, world, group, cause);
         let moved = |what: &RecordKind| matches!(what, RecordKind::GroupMoved { group: moved, .. } if *moved == group);
         let moves = run.trace.iter().filter(|fact| moved(&fact.what)).map(|fact| record(estate, fact));
-        let others = CAUSES.into_iter().filter(|other| *other != cause);
+        let others = PLACEMENT_CAUSES.into_iter().filter(|other| *other != cause);
         PlacementV1 {
             schema: "placement/1",
             group: estate.groups[group].name.clone(),
             at_ms,
             state: state_text(estate, world, Subject::Group(group)),
-            cause: cause_text(cause),
-            nodes: considered(estate, &explained),
-            order: graded(explained.placement.rules),
+            cause: describe_move_cause(cause),
+            nodes: node_evaluations_to_json(estate, &explained),
+            order: grade_rules(explained.placement.rules),
             drawn_from: explained.placement.draw,
             blocked: explained.placement.blocked,
-            otherwise: others.map(|other| otherwise(estate, world, group, other)).collect(),
+            otherwise: others.map(|other| alternative_move(estate, world, group, other)).collect(),
             moves: moves.collect(),
         }
     }
 
-    /// Corrects the order for a cause that stops the whole cluster: no node takes over.
+    /// Marks every candidate node as skipped, for a cause that makes the whole cluster lose quorum.
     pub(crate) fn skip_all_without_quorum(&mut self) {
         self.drawn_from = 0;
         for node in self.nodes.iter_mut().filter(|node| node.place.is_some()) {
             (node.verdict, node.place) = ("skipped", None);
             node.why = vec!["it loses quorum".to_owned()];
-            node.rules = graded(&["wsfc:W-Q-01"]);
+            node.rules = grade_rules(&["wsfc:W-Q-01"]);
         }
     }
 }
 
-fn otherwise(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) -> OtherwiseV1 {
+fn alternative_move(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) -> AlternativeMoveV1 {
     let placement = placement::choose(estate, world, group, cause);
-    OtherwiseV1 {
-        cause: cause_text(cause),
+    AlternativeMoveV1 {
+        cause: describe_move_cause(cause),
         node: placement.candidates.first().map(|node| estate.cluster.nodes[*node].name.clone()),
         drawn: placement.draw > 1,
-        order: graded(placement.rules),
+        order: grade_rules(placement.rules),
     }
 }
 
-fn considered(estate: &Estate, explained: &Explained) -> Vec<ConsideredV1> {
-    let told = explained.nodes.iter().map(|(node, standing)| {
-        let (verdict, place) = match standing {
+fn node_evaluations_to_json(estate: &Estate, explained: &ExplainedPlacement) -> Vec<NodeEvaluationV1> {
+    let evaluations = explained.nodes.iter().map(|(node, evaluation)| {
+        let (verdict, place) = match evaluation {
             NodeEvaluation::Candidate { rank: 0, .. } => ("chosen", Some(1)),
             NodeEvaluation::Candidate { rank, .. } => ("candidate", Some(rank + 1)),
             _ => ("skipped", None),
         };
-        let why = why(estate, *standing);
+        let why = evaluation_reasons(estate, *evaluation);
         let rules: Vec<&'static str> = why.iter().flat_map(|(_, rules)| rules.iter().copied()).collect();
-        ConsideredV1 {
+        NodeEvaluationV1 {
             node: estate.cluster.nodes[*node].name.clone(),
             verdict,
             place,
             why: why.into_iter().map(|(text, _)| text).collect(),
-            rules: graded(&rules),
+            rules: grade_rules(&rules),
         }
     });
-    told.collect()
+    evaluations.collect()
 }
 
-type Why = (String, &'static [&'static str]);
+/// A reason in words, and the ids of the rules that it is based on.
+type ReasonWithRules = (String, &'static [&'static str]);
 
-fn why(estate: &Estate, standing: NodeEvaluation) -> Vec<Why> {
+fn evaluation_reasons(estate: &Estate, evaluation: NodeEvaluation) -> Vec<ReasonWithRules> {
     let plain = |text: &str, rules: &'static [&'static str]| vec![(text.to_owned(), rules)];
-    match standing {
-        NodeEvaluation::Candidate { drawbacks, .. } => against(drawbacks),
+    match evaluation {
+        NodeEvaluation::Candidate { drawbacks, .. } => drawback_reasons(drawbacks),
         NodeEvaluation::Owner => plain("it owns the role already", &["wsfc:W-PLC-01"]),
         NodeEvaluation::Forbidden => {
             plain("enforced anti-affinity with a role on this node", &["wsfc:W-PLC-10"])
         }
-        NodeEvaluation::Excluded(exclusion) => vec![(exclusion_text(estate, exclusion), exclusion.rules())],
+        NodeEvaluation::Excluded(exclusion) => {
+            vec![(describe_exclusion(estate, exclusion), exclusion.rules())]
+        }
     }
 }
 
-fn against(drawbacks: Drawbacks) -> Vec<Why> {
+fn drawback_reasons(drawbacks: Drawbacks) -> Vec<ReasonWithRules> {
     let all: [(bool, &str, &'static [&'static str]); 3] = [
         (drawbacks.apart, "anti-affinity with a role on this node", &["wsfc:W-PLC-09", "wsfc:W-PLC-11"]),
         (drawbacks.parted, "affinity with a role on another node", &["wsfc:W-PLC-11"]),
@@ -173,7 +189,7 @@ fn against(drawbacks: Drawbacks) -> Vec<Why> {
     all.into_iter().filter(|(holds, ..)| *holds).map(|(_, text, rules)| (text.to_owned(), rules)).collect()
 }
 
-fn exclusion_text(estate: &Estate, exclusion: Exclusion) -> String {
+fn describe_exclusion(estate: &Estate, exclusion: Exclusion) -> String {
     match exclusion {
         Exclusion::NotAMember => "it is not a member of the cluster".to_owned(),
         Exclusion::InQuarantine => "it is in quarantine".to_owned(),

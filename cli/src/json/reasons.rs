@@ -6,16 +6,18 @@ use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::record_text::object_name;
 use callboard_sim::verdict::{
-    Assessment, ClusterStop, FailedOrder, Influence, MissingEvidence, OfflineCause, OrderFailure, Unread,
+    Assessment, ClusterStop, CommandFailure, FailedCommand, MissingEvidence, OfflineCause, SettingInfluence,
+    UnreadSetting,
 };
 use schemars::JsonSchema;
 use serde::Serialize;
 
 /// One reason for a verdict. Only the fields that its kind needs are present.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ReasonV1 {
+#[schemars(rename = "ReasonV1")]
+pub struct VerdictReasonV1 {
     /// The kind of reason.
-    pub kind: ReasonKind,
+    pub kind: VerdictReasonKind,
     /// A keyword for the cause, such as `failover-threshold`, or the name of an assumption, or the key of a
     /// missing fact.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -40,8 +42,9 @@ pub struct ReasonV1 {
 /// The category of a reason for a verdict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub enum ReasonKind {
-    /// The whole cluster stops: `lasting` or `temporary`.
+#[schemars(rename = "ReasonKind")]
+pub enum VerdictReasonKind {
+    /// The whole cluster stops. `detail` is `lasting` or `temporary`.
     ClusterStops,
     /// The cluster runs, but can't be reached by its name.
     ClusterNameOffline,
@@ -65,13 +68,14 @@ pub enum ReasonKind {
     NotSimulated,
     /// An assumed value influenced the result.
     Assumption,
-    /// A chain of calls that worked is `anonymous` or `refused` afterwards. `object` has the names on it.
+    /// A chain of calls that worked before is `anonymous` or `refused` afterwards. `object` names the chain's
+    /// client and services.
     ChainBroken,
 }
 
-impl ReasonV1 {
-    pub(crate) fn new(kind: ReasonKind, detail: impl Into<Option<&'static str>>) -> ReasonV1 {
-        ReasonV1 {
+impl VerdictReasonV1 {
+    pub(crate) fn new(kind: VerdictReasonKind, detail: impl Into<Option<&'static str>>) -> VerdictReasonV1 {
+        VerdictReasonV1 {
             kind,
             detail: detail.into(),
             role: None,
@@ -82,7 +86,7 @@ impl ReasonV1 {
         }
     }
 
-    pub(crate) fn about(mut self, estate: &Estate, object: Object) -> ReasonV1 {
+    pub(crate) fn with_object(mut self, estate: &Estate, object: Object) -> VerdictReasonV1 {
         let name = Some(object_name(estate, object));
         match object {
             Object::Cluster => {}
@@ -98,30 +102,39 @@ impl ReasonV1 {
     }
 
     /// Lists the reasons for an assessment's verdict, the worst first.
-    pub(crate) fn all(estate: &Estate, assessment: &Assessment) -> Vec<ReasonV1> {
-        use ReasonKind::*;
+    pub(crate) fn from_assessment(estate: &Estate, assessment: &Assessment) -> Vec<VerdictReasonV1> {
+        use VerdictReasonKind::*;
         let effects = &assessment.effects;
         let mut all = Vec::new();
-        let mut add = |kind, detail: Option<&'static str>, objects: &[Object]| {
-            all.push(
-                objects.iter().fold(ReasonV1::new(kind, detail), |reason, one| reason.about(estate, *one)),
-            );
-        };
+        let mut add =
+            |kind, detail: Option<&'static str>, objects: &[Object]| {
+                all.push(objects.iter().fold(VerdictReasonV1::new(kind, detail), |reason, one| {
+                    reason.with_object(estate, *one)
+                }));
+            };
         match effects.cluster_stop {
             Some(ClusterStop::Lasting) => add(ClusterStops, Some("lasting"), &[]),
             Some(ClusterStop::Until(_)) => add(ClusterStops, Some("temporary"), &[]),
             None => {}
         }
-        for loss in effects.availability.losses() {
-            add(DataLoss, Some(loss.loss.name()), &[resource(loss.availability_group), node(loss.to)]);
+        for loss in effects.availability.failovers_with_data_loss() {
+            add(
+                DataLoss,
+                Some(loss.loss.name()),
+                &[resource_object(loss.availability_group), node_object(loss.to)],
+            );
         }
-        for lost in &effects.lost {
-            add(RoleOffline, lost.cause.as_ref().map(cause_name), &[role(lost.impact.role)]);
+        for lost in &effects.lost_roles {
+            add(
+                RoleOffline,
+                lost.cause.as_ref().map(offline_cause_keyword),
+                &[role_object(lost.impact.role)],
+            );
         }
         for (service, (on, effective)) in &effects.aftermath.wrong_starts {
-            add(WrongConfiguration, Some(effective.name()), &[resource(*service), node(*on)]);
+            add(WrongConfiguration, Some(effective.name()), &[resource_object(*service), node_object(*on)]);
         }
-        for (detail, objects) in effects.failed_orders.iter().map(failed_order) {
+        for (detail, objects) in effects.failed_commands.iter().map(describe_failed_order) {
             add(OrderFailed, Some(detail), &objects);
         }
         for answer in
@@ -130,33 +143,34 @@ impl ReasonV1 {
             add(AccessLost, Some(answer.verdict.name()), &[Object::Client(answer.client)]);
         }
         for change in effects.broken_chains() {
-            let owner = change.placement.owner(change.moved[0]).map(node);
+            let owner = change.placement.owner(change.moved_roles[0]).map(node_object);
             add(
                 ChainBroken,
                 Some(change.outcome.verdict.name()),
-                &Vec::from_iter([role(change.moved[0])].into_iter().chain(owner)),
+                &Vec::from_iter([role_object(change.moved_roles[0])].into_iter().chain(owner)),
             );
         }
         if let Some(name) = effects.offline_cluster_name {
-            add(ClusterNameOffline, None, &[resource(name)]);
+            add(ClusterNameOffline, None, &[resource_object(name)]);
         }
         for (_, overload) in &effects.aftermath.overloads {
-            add(Overload, Some(overload.unit), &[node(overload.node)]);
+            add(Overload, Some(overload.unit), &[node_object(overload.node)]);
         }
-        match &assessment.chance {
-            Some(chance) if chance.site == ChoicePoint::Placement && !chance.roles.is_empty() => {
-                chance
-                    .roles
-                    .iter()
-                    .for_each(|one| add(RandomChoice, Some(chance.site.name()), &[role(*one)]));
+        match &assessment.deciding_choice {
+            Some(chance) if chance.choice_point == ChoicePoint::Placement && !chance.roles.is_empty() => {
+                chance.roles.iter().for_each(|one| {
+                    add(RandomChoice, Some(chance.choice_point.name()), &[role_object(*one)])
+                });
             }
-            Some(chance) => add(RandomChoice, Some(chance.site.name()), &[]),
+            Some(chance) => add(RandomChoice, Some(chance.choice_point.name()), &[]),
             None => {}
         }
-        for Unread { fact, .. } in assessment.unread.iter().filter(|one| one.influence < Influence::Detail) {
+        for UnreadSetting { fact, .. } in
+            assessment.unread_settings.iter().filter(|one| one.influence < SettingInfluence::Detail)
+        {
             add(MissingFact, Some(fact.key), &[fact.of]);
         }
-        for (detail, objects) in effects.missing_evidence.iter().map(missing_evidence) {
+        for (detail, objects) in effects.missing_evidence.iter().map(describe_missing_evidence) {
             add(NotSimulated, Some(detail), &objects);
         }
         assessment.assumptions.iter().for_each(|one| add(Assumption, Some(one.name()), &[]));
@@ -165,24 +179,24 @@ impl ReasonV1 {
             reason.object = Some(change.route.path().collect::<Vec<_>>().join(" > "));
         }
         let orders = all.iter_mut().filter(|reason| reason.kind == OrderFailed);
-        orders.zip(&effects.failed_orders).for_each(|(reason, order)| reason.sql_error = order.sql_error());
+        orders.zip(&effects.failed_commands).for_each(|(reason, order)| reason.sql_error = order.sql_error());
         all
     }
 }
 
-fn role(id: GroupId) -> Object {
+fn role_object(id: GroupId) -> Object {
     Object::Group(id)
 }
 
-fn resource(id: ResourceId) -> Object {
+fn resource_object(id: ResourceId) -> Object {
     Object::Resource(id)
 }
 
-fn node(id: NodeId) -> Object {
+fn node_object(id: NodeId) -> Object {
     Object::Node(id)
 }
 
-pub(super) fn cause_name(cause: &OfflineCause) -> &'static str {
+pub(super) fn offline_cause_keyword(cause: &OfflineCause) -> &'static str {
     match cause {
         OfflineCause::NoQuorum => "no-quorum",
         OfflineCause::NoPossibleOwner(_) => "no-possible-owner",
@@ -193,38 +207,38 @@ pub(super) fn cause_name(cause: &OfflineCause) -> &'static str {
         OfflineCause::FailoverThreshold { .. } => "failover-threshold",
         OfflineCause::Failed { .. } => "resource-failed",
         OfflineCause::StoppedBySetting(..) => "stopped-by-setting",
-        OfflineCause::AvailabilityGroup(outage) => outage.name(),
+        OfflineCause::AvailabilityGroup(outage) => outage.cause_name(),
         OfflineCause::State(_) => "other",
     }
 }
 
-fn failed_order(order: &FailedOrder) -> (&'static str, Vec<Object>) {
+fn describe_failed_order(order: &FailedCommand) -> (&'static str, Vec<Object>) {
     match order.failure {
-        OrderFailure::Refused(_, object) => ("refused", vec![object]),
-        OrderFailure::DrainFailed(one) => ("drain-failed", vec![role(one)]),
-        OrderFailure::NotOnlineOn(one, on) | OrderFailure::DoesNotStay(one, on) => {
-            ("move-failed", vec![role(one), node(on)])
+        CommandFailure::Refused(_, object) => ("refused", vec![object]),
+        CommandFailure::DrainFailed(one) => ("drain-failed", vec![role_object(one)]),
+        CommandFailure::NotOnlineOn(one, on) | CommandFailure::DoesNotStay(one, on) => {
+            ("move-failed", vec![role_object(one), node_object(on)])
         }
-        OrderFailure::RoleNotOnline(one) => ("not-online", vec![role(one)]),
-        OrderFailure::ResourceNotOnline(one) => ("not-online", vec![resource(one)]),
-        OrderFailure::DoesNotJoin(one) => ("does-not-join", vec![node(one)]),
+        CommandFailure::RoleNotOnline(one) => ("not-online", vec![role_object(one)]),
+        CommandFailure::ResourceNotOnline(one) => ("not-online", vec![resource_object(one)]),
+        CommandFailure::DoesNotJoin(one) => ("does-not-join", vec![node_object(one)]),
     }
 }
 
-fn missing_evidence(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
+fn describe_missing_evidence(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
     match *missing {
         MissingEvidence::Unfinished => ("unfinished", vec![]),
-        MissingEvidence::ShareSite => ("share-site", vec![]),
+        MissingEvidence::WitnessShareSite => ("share-site", vec![]),
         MissingEvidence::TooManyOutcomes => ("too-many-outcomes", vec![]),
-        MissingEvidence::Configuration(service, _) => ("configuration", vec![resource(service)]),
+        MissingEvidence::Configuration(service, _) => ("configuration", vec![resource_object(service)]),
         MissingEvidence::Request(client) => ("request", vec![Object::Client(client)]),
-        MissingEvidence::DcomAccess(on) => ("dcom-access", vec![node(on)]),
-        MissingEvidence::Resources(one) => ("resources", vec![role(one)]),
-        MissingEvidence::Registration(name) => ("dns-registration", vec![resource(name)]),
+        MissingEvidence::DcomAccess(on) => ("dcom-access", vec![node_object(on)]),
+        MissingEvidence::Resources(one) => ("resources", vec![role_object(one)]),
+        MissingEvidence::Registration(name) => ("dns-registration", vec![resource_object(name)]),
         MissingEvidence::SettingNotSimulated(of) => ("setting-not-simulated", vec![of]),
         MissingEvidence::NewError => ("new-error", vec![]),
-        MissingEvidence::Chain(one) => ("chain", vec![role(one)]),
-        MissingEvidence::Replicas(group) => ("replicas", vec![resource(group)]),
-        MissingEvidence::Suspect(one, on) => ("finding", vec![role(one), node(on)]),
+        MissingEvidence::Chain(one) => ("chain", vec![role_object(one)]),
+        MissingEvidence::Replicas(group) => ("replicas", vec![resource_object(group)]),
+        MissingEvidence::Suspect(one, on) => ("finding", vec![role_object(one), node_object(on)]),
     }
 }

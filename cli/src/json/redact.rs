@@ -7,7 +7,7 @@ use serde::Serialize;
 /// A summary of the redacted copy. It contains no names from the estate.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct RedactV1 {
-    /// Always `redact/1`.
+    /// The format identifier, always `redact/1`.
     pub(crate) schema: &'static str,
     /// The folder of the copy.
     pub(crate) folder: String,
@@ -26,7 +26,7 @@ pub(crate) struct RedactV1 {
 }
 
 impl RedactV1 {
-    pub(crate) fn of(redaction: &Redaction, folder: String, private_list: String) -> RedactV1 {
+    pub(crate) fn from_redaction(redaction: &Redaction, folder: String, private_list: String) -> RedactV1 {
         RedactV1 {
             schema: "redact/1",
             folder,

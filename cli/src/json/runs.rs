@@ -26,7 +26,7 @@ use super::status::StatusV1;
 /// The results of all scenarios that `run` simulated.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RunsV1<'a> {
-    /// Always `runs/1`.
+    /// The format identifier, always `runs/1`.
     pub schema: &'static str,
     /// The result of each scenario.
     pub runs: Vec<RunV1<'a>>,
@@ -78,7 +78,7 @@ pub struct RunV1<'a> {
     /// The scenario's short id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<&'a str>,
-    /// The scenario's note on what it teaches.
+    /// The note in the scenario file on what the scenario teaches.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lesson: Option<&'a str>,
     /// The periods in which both sides of a split cluster ran the same role.
@@ -117,7 +117,7 @@ pub struct ClientV1 {
     pub connect: &'static str,
     /// The result according to Microsoft's documented rules, such as `allowed` or `denied-double-hop`.
     pub verdict: &'static str,
-    /// The expected answer of a Windows Kerberos KDC; null if none is involved.
+    /// The expected answer of a Windows domain controller (Kerberos KDC); null if none is involved.
     pub kdc: Option<String>,
     /// Microsoft's statement about delegation by this service, if it is relevant.
     pub vendor: Option<&'static str>,
@@ -226,7 +226,7 @@ impl<'a> RunsV1<'a> {
         let passed = outcomes.iter().filter(|one| one.passed()).count();
         RunsV1 {
             schema: "runs/1",
-            runs: outcomes.iter().map(run).collect(),
+            runs: outcomes.iter().map(outcome_to_json).collect(),
             passed,
             failed: outcomes.len() - passed,
             note: None,
@@ -247,7 +247,7 @@ impl<'a> RunsV1<'a> {
     }
 }
 
-fn run(outcome: &Outcome) -> RunV1<'_> {
+fn outcome_to_json(outcome: &Outcome) -> RunV1<'_> {
     let run = RunV1 {
         title: outcome.title().to_owned(),
         path: outcome.path.clone(),
@@ -276,10 +276,13 @@ impl<'a> RunV1<'a> {
     pub fn with_simulation(self, scenario: &'a Scenario, run: &Run) -> Self {
         let estate = &scenario.estate;
         RunV1 {
-            last: StatusV1::of(scenario.in_force(run.last.estate), &run.last),
-            clients: run.trace.iter().filter_map(|record| client_request(estate, record)).collect(),
-            data_loss: worst_failovers(run).iter().map(|failover| DataLossV1::of(estate, failover)).collect(),
-            overlaps: run.overlaps.iter().map(|overlap| OverlapV1::of(estate, overlap)).collect(),
+            last: StatusV1::of(scenario.estate_version(run.last.estate), &run.last),
+            clients: run.trace.iter().filter_map(|record| client_request_to_json(estate, record)).collect(),
+            data_loss: worst_failovers(run)
+                .iter()
+                .map(|failover| DataLossV1::from_failover(estate, failover))
+                .collect(),
+            overlaps: run.overlaps.iter().map(|overlap| OverlapV1::from_overlap(estate, overlap)).collect(),
             outages: run
                 .outages
                 .iter()
@@ -304,7 +307,7 @@ impl<'a> RunV1<'a> {
                 .collect(),
             lost_work: run
                 .lost_work()
-                .map(|(record, package, since)| lost_work(estate, record, package, since.0))
+                .map(|(record, package, since)| lost_work_to_json(estate, record, package, since.0))
                 .collect(),
             assumptions: run
                 .assumptions
@@ -356,7 +359,7 @@ fn expectation_to_json(judgement: &Judgement) -> ExpectationV1 {
     }
 }
 
-fn client_request(estate: &Estate, record: &Record) -> Option<ClientV1> {
+fn client_request_to_json(estate: &Estate, record: &Record) -> Option<ClientV1> {
     let RecordKind::ClientAnswered { answer, way } = &record.what else { return None };
     Some(ClientV1 {
         at_ms: record.at.0,
@@ -369,16 +372,16 @@ fn client_request(estate: &Estate, record: &Record) -> Option<ClientV1> {
         target: record_text::target_text(answer),
         connect: answer.connect.name(),
         verdict: answer.verdict.name(),
-        kdc: way.as_deref().map(words::kdc),
+        kdc: way.as_deref().map(words::describe_kdc_result),
         vendor: answer.anonymous.then_some(NOT_SUPPORTED),
         protocol: way.as_deref().and_then(|way| Some(way.played.steps.last()?.kind.protocol().name())),
-        seen_as: seen_as(estate, answer),
+        seen_as: account_seen_by_store(estate, answer),
         rules: answer.rules.to_vec(),
         detail: answer.detail,
     })
 }
 
-fn seen_as(estate: &Estate, answer: &Answer) -> Option<String> {
+fn account_seen_by_store(estate: &Estate, answer: &Answer) -> Option<String> {
     answer.store?;
     Some(match answer.anonymous {
         true => r"NT AUTHORITY\ANONYMOUS LOGON".to_owned(),
@@ -386,7 +389,7 @@ fn seen_as(estate: &Estate, answer: &Answer) -> Option<String> {
     })
 }
 
-fn lost_work(estate: &Estate, record: &Record, package: PackageId, started_ms: u64) -> LostWorkV1 {
+fn lost_work_to_json(estate: &Estate, record: &Record, package: PackageId, started_ms: u64) -> LostWorkV1 {
     LostWorkV1 {
         package: estate.packages[package].clone(),
         node: record.node.map(|node| estate.cluster.nodes[node].name.clone()),

@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::json::runs::{NOT_MODELLED, RecordV1, record};
-use crate::json::shard::StudyV1;
+use crate::json::shard::SampleParametersV1;
 
 #[deprecated(note = "renamed to `SingleRunV1`")]
 #[doc(hidden)]
@@ -25,7 +25,7 @@ const YEAR: Millis = Millis::hours(24 * 365);
 /// Availability statistics over all runs of a sample.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SampleV1 {
-    /// Always `sample/1`.
+    /// The format identifier, always `sample/1`.
     pub schema: &'static str,
     /// The path of the estate file.
     pub path: String,
@@ -41,9 +41,9 @@ pub struct SampleV1 {
     pub length_ms: u64,
     /// The seed for random times and choices.
     pub seed: u64,
-    /// The fraction of time in which the subject is available.
+    /// The fraction of time in which the measured roles or resources are available.
     pub availability: IntervalV1,
-    /// The fraction of time in which the subject is unavailable.
+    /// The fraction of time in which the measured roles or resources are unavailable.
     pub unavailability: IntervalV1,
     /// The fraction of runs that have an outage, with a Wilson score interval.
     pub runs_with_an_outage: IntervalV1,
@@ -52,7 +52,7 @@ pub struct SampleV1 {
     /// The fraction of time in which everything is online, but SSIS has a wrong configuration.
     pub looks_well: f64,
     /// Outage length percentiles, accurate to 1 %, and the exact maximum. Null if there was no outage.
-    pub outage_ms: Option<OutageV1>,
+    pub outage_ms: Option<OutagePercentilesV1>,
     /// The causes of outages, sorted by their share of the downtime.
     pub causes: Vec<CauseV1>,
     /// Statistics for each recurring SSIS package, in the order of the estate file.
@@ -66,7 +66,7 @@ pub struct SampleV1 {
 /// The result of `sample --rare`, which estimates rare outages by simulating with raised failure rates.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RareV1 {
-    /// Always `rare/1`.
+    /// The format identifier, always `rare/1`.
     pub schema: &'static str,
     /// The path of the estate file.
     pub path: String,
@@ -82,14 +82,14 @@ pub struct RareV1 {
     pub seed: u64,
     /// The total number of failure-and-repair cycles.
     pub cycles: u64,
-    /// The number of accelerated cycles that had an outage.
+    /// The number of cycles with raised failure rates that had an outage.
     pub hits: u64,
     /// The number of cycles that were aborted because they did not end. Unless it is 0, the figures are
     /// unreliable.
     pub given_up: u64,
-    /// The fraction of time in which the subject is available.
+    /// The fraction of time in which the measured roles or resources are available.
     pub availability: IntervalV1,
-    /// The fraction of time in which the subject is unavailable.
+    /// The fraction of time in which the measured roles or resources are unavailable.
     pub unavailability: IntervalV1,
     /// The topics that the simulation does not cover.
     pub not_modelled: Vec<&'static str>,
@@ -97,7 +97,12 @@ pub struct RareV1 {
 
 impl RareV1 {
     /// Computes the estimates from the totals. Returns `None` for fewer than two runs.
-    pub fn of(study: &StudyV1, confidence: Confidence, tally: &RareTally, complete: bool) -> Option<RareV1> {
+    pub fn of(
+        study: &SampleParametersV1,
+        confidence: Confidence,
+        tally: &RareTally,
+        complete: bool,
+    ) -> Option<RareV1> {
         let (mean, error) = tally.share(study.parts)?;
         // Seeing no outage does not prove that there is none, so the interval is unbounded.
         let half = if tally.hits == 0 { 1.0 } else { confidence.student(tally.runs as f64 - 1.0) * error };
@@ -113,8 +118,8 @@ impl RareV1 {
             cycles: tally.cycles,
             hits: tally.hits,
             given_up: tally.given_up,
-            availability: availability(down, confidence),
-            unavailability: interval(down, confidence),
+            availability: availability_interval(down, confidence),
+            unavailability: interval_to_json(down, confidence),
             not_modelled: NOT_MODELLED.to_vec(),
         })
     }
@@ -124,7 +129,7 @@ impl RareV1 {
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "LifeV1")]
 pub struct SingleRunV1 {
-    /// Always `life/1`.
+    /// The format identifier, always `life/1`.
     pub schema: &'static str,
     /// The path of the estate file.
     pub path: String,
@@ -144,8 +149,8 @@ pub struct SingleRunV1 {
     pub packages: Vec<SingleRunPackageV1>,
     /// Every event of the run, in order.
     pub trace: Vec<RecordV1>,
-    /// False if the run was interrupted or had too many records; `length_ms` is then the time that it
-    /// reached.
+    /// Whether the run reached its end. If it was interrupted or had too many records, `length_ms` is the
+    /// time that it reached.
     pub complete: bool,
 }
 
@@ -177,7 +182,7 @@ pub struct SingleRunPackageV1 {
 }
 
 impl SingleRunPackageV1 {
-    fn of(([package, through], work): (&[String; 2], &PackageCounts)) -> SingleRunPackageV1 {
+    fn from_counts(([package, through], work): (&[String; 2], &PackageCounts)) -> SingleRunPackageV1 {
         SingleRunPackageV1 {
             package: package.clone(),
             through: through.clone(),
@@ -192,7 +197,7 @@ impl SingleRunPackageV1 {
 impl SingleRunV1 {
     /// Converts a single run and its trace to JSON.
     pub fn of(
-        study: &StudyV1,
+        study: &SampleParametersV1,
         number: u64,
         estate: &Estate,
         tally: &RunTally,
@@ -212,7 +217,7 @@ impl SingleRunV1 {
             length_ms: study.length_ms,
             down_ms: tally.down,
             outages: tally.outages.iter().map(interruption).collect(),
-            packages: study.packages.iter().zip(&tally.work).map(SingleRunPackageV1::of).collect(),
+            packages: study.packages.iter().zip(&tally.work).map(SingleRunPackageV1::from_counts).collect(),
             trace: trace.iter().map(|fact| record(estate, fact)).collect(),
         }
     }
@@ -231,16 +236,22 @@ pub struct IntervalV1 {
     pub confidence: f64,
 }
 
+/// Former name of [`OutagePercentilesV1`].
+#[deprecated(note = "renamed: `OutagePercentilesV1`")]
+#[doc(hidden)]
+pub use self::OutagePercentilesV1 as OutageV1;
+
 /// The distribution of outage lengths, in milliseconds.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct OutageV1 {
-    /// The median.
+#[schemars(rename = "OutageV1")]
+pub struct OutagePercentilesV1 {
+    /// The median outage length.
     pub p50: u64,
-    /// The 95th percentile.
+    /// The 95th percentile of the outage lengths.
     pub p95: u64,
-    /// The 99th percentile.
+    /// The 99th percentile of the outage lengths.
     pub p99: u64,
-    /// The longest outage.
+    /// The length of the longest outage.
     pub max: u64,
 }
 
@@ -253,7 +264,7 @@ pub struct CauseV1 {
     pub outages: u64,
     /// This cause's fraction of the total outage time.
     pub share: f64,
-    /// The mean length of these outages.
+    /// The mean length of the outages with this cause.
     pub mean_ms: u64,
 }
 
@@ -276,7 +287,12 @@ pub struct PackageV1 {
 
 impl SampleV1 {
     /// Computes the statistics from the totals. Returns `None` if there are no runs.
-    pub fn of(study: &StudyV1, confidence: Confidence, tally: &Tally, complete: bool) -> Option<SampleV1> {
+    pub fn of(
+        study: &SampleParametersV1,
+        confidence: Confidence,
+        tally: &Tally,
+        complete: bool,
+    ) -> Option<SampleV1> {
         let length = Millis(study.length_ms);
         let down = estimate::unavailability(tally, length, study.parts, confidence)?;
         let simulated_ms = tally.lives as f64 * length.0 as f64;
@@ -289,9 +305,12 @@ impl SampleV1 {
             complete,
             length_ms: length.0,
             seed: study.seed,
-            availability: availability(down, confidence),
-            unavailability: interval(down, confidence),
-            runs_with_an_outage: interval(estimate::share_with_outage(tally, confidence)?, confidence),
+            availability: availability_interval(down, confidence),
+            unavailability: interval_to_json(down, confidence),
+            runs_with_an_outage: interval_to_json(
+                estimate::share_with_outage(tally, confidence)?,
+                confidence,
+            ),
             outages_per_year: tally.outages.total() as f64 / simulated_ms * YEAR.0 as f64,
             looks_well: tally.looked_well as f64 / simulated_ms,
             outage_ms: outage_percentiles(tally),
@@ -303,21 +322,29 @@ impl SampleV1 {
     }
 }
 
-fn interval(found: Interval, confidence: Confidence) -> IntervalV1 {
+fn interval_to_json(found: Interval, confidence: Confidence) -> IntervalV1 {
     IntervalV1 { mean: found.mean, low: found.low, high: found.high, confidence: confidence.share() }
 }
 
 /// Converts an interval of unavailability to the complementary interval of availability.
-fn availability(down: Interval, confidence: Confidence) -> IntervalV1 {
-    interval(Interval { mean: 1.0 - down.mean, low: 1.0 - down.high, high: 1.0 - down.low }, confidence)
+fn availability_interval(down: Interval, confidence: Confidence) -> IntervalV1 {
+    interval_to_json(
+        Interval { mean: 1.0 - down.mean, low: 1.0 - down.high, high: 1.0 - down.low },
+        confidence,
+    )
 }
 
-fn outage_percentiles(tally: &Tally) -> Option<OutageV1> {
-    let of = |per_mille| tally.outages.quantile(per_mille).map(|length| length.0);
-    Some(OutageV1 { p50: of(500)?, p95: of(950)?, p99: of(990)?, max: tally.outages.longest().0 })
+fn outage_percentiles(tally: &Tally) -> Option<OutagePercentilesV1> {
+    let percentile = |per_mille| tally.outages.quantile(per_mille).map(|length| length.0);
+    Some(OutagePercentilesV1 {
+        p50: percentile(500)?,
+        p95: percentile(950)?,
+        p99: percentile(990)?,
+        max: tally.outages.longest().0,
+    })
 }
 
-fn package_statistics(study: &StudyV1, tally: &Tally, confidence: Confidence) -> Vec<PackageV1> {
+fn package_statistics(study: &SampleParametersV1, tally: &Tally, confidence: Confidence) -> Vec<PackageV1> {
     let years = tally.lives as f64 * study.length_ms as f64 / YEAR.0 as f64;
     let package = |([package, through], work): (&[String; 2], &WorkTally)| {
         let lost = estimate::lost_runs(tally, work, (Millis(study.length_ms), YEAR), confidence);
@@ -326,26 +353,26 @@ fn package_statistics(study: &StudyV1, tally: &Tally, confidence: Confidence) ->
             through: through.clone(),
             started_per_year: work.started as f64 / years,
             refused_per_year: work.refused as f64 / years,
-            lost_per_year: interval(lost, confidence),
+            lost_per_year: interval_to_json(lost, confidence),
             lost_ms_per_year: work.lost_time as f64 / years,
         }
     };
     study.packages.iter().zip(&tally.work).map(package).collect()
 }
 
-fn outage_causes(study: &StudyV1, tally: &Tally) -> Vec<CauseV1> {
-    let whole: u128 = tally.causes.iter().map(|(_, together)| together).sum();
+fn outage_causes(study: &SampleParametersV1, tally: &Tally) -> Vec<CauseV1> {
+    let total_ms: u128 = tally.causes.iter().map(|(_, cause_ms)| cause_ms).sum();
     let names = study.failures.iter().cloned().map(Some).chain([None]);
     let mut causes: Vec<(u128, CauseV1)> = names
         .zip(&tally.causes)
         .filter(|(_, (count, _))| *count > 0)
-        .map(|(failure, (count, together))| {
-            let mean = together / u128::from(*count);
-            let share = *together as f64 / whole as f64;
+        .map(|(failure, (count, cause_ms))| {
+            let mean = cause_ms / u128::from(*count);
+            let share = *cause_ms as f64 / total_ms as f64;
             let mean_ms = u64::try_from(mean).unwrap_or(u64::MAX);
-            (*together, CauseV1 { failure, outages: *count, share, mean_ms })
+            (*cause_ms, CauseV1 { failure, outages: *count, share, mean_ms })
         })
         .collect();
-    causes.sort_by_key(|(together, _)| std::cmp::Reverse(*together));
+    causes.sort_by_key(|(cause_ms, _)| std::cmp::Reverse(*cause_ms));
     causes.into_iter().map(|(_, cause)| cause).collect()
 }

@@ -9,17 +9,17 @@ use callboard_sim::sample::tally::{Tally, WorkTally};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The value of the `schema` field.
+/// The format identifier in the `schema` field of a shard.
 pub const SCHEMA: &str = "shard/1";
 
 /// The totals of one part of a sample that is split over several processes.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ShardV1 {
-    /// Always `shard/1`.
+    /// The format identifier, always `shard/1`.
     pub schema: String,
     /// The parameters of the sample. Only shards with equal parameters can be merged.
-    pub study: StudyV1,
+    pub study: SampleParametersV1,
     /// The shard's index, from 0, and the number of shards.
     pub shard: [u64; 2],
     /// Whether every run of the shard was simulated.
@@ -43,13 +43,19 @@ pub struct ShardV1 {
     /// The number of outages and their total milliseconds, for each cause.
     pub causes: Vec<(u64, String)>,
     /// The totals for each recurring SSIS package.
-    pub work: Vec<WorkLineV1>,
+    pub work: Vec<PackageTotalsV1>,
 }
+
+/// Former name of [`PackageTotalsV1`].
+#[deprecated(note = "renamed: `PackageTotalsV1`")]
+#[doc(hidden)]
+pub use self::PackageTotalsV1 as WorkLineV1;
 
 /// The totals for one recurring SSIS package.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct WorkLineV1 {
+#[schemars(rename = "WorkLineV1")]
+pub struct PackageTotalsV1 {
     /// The number of executions that started.
     pub started: String,
     /// The number of executions that could not start because the service was offline.
@@ -62,9 +68,9 @@ pub struct WorkLineV1 {
     pub lost_time: String,
 }
 
-impl WorkLineV1 {
-    fn of(work: &WorkTally) -> WorkLineV1 {
-        WorkLineV1 {
+impl PackageTotalsV1 {
+    fn from_tally(work: &WorkTally) -> PackageTotalsV1 {
+        PackageTotalsV1 {
             started: work.started.to_string(),
             refused: work.refused.to_string(),
             lost: work.lost.sum.to_string(),
@@ -73,7 +79,7 @@ impl WorkLineV1 {
         }
     }
 
-    fn tally(&self) -> Option<WorkTally> {
+    fn parse_tally(&self) -> Option<WorkTally> {
         Some(WorkTally {
             started: self.started.parse().ok()?,
             refused: self.refused.parse().ok()?,
@@ -87,10 +93,16 @@ fn parse_moments(sum: &str, squares: &str) -> Option<Moments> {
     Some(Moments { sum: sum.parse().ok()?, squares: squares.parse().ok()? })
 }
 
+/// Former name of [`SampleParametersV1`].
+#[deprecated(note = "renamed: `SampleParametersV1`")]
+#[doc(hidden)]
+pub use self::SampleParametersV1 as StudyV1;
+
 /// The parameters of a sample, which all its shards share.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct StudyV1 {
+#[schemars(rename = "StudyV1")]
+pub struct SampleParametersV1 {
     /// The path of the estate file.
     pub path: String,
     /// The name of the estate.
@@ -118,7 +130,7 @@ pub struct StudyV1 {
     pub caveats: Vec<String>,
 }
 
-impl StudyV1 {
+impl SampleParametersV1 {
     /// Returns the confidence level, or `None` if it is not a supported one.
     pub fn confidence(&self) -> Option<Confidence> {
         use Confidence::{P90, P95, P99, P999};
@@ -133,7 +145,7 @@ pub fn per_mille(confidence: Confidence) -> u32 {
 
 impl ShardV1 {
     /// Converts the totals of one process to JSON.
-    pub fn of(study: StudyV1, shard: [u64; 2], complete: bool, tally: &Tally) -> ShardV1 {
+    pub fn of(study: SampleParametersV1, shard: [u64; 2], complete: bool, tally: &Tally) -> ShardV1 {
         ShardV1 {
             schema: SCHEMA.to_owned(),
             study,
@@ -148,7 +160,7 @@ impl ShardV1 {
             longest: tally.outages.longest().0,
             outages: tally.outages.counts().collect(),
             causes: tally.causes.iter().map(|(count, together)| (*count, together.to_string())).collect(),
-            work: tally.work.iter().map(WorkLineV1::of).collect(),
+            work: tally.work.iter().map(PackageTotalsV1::from_tally).collect(),
         }
     }
 
@@ -167,7 +179,7 @@ impl ShardV1 {
             looked_well: self.looked_well.parse().ok()?,
             outages: Histogram::of(self.outages.iter().copied(), Millis(self.longest))?,
             causes: causes.collect::<Option<Vec<_>>>()?,
-            work: self.work.iter().map(WorkLineV1::tally).collect::<Option<Vec<_>>>()?,
+            work: self.work.iter().map(PackageTotalsV1::parse_tally).collect::<Option<Vec<_>>>()?,
             steps: self.steps.parse().ok()?,
         })
     }

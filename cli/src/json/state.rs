@@ -1,4 +1,4 @@
-//! `state/1`.
+//! `state/1`: the JSON output of `explain state`.
 
 use callboard_sim::due;
 use callboard_sim::judge::state_text;
@@ -10,87 +10,94 @@ use callboard_sim::{record_text, why};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::due::DueV1;
-use super::graded::{GradedV1, graded};
+use super::due::PendingEventV1;
+use super::graded::{GradedRuleV1, grade_rules};
 use super::runs::{RecordV1, record};
 
-/// Why things are as they are.
+/// The states of all nodes, roles and resources with one name, and the reasons for them.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct StatesV1 {
-    /// `state/1`.
+    /// The format identifier, always `state/1`.
     pub schema: &'static str,
-    /// The moment.
+    /// The simulated time at which the states are explained.
     pub at_ms: u64,
-    /// Everything of that name.
+    /// One entry for each node, role or resource that has the requested name.
     pub states: Vec<StateV1>,
 }
 
-/// Why one thing is as it is.
+/// The state of one node, role or resource, with the reasons for it.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct StateV1 {
-    /// `node`, `group` or `resource`.
+    /// The kind of object: `node`, `group` (a role) or `resource`.
     pub kind: &'static str,
-    /// Its name.
+    /// The name of the node, role or resource.
     pub name: String,
-    /// Its state, with its node.
+    /// The object's state as text; for a role or resource, with its owner node.
     pub state: String,
-    /// What keeps it there; nothing where it is as it should be.
-    pub because: Vec<BecauseV1>,
-    /// What is due for it, soonest first.
-    pub due: Vec<DueV1>,
-    /// The last facts about it, in order.
+    /// The reasons why the object stays in this state; empty if the state is the normal one.
+    pub because: Vec<StateReasonV1>,
+    /// The pending events that concern the object, soonest first.
+    pub due: Vec<PendingEventV1>,
+    /// The most recent events that concern the object, oldest first.
     pub facts: Vec<RecordV1>,
-    /// The same facts as sentences.
+    /// One sentence for each event in `facts`, for text output.
     #[serde(skip)]
     pub told: Vec<String>,
 }
 
-/// One thing that keeps something as it is.
+/// Former name of [`StateReasonV1`].
+#[deprecated(note = "renamed: `StateReasonV1`")]
+#[doc(hidden)]
+pub use self::StateReasonV1 as BecauseV1;
+
+/// One reason why a node, role or resource stays in its state.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct BecauseV1 {
-    /// In words.
+#[schemars(rename = "BecauseV1")]
+pub struct StateReasonV1 {
+    /// The reason for the object's state, in words.
     pub text: String,
-    /// The rules that say so.
-    pub rules: Vec<GradedV1>,
+    /// The rules of cluster behavior that the reason is based on.
+    pub rules: Vec<GradedRuleV1>,
 }
 
-/// The facts that are shown of one thing.
-const MOST_FACTS: usize = 8;
+/// The maximum number of recent events that are shown for one object.
+const MAX_EVENTS_SHOWN: usize = 8;
 
 impl StatesV1 {
-    /// Things as they stand at the end of a run.
+    /// Explains the states of these nodes, roles and resources at the end of a run.
     pub fn of(estate: &Estate, run: &Run, subjects: &[Subject], at_ms: u64) -> Self {
-        let states = subjects.iter().map(|subject| state(estate, run, *subject)).collect();
+        let states = subjects.iter().map(|subject| explain_state(estate, run, *subject)).collect();
         StatesV1 { schema: "state/1", at_ms, states }
     }
 }
 
-fn state(estate: &Estate, run: &Run, subject: Subject) -> StateV1 {
+fn explain_state(estate: &Estate, run: &Run, subject: Subject) -> StateV1 {
     let (kind, object) = match subject {
         Subject::Node(node) => ("node", Object::Node(node)),
         Subject::Group(group) => ("group", Object::Group(group)),
         Subject::Resource(resource) => ("resource", Object::Resource(resource)),
     };
-    let around = around(estate, subject);
-    let concerns = |object: &Object| around.contains(object);
+    let related = related_objects(estate, subject);
+    let concerns = |object: &Object| related.contains(object);
     let facts: Vec<&Record> =
         run.trace.iter().filter(|fact| concerns(&record_text::describe(estate, fact).about)).collect();
-    let facts = &facts[facts.len().saturating_sub(MOST_FACTS)..];
+    let facts = &facts[facts.len().saturating_sub(MAX_EVENTS_SHOWN)..];
     let because = why::of(estate, &run.last, subject).into_iter();
     let due = due::all(estate, &run.last).into_iter().filter(|due| concerns(&due.object));
     StateV1 {
         kind,
         name: record_text::object_name(estate, object),
         state: state_text(estate, &run.last, subject),
-        because: because.map(|one| BecauseV1 { text: one.text, rules: graded(one.rules) }).collect(),
-        due: due.map(|due| DueV1::of(estate, &due)).collect(),
+        because: because.map(|one| StateReasonV1 { text: one.text, rules: grade_rules(one.rules) }).collect(),
+        due: due.map(|due| PendingEventV1::of(estate, &due)).collect(),
         facts: facts.iter().map(|fact| record(estate, fact)).collect(),
         told: facts.iter().map(|fact| record_text::sentence(estate, fact)).collect(),
     }
 }
 
-/// What concerns a thing: itself, of a resource its group and its service, of a group its resources.
-fn around(estate: &Estate, subject: Subject) -> Vec<Object> {
+/// Returns the objects whose events concern a subject: the subject itself, a resource's role and services,
+/// and a role's resources.
+fn related_objects(estate: &Estate, subject: Subject) -> Vec<Object> {
     match subject {
         Subject::Node(node) => vec![Object::Node(node)],
         Subject::Group(group) => {

@@ -52,17 +52,23 @@ pub struct ResourceV1<'a> {
     /// Whether a restart of the SSIS service would load a different configuration.
     pub stale: Option<bool>,
     /// The configuration values that the SSIS service is using.
-    pub in_force: Option<InForceV1<'a>>,
+    pub in_force: Option<LoadedConfigurationV1<'a>>,
 }
+
+/// Former name of [`LoadedConfigurationV1`].
+#[deprecated(note = "renamed: `LoadedConfigurationV1`")]
+#[doc(hidden)]
+pub use self::LoadedConfigurationV1 as InForceV1;
 
 /// The configuration that a running SSIS service has loaded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct InForceV1<'a> {
+#[schemars(rename = "InForceV1")]
+pub struct LoadedConfigurationV1<'a> {
     /// The file or default that the configuration was loaded from.
     pub source: String,
-    /// Every `ServerName`, as written.
+    /// Every `ServerName` of the SSIS configuration, as the file has it.
     pub server_names: Vec<&'a str>,
-    /// Every `StorePath`, as written.
+    /// Every `StorePath` of the SSIS configuration, as the file has it.
     pub store_paths: Vec<&'a str>,
 }
 
@@ -145,7 +151,7 @@ fn resource_status<'a>(estate: &'a Estate, world: &World, resource: ResourceId) 
         state: world.resources[resource].state.name(),
         node: node_name(estate, world.owner_of(estate, resource)),
         status: if estate.resources[resource].locked { vec!["locked"] } else { Vec::new() },
-        effective: ssis::effective(estate, world, resource).map(ssis::Effective::name),
+        effective: ssis::effective(estate, world, resource).map(ssis::EffectiveConfig::name),
         stale: ssis::stale(estate, world, resource),
         in_force: ssis::running(estate, world, resource)
             .map(|(_, loaded)| loaded_configuration(estate, loaded)),
@@ -160,7 +166,7 @@ fn node_status(world: &World, node: NodeId) -> NodeV1 {
     }
 }
 
-fn loaded_configuration(estate: &Estate, loaded: Loaded) -> InForceV1<'_> {
+fn loaded_configuration(estate: &Estate, loaded: Loaded) -> LoadedConfigurationV1<'_> {
     let folders = &estate.configuration(loaded.content).folders;
     let server_names = folders.iter().filter_map(|folder| match &folder.store {
         FolderStore::SqlServer { server_name, .. } => Some(server_name.as_str()),
@@ -170,7 +176,7 @@ fn loaded_configuration(estate: &Estate, loaded: Loaded) -> InForceV1<'_> {
         FolderStore::FileSystem { store_path, .. } => Some(store_path.as_str()),
         FolderStore::SqlServer { .. } => None,
     });
-    InForceV1 {
+    LoadedConfigurationV1 {
         source: record_text::source_text(estate, loaded),
         server_names: server_names.collect(),
         store_paths: store_paths.collect(),

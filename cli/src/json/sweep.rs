@@ -3,14 +3,14 @@
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::promise::Promise;
 use callboard_sim::record::{Record, RecordKind};
-use callboard_sim::ssis::Effective;
+use callboard_sim::ssis::EffectiveConfig;
 use callboard_sim::sweep::Mode;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::availability::DowntimeV1;
+use super::availability::AvailabilityGroupDowntimeV1;
 use super::chains::BrokenChainV1;
 use super::runs::{NOT_MODELLED, RecordV1, record};
 use crate::analysis::sweep::SweepResult;
@@ -18,7 +18,7 @@ use crate::analysis::sweep::SweepResult;
 /// The weak points and broken promises that `sweep` found.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SweepV1 {
-    /// Always `sweep/1`.
+    /// The format identifier, always `sweep/1`.
     pub schema: &'static str,
     /// The path of the estate file.
     pub path: String,
@@ -43,9 +43,9 @@ pub struct SweepV1 {
     pub merged: u64,
     /// The number of faults that were skipped because an equivalent one was tried.
     pub folded: u64,
-    /// The memory used to store the visited states.
+    /// The bytes of memory used to store the visited states.
     pub memory_bytes: usize,
-    /// Whether the search covered everything.
+    /// Whether the sweep tried every fault sequence within its limit on faults.
     pub complete: bool,
     /// Descriptions of the parts of the search that were skipped.
     pub not_visited: Vec<String>,
@@ -54,10 +54,10 @@ pub struct SweepV1 {
     /// The result for each promise of the estate.
     pub promises: Vec<PromiseV1>,
     /// The outages that single faults cause, the worst first.
-    pub points_of_failure: Vec<PointV1>,
+    pub points_of_failure: Vec<PointOfFailureV1>,
     /// The cases in which availability groups with replicas stay down, those with a single fault first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub availability_groups: Vec<DowntimeV1>,
+    pub availability_groups: Vec<AvailabilityGroupDowntimeV1>,
     /// The chains of calls that work today, and are broken or unknown after a failover.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub broken_chains: Vec<BrokenChainV1>,
@@ -110,9 +110,15 @@ pub struct FaultV1 {
     pub rules: Vec<&'static str>,
 }
 
+/// Former name of [`PointOfFailureV1`].
+#[deprecated(note = "renamed: `PointOfFailureV1`")]
+#[doc(hidden)]
+pub use self::PointOfFailureV1 as PointV1;
+
 /// The effect of a single fault on one resource.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct PointV1 {
+#[schemars(rename = "PointV1")]
+pub struct PointOfFailureV1 {
     /// The fault, written as a line of a scenario script.
     pub fault: String,
     /// The name of the affected resource.
@@ -130,7 +136,7 @@ pub struct PointV1 {
     pub rules: Vec<&'static str>,
 }
 
-/// The number of combinations of assumption values.
+/// The numbers of simulated and skipped combinations of assumption values in a sweep.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct CombinationsV1 {
     /// The number of combinations that were simulated.
@@ -150,35 +156,35 @@ impl SweepV1 {
             mode: mode_name(sweep.settings.mode),
             textbook: sweep.settings.textbook,
             classes: sweep.classes.iter().map(|class| class.name()).collect(),
-            vocabulary: sweep.vocabulary.script.len() + sweep.idle_paths,
+            vocabulary: sweep.vocabulary.script.len() + sweep.skipped_path_faults,
             sequences: found.sequences,
             courses: found.courses,
             states: found.states,
             merged: found.merged,
-            folded: found.folded + sweep.idle_paths as u64,
+            folded: found.folded + sweep.skipped_path_faults as u64,
             memory_bytes: found.memory,
             complete: found.is_complete(),
-            not_visited: not_visited(sweep),
+            not_visited: describe_skipped_search(sweep),
             coupled_roles: found
                 .coupled
                 .iter()
                 .map(|role| sweep.vocabulary.estate.groups[*role].name.clone())
                 .collect(),
             promises: (0..sweep.vocabulary.estate.promises.len())
-                .map(|index| promise_result(sweep, index))
+                .map(|index| promise_to_json(sweep, index))
                 .collect(),
-            points_of_failure: weak_points(sweep),
+            points_of_failure: weak_points_to_json(sweep),
             broken_chains: sweep
                 .chains
                 .breaks
                 .iter()
-                .map(|one| BrokenChainV1::of(&sweep.vocabulary.estate, one))
+                .map(|one| BrokenChainV1::from_break(&sweep.vocabulary.estate, one))
                 .collect(),
             availability_groups: sweep
-                .groups
+                .availability_groups
                 .downtimes
                 .iter()
-                .map(|one| DowntimeV1::of(&sweep.vocabulary.estate, one))
+                .map(|one| AvailabilityGroupDowntimeV1::from_downtime(&sweep.vocabulary.estate, one))
                 .collect(),
             assumptions: found.knobs.iter().map(|assumption| assumption.name()).collect(),
             assumptions_that_matter: sweep
@@ -202,7 +208,7 @@ fn mode_name(mode: Mode) -> &'static str {
     }
 }
 
-fn not_visited(sweep: &SweepResult) -> Vec<String> {
+fn describe_skipped_search(sweep: &SweepResult) -> Vec<String> {
     let found = &sweep.found;
     let counted = [
         (found.unvisited, "states or faults beyond the limit"),
@@ -217,34 +223,36 @@ fn not_visited(sweep: &SweepResult) -> Vec<String> {
 
 /// Returns the length of the longest fault sequences that a promise was tested with; 0 if none of the tried
 /// faults applies to it.
-fn faults_tried(sweep: &SweepResult, promise: &Promise) -> usize {
+fn max_faults_tried(sweep: &SweepResult, promise: &Promise) -> usize {
     let covered = sweep.vocabulary.script.iter().any(|step| match FaultClass::of(&step.action) {
-        Some(FaultClass::Sites) => promise.after.site_loss,
+        Some(FaultClass::Sites) => promise.after.is_site_loss,
         class => promise.after.covers(1, class == Some(FaultClass::Nodes)),
     });
     let most = promise.after.most.unwrap_or(sweep.settings.faults);
     if covered { most.min(sweep.settings.faults) } else { 0 }
 }
 
-fn promise_result(sweep: &SweepResult, index: usize) -> PromiseV1 {
+fn promise_to_json(sweep: &SweepResult, index: usize) -> PromiseV1 {
     let stated = &sweep.vocabulary.estate.promises[index];
-    let tried = faults_tried(sweep, stated);
-    let whole = tried > 0 && stated.after.most.is_none_or(|most| tried == most) && sweep.found.is_complete();
+    let tried = max_faults_tried(sweep, stated);
+    let is_fully_tested =
+        tried > 0 && stated.after.most.is_none_or(|most| tried == most) && sweep.found.is_complete();
     let broken = sweep.found.broken.iter().position(|broken| broken.breach.promise == index);
     PromiseV1 {
         promise: stated.text.clone(),
         held: match broken {
             Some(_) => Some(false),
-            None if sweep.evidence.open_promises.contains(&index) => None,
-            None if sweep.share_site.promises.contains(&index) => None,
-            None => whole.then_some(true),
+            None if sweep.evidence.uncertain_promises.contains(&index) => None,
+            None if sweep.witness_site_risk.broken_promises.contains(&index) => None,
+            None => is_fully_tested.then_some(true),
         },
         tried,
-        counterexample: broken.map(|found| counter_example(&sweep.examples[found], &sweep.scenarios[found])),
+        counterexample: broken
+            .map(|found| counter_example_to_json(&sweep.examples[found], &sweep.scenarios[found])),
     }
 }
 
-fn counter_example(example: &CounterExample, scenario: &str) -> CounterExampleV1 {
+fn counter_example_to_json(example: &CounterExample, scenario: &str) -> CounterExampleV1 {
     let estate = &example.scenario.estate;
     CounterExampleV1 {
         faults: example
@@ -253,20 +261,25 @@ fn counter_example(example: &CounterExample, scenario: &str) -> CounterExampleV1
             .iter()
             .map(|step| FaultV1 {
                 at_ms: step.at.0,
-                fault: written::line(estate, &step.action),
+                fault: written::describe_fault(estate, &step.action),
                 rules: FaultClass::rules(&step.action).to_vec(),
             })
             .collect(),
         broken_at_ms: example.broken_at.0,
         instead: example.instead.clone(),
-        facts: facts(example).map(|fact| record(estate, fact)).collect(),
+        facts: counter_example_events(example).map(|fact| record(estate, fact)).collect(),
         scenario: scenario.to_owned(),
     }
 }
 
-/// Returns the rule-driven records from the first fault until the promise is broken, without the injected
-/// faults themselves.
-pub fn facts(example: &CounterExample) -> impl Iterator<Item = &Record> {
+/// Former name of [`counter_example_events`].
+#[deprecated(note = "renamed: `counter_example_events`")]
+#[doc(hidden)]
+pub use self::counter_example_events as facts;
+
+/// Returns the trace records of a counter-example from the first fault until the promise is broken. Only
+/// records that cite a rule are included, and not the injected faults themselves.
+pub fn counter_example_events(example: &CounterExample) -> impl Iterator<Item = &Record> {
     let first = example.scenario.script.first().map(|step| step.at);
     let is_shown = move |record: &&Record| {
         Some(record.at) >= first
@@ -277,16 +290,16 @@ pub fn facts(example: &CounterExample) -> impl Iterator<Item = &Record> {
     example.run.trace.iter().filter(is_shown)
 }
 
-fn weak_points(sweep: &SweepResult) -> Vec<PointV1> {
+fn weak_points_to_json(sweep: &SweepResult) -> Vec<PointOfFailureV1> {
     let estate = &sweep.vocabulary.estate;
     let items = sweep.found.weak_points.iter().map(|point| {
         let action = &sweep.vocabulary.script[usize::from(point.fault)].action;
-        PointV1 {
-            fault: written::line(estate, action),
+        PointOfFailureV1 {
+            fault: written::describe_fault(estate, action),
             resource: estate.resources[point.resource].name.clone(),
             outage_ms: point.outage.map(|outage| outage.0),
             until_retry_ms: point.until_retry.map(|outage| outage.0),
-            wrong: point.wrong.map(Effective::name),
+            wrong: point.wrong.map(EffectiveConfig::name),
             alike: point.alike,
             rules: FaultClass::rules(action).to_vec(),
         }

@@ -1,4 +1,4 @@
-//! `verify/1`.
+//! `verify/1`: the JSON output of `hop verify`.
 
 use std::collections::BTreeMap;
 
@@ -6,86 +6,95 @@ use callboard_validator::recorded::{CaseTable, Difference, Mismatch, Tally, Veri
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// `verify/1`.
+/// The result of comparing simulated delegation with a table of recorded cases.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct VerifyV1 {
-    /// `verify/1`.
+    /// The format identifier, always `verify/1`.
     schema: &'static str,
-    /// The comparisons of each KDC that was asked for: `samba-4.17`, `samba-4.22`, `windows`.
-    modes: BTreeMap<&'static str, TallyV1>,
-    /// The comparisons that failed.
-    mismatches: Vec<MismatchV1>,
+    /// The result counts for each simulated kind of domain controller (KDC): `samba-4.17`, `samba-4.22` or
+    /// `windows`.
+    modes: BTreeMap<&'static str, CaseCountsV1>,
+    /// The cases whose simulated result differs from the record.
+    mismatches: Vec<CaseMismatchV1>,
 }
 
-/// Comparisons, counted.
+/// The numbers of recorded cases that passed, failed or could not be compared.
 #[derive(Debug, Serialize, JsonSchema)]
-struct TallyV1 {
-    /// What came is what was recorded.
+#[schemars(rename = "TallyV1")]
+struct CaseCountsV1 {
+    /// The number of simulated results that match the record.
     passed: usize,
-    /// Something else came.
+    /// The number of simulated results that differ from the record.
     failed: usize,
-    /// Nobody knows what should come.
+    /// The number of cases whose expected result is not known.
     unknown: usize,
 }
 
-/// A comparison that failed.
+/// A recorded delegation case whose simulated result differs from the record.
 #[derive(Debug, Serialize, JsonSchema)]
-struct MismatchV1 {
-    /// The case.
+#[schemars(rename = "MismatchV1")]
+struct CaseMismatchV1 {
+    /// The name of the recorded case.
     case: String,
-    /// As which KDC it was simulated.
+    /// The kind of domain controller (KDC) that was simulated.
     mode: &'static str,
-    /// What was recorded, in one line.
+    /// The recorded result, in one line.
     expected: String,
-    /// What came, in one line.
+    /// The simulated result, in one line.
     came: String,
-    /// Everything that differs.
-    differences: Vec<DifferenceV1>,
-    /// The step that decided what came.
+    /// Each detail in which the simulated result differs from the record.
+    differences: Vec<CaseDifferenceV1>,
+    /// The protocol exchange that decided the simulated result.
     step: &'static str,
-    /// Why it was refused, if it was.
+    /// The reason why the deciding exchange was refused, if it was.
     why: Option<&'static str>,
-    /// The rules of that step.
+    /// The ids of the rules that decided the exchange in `step`.
     rules: Vec<&'static str>,
-    /// The file.
+    /// The path of the file that contains the case.
     path: String,
-    /// The line of the case, from 1.
+    /// The line number of the case in its file, from 1.
     line: usize,
 }
 
-/// One thing that differs.
+/// One detail in which a simulated result differs from the record.
 #[derive(Debug, Serialize, JsonSchema)]
-struct DifferenceV1 {
-    /// What: `outcome`, `mechanism`, `failed step`, `error`, `ntstatus`, `sql_sees`, `steps`, or a step and its part.
+#[schemars(rename = "DifferenceV1")]
+struct CaseDifferenceV1 {
+    /// The detail that differs: `outcome`, `mechanism`, `failed step`, `error`, `ntstatus`, `sql_sees`,
+    /// `steps`, or a step and its part.
     what: String,
-    /// As recorded.
+    /// The value in the recorded case.
     expected: String,
-    /// As it came.
+    /// The value that the simulation produced.
     came: String,
 }
 
 impl VerifyV1 {
-    /// The comparisons of a table.
+    /// Converts the result of verifying a table of recorded cases to JSON.
     pub fn of(table: &CaseTable, verified: &Verified) -> VerifyV1 {
         VerifyV1 {
             schema: "verify/1",
-            modes: verified.modes.iter().map(|(mode, tally)| (mode.name(), of_tally(*tally))).collect(),
-            mismatches: verified.mismatches.iter().map(|mismatch| of_mismatch(table, mismatch)).collect(),
+            modes: verified.modes.iter().map(|(mode, tally)| (mode.name(), tally_to_json(*tally))).collect(),
+            mismatches: verified
+                .mismatches
+                .iter()
+                .map(|mismatch| mismatch_to_json(table, mismatch))
+                .collect(),
         }
     }
 }
 
-fn of_tally(Tally { passed, failed, unknown }: Tally) -> TallyV1 {
-    TallyV1 { passed, failed, unknown }
+fn tally_to_json(Tally { passed, failed, unknown }: Tally) -> CaseCountsV1 {
+    CaseCountsV1 { passed, failed, unknown }
 }
 
-fn of_mismatch(table: &CaseTable, mismatch: &Mismatch) -> MismatchV1 {
-    MismatchV1 {
+fn mismatch_to_json(table: &CaseTable, mismatch: &Mismatch) -> CaseMismatchV1 {
+    CaseMismatchV1 {
         case: mismatch.case.clone(),
         mode: mismatch.mode.name(),
         expected: mismatch.expected.clone(),
         came: mismatch.came.clone(),
-        differences: mismatch.differences.iter().map(of_difference).collect(),
+        differences: mismatch.differences.iter().map(difference_to_json).collect(),
         step: mismatch.step.name(),
         why: mismatch.why,
         rules: mismatch.rules.clone(),
@@ -94,6 +103,6 @@ fn of_mismatch(table: &CaseTable, mismatch: &Mismatch) -> MismatchV1 {
     }
 }
 
-fn of_difference(Difference { what, expected, came }: &Difference) -> DifferenceV1 {
-    DifferenceV1 { what: what.clone(), expected: expected.clone(), came: came.clone() }
+fn difference_to_json(Difference { what, expected, came }: &Difference) -> CaseDifferenceV1 {
+    CaseDifferenceV1 { what: what.clone(), expected: expected.clone(), came: came.clone() }
 }

@@ -7,7 +7,12 @@ use callboard_validator::asked::RequestedAction;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub use super::due::DueV1;
+pub use super::due::PendingEventV1;
+
+/// Former name of [`PendingEventV1`].
+#[deprecated(note = "renamed: `PendingEventV1`")]
+#[doc(hidden)]
+pub use super::due::PendingEventV1 as DueV1;
 use super::runs::RunV1;
 use super::status::StatusV1;
 use crate::text::quoted_words;
@@ -19,7 +24,7 @@ pub use RequestedActionV1 as AskedV1;
 /// The result of a `what-if` simulation.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct WhatIfV1<'a> {
-    /// Always `what-if/1`.
+    /// The format identifier, always `what-if/1`.
     pub schema: &'static str,
     /// The requested faults and actions, in order.
     pub asked: Vec<RequestedActionV1>,
@@ -54,7 +59,7 @@ pub struct EndV1 {
     /// `under-way` (still changing).
     pub rest: &'static str,
     /// The pending events, soonest first.
-    pub due: Vec<DueV1>,
+    pub due: Vec<PendingEventV1>,
 }
 
 impl<'a> WhatIfV1<'a> {
@@ -68,10 +73,12 @@ impl<'a> WhatIfV1<'a> {
         differences: bool,
     ) -> Self {
         let scenario = &chain.scenario;
-        let (first, last) =
-            (scenario.in_force(outcome.before.estate), scenario.in_force(outcome.run.last.estate));
+        let (first, last) = (
+            scenario.estate_version(outcome.before.estate),
+            scenario.estate_version(outcome.run.last.estate),
+        );
         let (before, after) = (StatusV1::of(first, &outcome.before), StatusV1::of(last, &outcome.run.last));
-        let asked = self::asked(asked, chain, outcome);
+        let asked = requested_actions(asked, chain, outcome);
         let title = asked.iter().map(|asked| asked.text.as_str()).collect::<Vec<_>>().join(", then ");
         let verdict = if outcome.run.given_up { "unknown" } else { "pass" };
         let run = RunV1 { title, path: path.to_owned(), verdict, played: true, ..RunV1::default() };
@@ -84,8 +91,17 @@ impl<'a> WhatIfV1<'a> {
     }
 }
 
+/// Former name of [`requested_actions`].
+#[deprecated(note = "renamed: `requested_actions`")]
+#[doc(hidden)]
+pub use requested_actions as asked;
+
 /// Pairs each requested action with the time at which it was simulated.
-pub fn asked(asked: &[RequestedAction], chain: &Chain, outcome: &ChainOutcome) -> Vec<RequestedActionV1> {
+pub fn requested_actions(
+    asked: &[RequestedAction],
+    chain: &Chain,
+    outcome: &ChainOutcome,
+) -> Vec<RequestedActionV1> {
     let turns = asked.iter().zip(&chain.turns).enumerate();
     let actions = turns.map(|(index, (asked, turn))| RequestedActionV1 {
         text: quoted_words(&asked.words),
@@ -96,7 +112,7 @@ pub fn asked(asked: &[RequestedAction], chain: &Chain, outcome: &ChainOutcome) -
 }
 
 fn end_summary(chain: &Chain, outcome: &ChainOutcome) -> EndV1 {
-    let estate = chain.scenario.in_force(outcome.run.last.estate);
+    let estate = chain.scenario.estate_version(outcome.run.last.estate);
     let due = due::all(estate, &outcome.run.last);
     EndV1 {
         at_ms: outcome.run.last.now.0,
@@ -105,6 +121,6 @@ fn end_summary(chain: &Chain, outcome: &ChainOutcome) -> EndV1 {
             Quiescence::Waiting => "waiting",
             Quiescence::UnderWay => "under-way",
         },
-        due: due.iter().map(|due| DueV1::of(estate, due)).collect(),
+        due: due.iter().map(|due| PendingEventV1::of(estate, due)).collect(),
     }
 }

@@ -5,7 +5,7 @@ use std::io::{self, BufWriter, Write};
 use serde::Serialize;
 
 use crate::error::Error;
-use crate::text::{begins_command, is_hidden};
+use crate::text::{is_build_command_at, is_unprintable};
 
 /// Writes a value as pretty-printed JSON.
 pub fn write_json(value: &impl Serialize, out: &mut dyn Write) -> Result<(), Error> {
@@ -36,7 +36,9 @@ impl<W: Write> Write for EscapingWriter<W> {
         let mut done = 0;
         if bytes.iter().any(|byte| *byte == b'#' || *byte > b'~') {
             let text = str::from_utf8(bytes).map_err(io::Error::other)?;
-            for (at, c) in text.char_indices().filter(|(at, c)| is_hidden(*c) || begins_command(text, *at)) {
+            for (at, c) in
+                text.char_indices().filter(|(at, c)| is_unprintable(*c) || is_build_command_at(text, *at))
+            {
                 self.0.write_all(&bytes[done..at])?;
                 c.encode_utf16(&mut [0; 2]).iter().try_for_each(|unit| write!(self.0, "\\u{unit:04x}"))?;
                 done = at + c.len_utf8();

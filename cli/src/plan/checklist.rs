@@ -2,8 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::json::plan::{ByHandV1, FactV1, PlanChangeV1, PlanV1, RehearsedStepV1, WarningV1};
-use crate::text::phrases::agree;
+use crate::json::plan::{
+    ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, RehearsedStepV1, ScriptConditionV1,
+};
+use crate::text::phrases::singular_or_plural;
 use crate::text::printable;
 
 /// The instructions of Microsoft's SSIS procedure, by step number. They are for Cluster Administrator, the
@@ -36,11 +38,16 @@ fn escape_markdown(text: &str) -> String {
     plain
 }
 
-fn bullets(mark: &str, texts: Vec<String>) -> String {
-    texts.into_iter().map(|text| format!("- {mark}{}", escape_markdown(&text))).collect::<Vec<_>>().join("\n")
+fn bullet_list(prefix: &str, texts: Vec<String>) -> String {
+    texts
+        .into_iter()
+        .map(|text| format!("- {prefix}{}", escape_markdown(&text)))
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
-pub(crate) fn checklist(plan: &PlanV1) -> String {
+/// Renders a plan as the Markdown text of `checklist.md`.
+pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     let cluster = if plan.lineage.cluster.is_empty() {
         String::new()
     } else {
@@ -55,13 +62,13 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
     if !plan.gate.open {
         section(
             "The gate is closed: do not make this change",
-            bullets("", plan.gate.texts().cloned().collect()),
+            bullet_list("", plan.gate.reason_texts().cloned().collect()),
         );
         return blocks.join("\n\n") + "\n";
     }
-    section("Outage", bullets("", plan.interruption_lines()));
-    section("Risks", bullets("", risk_lines(plan)));
-    section("The way back", bullets("", undo_notes(plan)) + " The commands are at the end of this list.");
+    section("Outage", bullet_list("", plan.interruption_lines()));
+    section("Risks", bullet_list("", risk_lines(plan)));
+    section("The way back", bullet_list("", undo_notes(plan)) + " The commands are at the end of this list.");
     section(
         "Approval",
         format!(
@@ -72,7 +79,7 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
     );
     section(
         "The order",
-        bullets(
+        bullet_list(
             "",
             plan.phases
                 .iter()
@@ -86,7 +93,7 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
             .to_owned();
     section(
         "Before you start",
-        bullets(
+        bullet_list(
             "[ ] ",
             plan.preparations
                 .iter()
@@ -99,9 +106,9 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
     section("Steps", plan.steps.iter().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
     section(
         "Is it right?",
-        bullets("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),
+        bullet_list("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),
     );
-    section("Not included", bullets("[ ] ", plan.not_included.clone()));
+    section("Not included", bullet_list("[ ] ", plan.not_included.clone()));
     section(
         "The undo, step by step",
         plan.steps.iter().rev().flat_map(undo_section).collect::<Vec<_>>().join("\n\n"),
@@ -111,13 +118,15 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
 
 fn risk_lines(plan: &PlanV1) -> Vec<String> {
     let accepted = plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned());
-    let older = plan.older_errors.iter().map(|one| format!("Older error {}", one.line()));
-    let warnings = plan.warnings.iter().map(WarningV1::line).chain(older).map(|line| line.replace('`', "\""));
-    let between = plan.steps.iter().flat_map(|step| step.checks.iter().map(move |check| (step.id, check)));
+    let older = plan.older_errors.iter().map(|error| format!("Older error {}", error.to_line()));
+    let warnings =
+        plan.warnings.iter().map(PlanWarningV1::to_line).chain(older).map(|line| line.replace('`', "\""));
+    let step_checks =
+        plan.steps.iter().flat_map(|step| step.checks.iter().map(move |check| (step.id, check)));
     let mut seen = BTreeSet::new();
-    let between = between.filter(|(_, check)| seen.insert(*check));
-    let between = between.map(|(id, check)| format!("After step {id}: {}", check.replace('`', "\"")));
-    let mut lines: Vec<String> = accepted.chain(warnings).chain(between).collect();
+    let step_checks = step_checks.filter(|(_, check)| seen.insert(*check));
+    let step_checks = step_checks.map(|(id, check)| format!("After step {id}: {}", check.replace('`', "\"")));
+    let mut lines: Vec<String> = accepted.chain(warnings).chain(step_checks).collect();
     if lines.is_empty() && plan.steps.iter().all(|step| step.simulated) {
         lines.push("The rehearsal has no warning.".to_owned());
     }
@@ -126,6 +135,7 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
+/// Returns sentences that say which steps cannot be undone and why, and how to undo the others.
 pub(crate) fn undo_notes(plan: &PlanV1) -> Vec<String> {
     let mut by_cause: BTreeMap<&String, Vec<String>> = BTreeMap::new();
     for step in &plan.steps {
@@ -138,7 +148,7 @@ pub(crate) fn undo_notes(plan: &PlanV1) -> Vec<String> {
         .map(|(why, ids)| {
             format!(
                 "There is no way back from {} {}: {why}.",
-                agree(ids.len(), "step", "steps"),
+                singular_or_plural(ids.len(), "step", "steps"),
                 ids.join(", ")
             )
         })
@@ -148,15 +158,16 @@ pub(crate) fn undo_notes(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn fact_lines(label: &str, facts: &[FactV1]) -> Vec<String> {
+fn fact_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<String> {
     facts.iter().map(|fact| format!("{label}{}: {}", fact.what, fact.is)).collect()
 }
 
 fn step_section(step: &RehearsedStepV1) -> Vec<String> {
-    let changes = step.changes.iter().filter(|change| change.to.is_some()).map(PlanChangeV1::line).collect();
+    let changes =
+        step.changes.iter().filter(|change| change.to.is_some()).map(PlanChangeV1::to_line).collect();
     let mut blocks = vec![
         format!("### {}. {}", step.id, escape_markdown(&step.title)),
-        bullets(
+        bullet_list(
             "[ ] ",
             [
                 fact_lines("Check first. ", &step.requires),
@@ -170,12 +181,14 @@ fn step_section(step: &RehearsedStepV1) -> Vec<String> {
     blocks.extend(
         on_the_page.map(|(_, words)| format!("Microsoft's page ({}): {words}", step.documented.join(", "))),
     );
-    blocks.extend(by_hand(&step.changes.iter().flat_map(|change| &change.by_hand).collect::<Vec<_>>()));
+    blocks.extend(manual_instructions(
+        &step.changes.iter().flat_map(|change| &change.by_hand).collect::<Vec<_>>(),
+    ));
     let links: Vec<String> =
         step.sources.iter().map(|page| format!("[{}]({})", page.title, page.url)).collect();
     blocks.extend((!links.is_empty()).then(|| format!("Microsoft's procedure: {}.", links.join(", "))));
     let notes = [format!("Afterwards: {}", step.now), format!("Usual cause of a failure: {}", step.risk)];
-    blocks.push(bullets(
+    blocks.push(bullet_list(
         "",
         notes
             .into_iter()
@@ -192,21 +205,22 @@ fn undo_section(step: &RehearsedStepV1) -> Vec<String> {
         vec![format!("### Undo step {}: {}", step.id, escape_markdown(&step.undo))],
         Vec::from_iter(
             (!step.undo_requires.is_empty())
-                .then(|| bullets("[ ] ", fact_lines("Check first. ", &step.undo_requires))),
+                .then(|| bullet_list("[ ] ", fact_lines("Check first. ", &step.undo_requires))),
         ),
-        by_hand(&changes.flat_map(|change| &change.undo_by_hand).collect::<Vec<_>>()),
+        manual_instructions(&changes.flat_map(|change| &change.undo_by_hand).collect::<Vec<_>>()),
     ]
     .concat()
 }
 
-fn by_hand(ways: &[&ByHandV1]) -> Vec<String> {
-    let mut words: Vec<String> = ways
+fn manual_instructions(instructions: &[&ManualInstructionsV1]) -> Vec<String> {
+    let mut paragraphs: Vec<String> = instructions
         .iter()
-        .flat_map(|way| way.task.iter().chain(&way.menu))
+        .flat_map(|instruction| instruction.task.iter().chain(&instruction.menu))
         .map(|text| escape_markdown(text))
         .collect();
-    words.dedup();
-    let commands: Vec<&str> = ways.iter().filter_map(|way| way.command.as_deref()).collect();
-    words.extend((!commands.is_empty()).then(|| format!("```powershell\n{}\n```", commands.join("\n"))));
-    words
+    paragraphs.dedup();
+    let commands: Vec<&str> =
+        instructions.iter().filter_map(|instruction| instruction.command.as_deref()).collect();
+    paragraphs.extend((!commands.is_empty()).then(|| format!("```powershell\n{}\n```", commands.join("\n"))));
+    paragraphs
 }

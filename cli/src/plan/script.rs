@@ -1,14 +1,14 @@
 //! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
-use crate::json::plan::{FactV1, PlanChangeV1, PlanV1, RehearsedStepV1};
-use crate::text::powershell::{comment, literal};
+use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1, ScriptConditionV1};
+use crate::text::powershell::{escape_comment, script_literal};
 
 const RUNNER_TEMPLATE: &str = include_str!("../../powershell/apply/runner.ps1");
 const SETTINGS_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
-pub(crate) fn script(plan: &PlanV1) -> String {
-    let mut lines = header(plan);
+pub(crate) fn render_script(plan: &PlanV1) -> String {
+    let mut lines = script_help_header(plan);
     for line in RUNNER_TEMPLATE.lines() {
         match line {
             "#PLAN#" => lines.extend(plan_literal(plan)),
@@ -20,17 +20,17 @@ pub(crate) fn script(plan: &PlanV1) -> String {
     lines.join("\n").lines().flat_map(|line| [line, "\r\n"]).collect()
 }
 
-pub(crate) fn ansible(plan: &PlanV1) -> String {
+pub(crate) fn render_ansible_task(plan: &PlanV1) -> String {
     let comments =
         [plan.title.clone(), format!("Plan {}", plan.hash)].into_iter().chain(plan.override_line());
-    comments.map(|line| format!("# {}\n", comment(&line))).chain([ANSIBLE_TASK.to_owned()]).collect()
+    comments.map(|line| format!("# {}\n", escape_comment(&line))).chain([ANSIBLE_TASK.to_owned()]).collect()
 }
 
-fn header(plan: &PlanV1) -> Vec<String> {
+fn script_help_header(plan: &PlanV1) -> Vec<String> {
     let mut lines = vec![
         "<#".to_owned(),
         ".SYNOPSIS".to_owned(),
-        comment(&plan.title),
+        escape_comment(&plan.title),
         String::new(),
         ".DESCRIPTION".to_owned(),
     ];
@@ -38,7 +38,7 @@ fn header(plan: &PlanV1) -> Vec<String> {
         if !texts.is_empty() {
             lines.push(heading.to_owned());
         }
-        lines.extend(texts.iter().map(|text| format!("  {}", comment(text))));
+        lines.extend(texts.iter().map(|text| format!("  {}", escape_comment(text))));
     };
     section(
         "OVERRIDE",
@@ -66,7 +66,7 @@ fn header(plan: &PlanV1) -> Vec<String> {
             .collect(),
     );
     section("NOT INCLUDED", plan.not_included.clone());
-    section("WARNINGS", plan.warnings.iter().map(|warning| warning.line()).collect());
+    section("WARNINGS", plan.warnings.iter().map(|warning| warning.to_line()).collect());
     lines.extend(["#>", "", "#Requires -Version 4.0"].map(str::to_owned));
     lines
 }
@@ -84,11 +84,11 @@ fn plan_literal(plan: &PlanV1) -> Vec<String> {
         texts
             .into_iter()
             .chain(plan.gate.overridden.iter().map(|reason| ("Override", reason)))
-            .map(|(key, text)| format!("    {key:9} = {}", literal(text))),
+            .map(|(key, text)| format!("    {key:9} = {}", script_literal(text))),
     );
     lines.push(format!(
         "    NotOn     = @({})",
-        plan.not_on.iter().map(|node| literal(node)).collect::<Vec<_>>().join(", ")
+        plan.not_on.iter().map(|node| script_literal(node)).collect::<Vec<_>>().join(", ")
     ));
     for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)] {
         lines.push(format!("    {key:9} = @("));
@@ -101,11 +101,11 @@ fn plan_literal(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn fact_literal(fact: &FactV1) -> String {
+fn fact_literal(fact: &ScriptConditionV1) -> String {
     format!(
         "        @{{ What = {}; Is = {}; Read = {{ {} }}{} }}",
-        literal(&fact.what),
-        literal(&fact.is),
+        script_literal(&fact.what),
+        script_literal(&fact.is),
         fact.read,
         if fact.only_at_start { "; OnlyAtStart = $true" } else { "" }
     )
@@ -118,14 +118,14 @@ fn step_literal(step: &RehearsedStepV1) -> Vec<String> {
         texts
             .into_iter()
             .chain(step.no_way_back.as_deref().map(|why| ("NoWayBack", why)))
-            .map(|(key, text)| format!("        {key} = {}", literal(text))),
+            .map(|(key, text)| format!("        {key} = {}", script_literal(text))),
     );
     for (key, facts) in
         [("Requires", &step.requires), ("UndoRequires", &step.undo_requires), ("Results", &step.results)]
     {
         if !facts.is_empty() {
             lines.push(format!("        {key} = @("));
-            lines.extend(facts.iter().map(|one| format!("    {}", fact_literal(one))));
+            lines.extend(facts.iter().map(|fact| format!("    {}", fact_literal(fact))));
             lines.push("        )".to_owned());
         }
     }
@@ -138,19 +138,20 @@ fn step_literal(step: &RehearsedStepV1) -> Vec<String> {
 fn change_literal(change: &PlanChangeV1) -> String {
     let values = [("From", &change.from), ("To", &change.to)]
         .into_iter()
-        .filter_map(|(key, text)| Some(format!("{key} = {}", literal(text.as_ref()?))));
-    let mut lines = vec![format!("What = {}", literal(&change.what)), values.collect::<Vec<_>>().join("; ")];
+        .filter_map(|(key, text)| Some(format!("{key} = {}", script_literal(text.as_ref()?))));
+    let mut lines =
+        vec![format!("What = {}", script_literal(&change.what)), values.collect::<Vec<_>>().join("; ")];
     let calls = [("Read", Some(&change.read)), ("Do", change.make.as_ref()), ("Undo", change.undo.as_ref())];
     lines.extend(calls.into_iter().filter_map(|(key, call)| Some(format!("{key:4} = {{ {} }}", call?))));
     let also: Vec<String> = change
         .also
         .iter()
-        .map(|one| {
+        .map(|effect| {
             format!(
                 "@{{ What = {}; From = {}; To = {} }}",
-                literal(&one.what),
-                literal(&one.from),
-                literal(&one.to)
+                script_literal(&effect.what),
+                script_literal(&effect.from),
+                script_literal(&effect.to)
             )
         })
         .collect();

@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value as Json;
 
 use crate::json::answer::AnswerV1;
-use crate::json::plan::{Call, OriginV1, PlanV1};
+use crate::json::plan::{PlanInputsV1, PlanV1, PowerShellCall};
 use crate::text::sha256;
 
 /// The reason why a file is rejected as a plan.
@@ -28,7 +28,7 @@ pub(crate) struct StoredPlan {
     pub(crate) hash: String,
     /// The version of callboard that wrote the plan. Missing before 0.1.2.
     pub(crate) version: Option<String>,
-    pub(crate) origin: OriginV1,
+    pub(crate) origin: PlanInputsV1,
     pub(crate) gate: StoredGate,
     pub(crate) interruptions: Vec<StoredInterruption>,
     steps: Vec<StoredStep>,
@@ -53,10 +53,10 @@ struct StoredStep {
 
 #[derive(Deserialize)]
 struct StoredChange {
-    read: Call,
+    read: PowerShellCall,
     #[serde(rename = "do")]
-    make: Option<Call>,
-    undo: Option<Call>,
+    make: Option<PowerShellCall>,
+    undo: Option<PowerShellCall>,
     sensitive: bool,
 }
 
@@ -65,10 +65,10 @@ pub(crate) struct PlanCommand<'a> {
     pub(crate) step: usize,
     pub(crate) title: &'a str,
     pub(crate) is_undo: bool,
-    /// Whether the call may contain a password.
+    /// Whether the command may contain a password.
     pub(crate) sensitive: bool,
-    pub(crate) call: &'a Call,
-    read: &'a Call,
+    pub(crate) call: &'a PowerShellCall,
+    read: &'a PowerShellCall,
 }
 
 /// The first command that differs between a stored plan and its new rehearsal. `None` means that this plan
@@ -84,47 +84,54 @@ impl StoredPlan {
         if file["schema"] != "plan/1" {
             return Err(PlanFileError::NotAPlan);
         }
-        OriginV1::deserialize(&file["origin"]).map_err(|_| PlanFileError::NoEstates)?;
+        PlanInputsV1::deserialize(&file["origin"]).map_err(|_| PlanFileError::NoEstates)?;
         let stored = StoredPlan::deserialize(&file).map_err(|_| PlanFileError::Edited)?;
         // Plans before 0.1.2 have no answer hash. That is safe, because the stored answer is never used.
-        let answer_fits = file["answer"].is_null()
+        let is_answer_intact = file["answer"].is_null()
             || file["answer_hash"]
                 .as_str()
-                .is_none_or(|hash| hash == answer_hash(&file["answer"], &stored.hash));
-        let content_fits =
-            stored.hash == hash(file) || Some(&stored.hash) == hash_in_file_order(text).as_ref();
-        if answer_fits && content_fits { Ok(stored) } else { Err(PlanFileError::Edited) }
+                .is_none_or(|hash| hash == hash_answer(&file["answer"], &stored.hash));
+        let is_content_intact =
+            stored.hash == hash_plan(file) || Some(&stored.hash) == hash_in_file_order(text).as_ref();
+        if is_answer_intact && is_content_intact { Ok(stored) } else { Err(PlanFileError::Edited) }
     }
 
-    /// Returns the first differing command, if any. Titles and the grouping into steps are ignored.
+    /// Returns the first command in which the stored plan and a newly built plan differ. Titles and the
+    /// grouping into steps are ignored.
     pub(crate) fn first_mismatch<'a>(&'a self, planned: &'a PlanV1) -> Option<CommandMismatch<'a>> {
         let of_stored = (1..).zip(&self.steps).flat_map(|(id, step)| {
             step.changes.iter().flat_map(move |one| {
-                commands(id, &step.title, one.sensitive, &one.read, [&one.make, &one.undo])
+                change_commands(id, &step.title, one.sensitive, &one.read, [&one.make, &one.undo])
             })
         });
         let of_planned = planned.steps.iter().flat_map(|step| {
-            step.changes.iter().flat_map(|one| {
-                commands(step.id, &step.title, one.sensitive, &one.read, [&one.make, &one.undo])
+            step.changes.iter().flat_map(|change| {
+                change_commands(
+                    step.id,
+                    &step.title,
+                    change.sensitive,
+                    &change.read,
+                    [&change.make, &change.undo],
+                )
             })
         });
         let (mut of_stored, mut of_planned) = (of_stored.fuse(), of_planned.fuse());
         loop {
             match (of_stored.next(), of_planned.next()) {
                 (None, None) => return None,
-                (Some(one), Some(other)) if one.identity() == other.identity() => {}
+                (Some(one), Some(other)) if one.comparison_key() == other.comparison_key() => {}
                 (stored, planned) => return Some(CommandMismatch { stored, planned }),
             }
         }
     }
 }
 
-fn commands<'a>(
+fn change_commands<'a>(
     step: usize,
     title: &'a str,
     sensitive: bool,
-    read: &'a Call,
-    calls: [&'a Option<Call>; 2],
+    read: &'a PowerShellCall,
+    calls: [&'a Option<PowerShellCall>; 2],
 ) -> impl Iterator<Item = PlanCommand<'a>> {
     [false, true].into_iter().zip(calls).filter_map(move |(is_undo, call)| {
         Some(PlanCommand { step, title, is_undo, sensitive, call: call.as_ref()?, read })
@@ -134,9 +141,9 @@ fn commands<'a>(
 impl PlanCommand<'_> {
     /// Returns the key for comparing commands. A manual task is identified by the object that is verified
     /// afterwards, because its text may be reworded.
-    fn identity(&self) -> (bool, Json) {
+    fn comparison_key(&self) -> (bool, Json) {
         let mut call = to_json(self.call);
-        if self.call.task().is_some() {
+        if self.call.manual_instruction().is_some() {
             let read = &to_json(self.read)["parameters"];
             call["parameters"]["Task"] =
                 ["Node", "Name", "Service"].iter().map(|key| read[key].clone()).collect();
@@ -146,10 +153,11 @@ impl PlanCommand<'_> {
 }
 
 impl PlanV1 {
-    /// Computes both hashes. `answer` must have been built while `hash` was still empty.
-    pub(crate) fn seal(&mut self, answer: &AnswerV1) {
-        self.answer_hash = answer_hash(&to_json(answer), "");
-        self.hash = hash(to_json(self));
+    /// Computes the hash of the plan and that of its summary `answer`, which must have been built while the
+    /// plan's `hash` was still empty.
+    pub(crate) fn compute_hashes(&mut self, answer: &AnswerV1) {
+        self.answer_hash = hash_answer(&to_json(answer), "");
+        self.hash = hash_plan(to_json(self));
     }
 }
 
@@ -159,7 +167,7 @@ fn to_json(value: &impl Serialize) -> Json {
 
 /// Hashes a plan without its `hash` and `answer`. Keys are sorted, so that a tool that reorders them does not
 /// change the hash.
-fn hash(mut plan: Json) -> String {
+fn hash_plan(mut plan: Json) -> String {
     plan["hash"] = "".into();
     if let Some(fields) = plan.as_object_mut() {
         fields.remove("answer");
@@ -168,9 +176,9 @@ fn hash(mut plan: Json) -> String {
     sha256(plan.to_string().as_bytes())
 }
 
-/// Hashes an answer without the plan hash, which it quotes, and without `to_do`, which contains the file
-/// name.
-fn answer_hash(answer: &Json, plan_hash: &str) -> String {
+/// Hashes a plan's summary (`answer`) without the plan hash, which it quotes, and without `to_do`, which
+/// contains the file name.
+fn hash_answer(answer: &Json, plan_hash: &str) -> String {
     let mut answer = answer.clone();
     if let Some(fields) = answer.as_object_mut() {
         fields.remove("to_do");

@@ -1,11 +1,12 @@
 //! Markdown links from the pages in `docs/` to the scenarios, lessons and tests that show a rule.
 
-use crate::text::plural;
+use crate::text::count_with_noun;
 
-/// Returns one link for each kind of file, such as "9 scenarios". Paths are relative to the repository.
+/// Formats one Markdown link for each kind of file in `paths`, such as "9 scenarios". Paths are relative to
+/// the repository.
 ///
-/// Several scenarios or lessons are linked by the folder that holds most of them.
-pub(super) fn summarize(paths: impl Iterator<Item = String>) -> Vec<String> {
+/// A link to several files points to the folder that holds most of them.
+pub(super) fn format_links(paths: impl Iterator<Item = String>) -> Vec<String> {
     let mut kinds: [(&str, Vec<String>); 3] = ["scenario", "lesson", "test"].map(|kind| (kind, Vec::new()));
     for path in paths {
         let kind = match path.strip_prefix("scenarios/") {
@@ -15,12 +16,12 @@ pub(super) fn summarize(paths: impl Iterator<Item = String>) -> Vec<String> {
         kinds[kind].1.push(path);
     }
     let link = |(kind, paths): &(&str, Vec<String>)| {
-        Some(format!("[{}](../{})", plural(paths.len(), kind), target(paths)?))
+        Some(format!("[{}](../{})", count_with_noun(paths.len(), kind), choose_link_target(paths)?))
     };
     kinds.iter().filter_map(link).collect()
 }
 
-fn target(paths: &[String]) -> Option<&str> {
+fn choose_link_target(paths: &[String]) -> Option<&str> {
     let first = paths.first()?;
     if paths.iter().all(|path| path == first) {
         return Some(first);

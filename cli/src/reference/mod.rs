@@ -9,7 +9,7 @@ pub mod messages;
 mod observed;
 pub mod source_page;
 
-/// The note that precedes printed example commands, and says how to adapt them.
-pub(crate) const ABOUT_COMMANDS: &str = "\
+/// The note that accompanies printed example commands, and says how to adapt them.
+pub(crate) const EXAMPLE_COMMANDS_NOTE: &str = "\
 The commands use example names and SQL Server 2016, and are written for Windows Server 2012 and later.
 Put your own names in single quotes, and double any apostrophe in them: 'Tonight''s SSIS'.";

@@ -1,4 +1,4 @@
-//! Renders `rules --about`, which says where the rules come from.
+//! Renders `callboard rules --about`, which says where the validation rules come from.
 
 use std::io::{self, Write};
 
@@ -20,7 +20,8 @@ const SOURCE_PREFIXES: [(&str, &str); 7] = [
     ("chains", "rules of the programs in a double hop, and of encryption types"),
 ];
 
-/// Prints the source page's metadata, the source prefixes, and the number of rules per evidence grade.
+/// Prints the metadata of Microsoft's page on clustering SSIS, the prefixes of source ids, and the number of
+/// validation rules per evidence grade.
 pub fn render(out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "rules derived from   {}", source_page::TITLE)?;
     writeln!(out, "asset id             {}", source_page::ASSET)?;
@@ -41,7 +42,7 @@ pub fn render(out: &mut dyn Write) -> io::Result<()> {
     }
     writeln!(out, "\ngrades")?;
     for grade in GRADES {
-        let meaning = citations::meaning(grade);
+        let meaning = citations::describe_grade(grade);
         let count = RULES.iter().filter(|rule| rule.grade == grade).count();
         writeln!(out, "  {:<12} {count:>3} rules: {meaning}", grade.name())?;
     }

@@ -1,4 +1,4 @@
-//! Renders a short answer as text, and as `--format brief` for programs and assistants.
+//! Renders a command's short answer as text, and as `--format brief` for programs and assistants.
 
 use std::io::{self, Write};
 
@@ -6,34 +6,34 @@ use clap::builder::styling::{AnsiColor, Style};
 
 use super::layout::Layout;
 use crate::json::answer::{AnswerV1, TableV1, Verdict};
-use crate::text::phrases::cut;
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::truncate_chars;
 
 const MAX_UNKNOWN_FACTS: usize = 3;
 /// The number of lines that an answer should fit into. Table rows are dropped to get there.
-const SCREEN_LINES: usize = 25;
-const MIN_ROWS: usize = 6;
-const BRIEF_LINES: usize = 30;
-const BRIEF_CHARACTERS: usize = 2_000;
+const MAX_ANSWER_LINES: usize = 25;
+const MIN_TABLE_ROWS: usize = 6;
+const MAX_BRIEF_LINES: usize = 30;
+const MAX_BRIEF_CHARACTERS: usize = 2_000;
 
-/// Prints the sentences, the advice, the table and the closing line. `sections` are the names to suggest for
-/// `--show`.
-pub(crate) fn text(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_>) -> io::Result<()> {
-    sentences(answer, layout)?;
-    to_do(answer, layout)?;
+/// Prints a command's short answer: its sentences, advice, table and footer. `sections` are the names to
+/// suggest for `--show`.
+pub(crate) fn print_answer(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_>) -> io::Result<()> {
+    print_sentences(answer, layout)?;
+    print_advice(answer, layout)?;
     if !answer.table.rows.is_empty() {
         // The 6 other lines are two empty ones, the headings, the count of further rows, and two closing
         // lines.
-        let taken =
+        let other_lines =
             answer.sentences.len() + answer.to_do.len() + answer.unknown.len().min(MAX_UNKNOWN_FACTS) + 6;
         writeln!(layout.out)?;
-        table(&answer.table, SCREEN_LINES.saturating_sub(taken).max(MIN_ROWS), layout)?;
+        print_table(&answer.table, MAX_ANSWER_LINES.saturating_sub(other_lines).max(MIN_TABLE_ROWS), layout)?;
     }
     writeln!(layout.out)?;
-    basis(answer, sections, layout)
+    print_footer(answer, sections, layout)
 }
 
-pub(super) fn sentences(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Result<()> {
+pub(super) fn print_sentences(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Result<()> {
     let color = answer.verdict.map(|verdict| match verdict {
         Verdict::Yes => AnsiColor::Green,
         Verdict::YesIf | Verdict::Unknown => AnsiColor::Yellow,
@@ -43,32 +43,33 @@ pub(super) fn sentences(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Resul
     answer
         .sentences
         .iter()
-        .try_for_each(|sentence| layout.paragraph("", std::mem::take(&mut style), sentence))
+        .try_for_each(|sentence| layout.print_paragraph("", std::mem::take(&mut style), sentence))
 }
 
-pub(super) fn to_do(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Result<()> {
+/// Prints the "To do" lines of an answer, and the first few unknown facts.
+pub(super) fn print_advice(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Result<()> {
     for (at, step) in answer.to_do.iter().enumerate() {
-        layout.paragraph(if at == 0 { "To do: " } else { "       " }, Style::new().bold(), step)?;
+        layout.print_paragraph(if at == 0 { "To do: " } else { "       " }, Style::new().bold(), step)?;
     }
     answer
         .unknown
         .iter()
         .take(MAX_UNKNOWN_FACTS)
-        .try_for_each(|fact| layout.paragraph("Unknown: ", AnsiColor::Yellow.on_default(), fact))
+        .try_for_each(|fact| layout.print_paragraph("Unknown: ", AnsiColor::Yellow.on_default(), fact))
 }
 
-pub(super) fn table(table: &TableV1, most: usize, layout: &mut Layout<'_>) -> io::Result<()> {
-    let shown = TableV1 { columns: table.columns.clone(), ..TableV1::of(&[], table.rows.clone(), most) };
+pub(super) fn print_table(table: &TableV1, max_rows: usize, layout: &mut Layout<'_>) -> io::Result<()> {
+    let shown = TableV1 { columns: table.columns.clone(), ..TableV1::of(&[], table.rows.clone(), max_rows) };
     if !shown.rows.is_empty() {
-        layout.table(&shown)?;
+        layout.print_table(&shown)?;
     }
     match table.more + shown.more {
         0 => Ok(()),
-        more => writeln!(layout.out, "... and {} (-v)", plural(more, "more row")),
+        more => writeln!(layout.out, "... and {} (-v)", count_with_noun(more, "more row")),
     }
 }
 
-pub(super) fn basis(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_>) -> io::Result<()> {
+pub(super) fn print_footer(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_>) -> io::Result<()> {
     let counts = [
         ("Assumed", answer.assumed.len(), "value"),
         ("Unknown", answer.unknown.len().saturating_sub(MAX_UNKNOWN_FACTS), "more fact"),
@@ -76,38 +77,39 @@ pub(super) fn basis(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_
     let counts: String = counts
         .into_iter()
         .filter(|(_, count, _)| *count > 0)
-        .map(|(label, count, what)| format!(" {label}: {}.", plural(count, what)))
+        .map(|(label, count, noun)| format!(" {label}: {}.", count_with_noun(count, noun)))
         .collect();
     if !sections.is_empty() {
-        layout.paragraph(
+        layout.print_paragraph(
             "",
             Style::new().dimmed(),
             &format!("More: -v, or --show {}", sections.join(",")),
         )?;
     }
-    layout.paragraph("", Style::new().dimmed(), &format!("{}{counts}", answer.basis))
+    layout.print_paragraph("", Style::new().dimmed(), &format!("{}{counts}", answer.basis))
 }
 
-/// Prints the answer with its verdict in front. To fit the size limits, it drops table rows and then
-/// truncates long lines.
-pub(crate) fn brief(answer: &AnswerV1, out: &mut dyn Write) -> io::Result<()> {
+/// Prints an answer in `--format brief`, with its verdict in front. To fit the size limits, it drops table
+/// rows and then truncates long lines.
+pub(crate) fn print_brief(answer: &AnswerV1, out: &mut dyn Write) -> io::Result<()> {
     let mut answer = answer.clone();
     if let Some(verdict) = answer.verdict {
         answer.sentences[0].insert_str(0, &format!("{}: ", verdict.name()));
     }
     let mut rows = answer.table.rows.len();
-    let mut longest = BRIEF_CHARACTERS;
+    let mut longest = MAX_BRIEF_CHARACTERS;
     loop {
         let mut text = Vec::new();
-        let layout = &mut Layout::plain(&mut text);
-        sentences(&answer, layout)?;
-        table(&answer.table, rows, layout)?;
-        to_do(&answer, layout)?;
-        basis(&answer, &[], layout)?;
+        let layout = &mut Layout::without_wrapping(&mut text);
+        print_sentences(&answer, layout)?;
+        print_table(&answer.table, rows, layout)?;
+        print_advice(&answer, layout)?;
+        print_footer(&answer, &[], layout)?;
         let text = String::from_utf8_lossy(&text);
         let lines: Vec<&str> = text.lines().collect();
-        let short: String = lines.iter().take(BRIEF_LINES).map(|line| cut(line, longest) + "\n").collect();
-        match (lines.len() <= BRIEF_LINES, short.chars().count() <= BRIEF_CHARACTERS, rows) {
+        let short: String =
+            lines.iter().take(MAX_BRIEF_LINES).map(|line| truncate_chars(line, longest) + "\n").collect();
+        match (lines.len() <= MAX_BRIEF_LINES, short.chars().count() <= MAX_BRIEF_CHARACTERS, rows) {
             (true, true, _) | (false, true, 0) => return out.write_all(short.as_bytes()),
             (.., 0) => longest -= longest / 4,
             _ => rows -= 1,

@@ -1,56 +1,60 @@
-//! Chains of calls as text. Commands are never wrapped, so that they can be pasted.
+//! Renders chains of calls between services as text. Commands are never wrapped, so that they can be pasted.
 
 use std::io::{self, Write};
 
 use callboard_sim::call_chain::ChainVerdict;
 use clap::builder::styling::Style;
 
-use super::in_brackets;
+use super::format_rule_ids;
 use super::layout::Layout;
-use crate::answer::chains::{fix_in_full, hop_table, placement, summary, worst_first};
+use crate::answer::chains::{chain_summary, describe_fix, describe_placement, hop_table, rank_worst_first};
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
-use crate::json::chains::wording::path;
+use crate::json::chains::wording::format_chain_path;
 use crate::text::printable;
 
 const INDENT: &str = "       ";
 
-/// The answer, with the hops, the message and the assumptions of the worst chain.
-pub(crate) fn text(
+/// Prints the answer of `hop`, with the hops, the error message and the assumptions of the worst call chain.
+pub(crate) fn print_answer(
     answer: &AnswerV1,
     chains: &[ChainV1],
     sections: &[&str],
     layout: &mut Layout<'_>,
 ) -> io::Result<()> {
-    let ranked = worst_first(chains);
-    super::answer::sentences(answer, layout)?;
-    steps("To do: ", &answer.to_do, ranked.first().copied(), layout)?;
-    super::answer::to_do(&AnswerV1 { unknown: answer.unknown.clone(), ..AnswerV1::default() }, layout)?;
+    let ranked = rank_worst_first(chains);
+    super::answer::print_sentences(answer, layout)?;
+    print_fix_steps("To do: ", &answer.to_do, ranked.first().copied(), layout)?;
+    super::answer::print_advice(
+        &AnswerV1 { unknown: answer.unknown.clone(), ..AnswerV1::default() },
+        layout,
+    )?;
     if let Some(worst) = ranked.first() {
         if ranked.len() > 1 && !worst.causes.is_empty() {
             writeln!(layout.out)?;
-            layout.table(&hop_table(worst))?;
+            layout.print_table(&hop_table(worst))?;
         }
         writeln!(layout.out)?;
-        super::answer::table(&answer.table, answer.table.rows.len(), layout)?;
+        super::answer::print_table(&answer.table, answer.table.rows.len(), layout)?;
         writeln!(layout.out)?;
-        message_and_assumptions(
+        print_message_and_assumptions(
             worst,
             if worst.causes.is_empty() { &answer.assumed } else { &worst.assumed },
             layout,
         )?;
     }
-    super::answer::basis(&AnswerV1 { assumed: Vec::new(), ..answer.clone() }, sections, layout)
+    super::answer::print_footer(&AnswerV1 { assumed: Vec::new(), ..answer.clone() }, sections, layout)
 }
 
-/// The sections `chains`, `fixes` and `exchanges`.
-pub(crate) fn section(chains: &[ChainV1], name: &str, out: &mut dyn Write) -> io::Result<()> {
-    let layout = &mut Layout::plain(out);
+/// Prints the `--show` section `chains`, `fixes` or `exchanges` for each call chain. Other names print
+/// nothing.
+pub(crate) fn print_section(chains: &[ChainV1], name: &str, out: &mut dyn Write) -> io::Result<()> {
+    let layout = &mut Layout::without_wrapping(out);
     for chain in chains {
         match name {
-            "chains" => details(chain, layout)?,
-            "fixes" if !chain.fixes.is_empty() => fixes(chain, layout)?,
-            "exchanges" => exchanges(chain, layout.out)?,
+            "chains" => print_chain_details(chain, layout)?,
+            "fixes" if !chain.fixes.is_empty() => print_fixes(chain, layout)?,
+            "exchanges" => print_exchanges(chain, layout.out)?,
             _ => continue,
         }
         writeln!(layout.out)?;
@@ -58,32 +62,36 @@ pub(crate) fn section(chains: &[ChainV1], name: &str, out: &mut dyn Write) -> io
     Ok(())
 }
 
-fn title(chain: &ChainV1) -> String {
-    let placement = placement(chain).map(|placement| format!(", with {placement}"));
-    path(chain.path.iter().map(String::as_str)) + &placement.unwrap_or_default()
+fn format_chain_title(chain: &ChainV1) -> String {
+    let placement = describe_placement(chain).map(|placement| format!(", with {placement}"));
+    format_chain_path(chain.path.iter().map(String::as_str)) + &placement.unwrap_or_default()
 }
 
-fn details(chain: &ChainV1, layout: &mut Layout<'_>) -> io::Result<()> {
-    for sentence in [&summary(chain)].into_iter().chain(&chain.causes) {
-        layout.paragraph("", Style::new(), sentence)?;
+fn print_chain_details(chain: &ChainV1, layout: &mut Layout<'_>) -> io::Result<()> {
+    for sentence in [&chain_summary(chain)].into_iter().chain(&chain.causes) {
+        layout.print_paragraph("", Style::new(), sentence)?;
     }
-    layout.table(&hop_table(chain))?;
-    message_and_assumptions(chain, &chain.assumed, layout)
+    layout.print_table(&hop_table(chain))?;
+    print_message_and_assumptions(chain, &chain.assumed, layout)
 }
 
-fn fixes(chain: &ChainV1, layout: &mut Layout<'_>) -> io::Result<()> {
-    layout.paragraph("", Style::new(), &format!("Fixes for {}, the safest first", title(chain)))?;
+fn print_fixes(chain: &ChainV1, layout: &mut Layout<'_>) -> io::Result<()> {
+    layout.print_paragraph(
+        "",
+        Style::new(),
+        &format!("Fixes for {}, the safest first", format_chain_title(chain)),
+    )?;
     for (number, fix) in (1..).zip(&chain.fixes) {
         let label = format!("{:<1$}", format!("Fix {number}:"), INDENT.len());
-        steps(&label, &fix_in_full(chain, fix), Some(chain), layout)?;
+        print_fix_steps(&label, &describe_fix(chain, fix), Some(chain), layout)?;
     }
     Ok(())
 }
 
-fn exchanges(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "Exchanges of {}", title(chain))?;
+fn print_exchanges(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "Exchanges of {}", format_chain_title(chain))?;
     for (number, hop) in (1..).zip(&chain.hops) {
-        let line = format!("hop {number}: {} to {}{}", hop.from, hop.to, in_brackets(&hop.rules));
+        let line = format!("hop {number}: {} to {}{}", hop.from, hop.to, format_rule_ids(&hop.rules));
         writeln!(out, "  {}", printable(&line))?;
         for step in &hop.steps {
             let result = step.error.as_deref().unwrap_or("ok");
@@ -95,29 +103,38 @@ fn exchanges(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn steps(label: &str, lines: &[String], chain: Option<&ChainV1>, layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_fix_steps(
+    label: &str,
+    lines: &[String],
+    chain: Option<&ChainV1>,
+    layout: &mut Layout<'_>,
+) -> io::Result<()> {
     let fixes = || chain.iter().flat_map(|chain| &chain.fixes);
     for (at, line) in lines.iter().enumerate() {
         if fixes().flat_map(|fix| &fix.steps).any(|step| step.commands.contains(line)) {
             writeln!(layout.out, "{INDENT}  {}", printable(line))?;
         } else {
-            layout.paragraph(if at == 0 { label } else { INDENT }, Style::new().bold(), line)?;
+            layout.print_paragraph(if at == 0 { label } else { INDENT }, Style::new().bold(), line)?;
         }
     }
     Ok(())
 }
 
-fn message_and_assumptions(chain: &ChainV1, assumed: &[String], layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_message_and_assumptions(
+    chain: &ChainV1,
+    assumed: &[String],
+    layout: &mut Layout<'_>,
+) -> io::Result<()> {
     const MAX_ASSUMED: usize = 8;
     if let Some(message) = &chain.message {
         let is_conditional = chain.arrival == ChainVerdict::AsService;
         let label = if is_conditional { "If it has no access: " } else { "You would see: " };
-        layout.paragraph(label, Style::new().bold(), message)?;
+        layout.print_paragraph(label, Style::new().bold(), message)?;
     }
     if assumed.is_empty() {
         return Ok(());
     }
     let (shown, rest) = assumed.split_at(assumed.len().min(MAX_ASSUMED));
     let more = if rest.is_empty() { String::new() } else { format!("; and {} more", rest.len()) };
-    layout.paragraph("Assumed: ", Style::new().bold(), &format!("{}{more}.", shown.join("; ")))
+    layout.print_paragraph("Assumed: ", Style::new().bold(), &format!("{}{more}.", shown.join("; ")))
 }

@@ -5,23 +5,23 @@ use std::io::{self, Write};
 use callboard_sim::model::time::Millis;
 
 use crate::json::comparison::{CellV1, ComparisonV1, InputV1, PartV1, ValueV1};
-use crate::text::phrases::duration;
+use crate::text::phrases::display_duration;
 use crate::text::printable;
 
 /// Maximum number of measurements printed per run. The rest are only in the JSON.
-const MAX_PARTS: usize = 16;
+const MAX_MEASUREMENTS: usize = 16;
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["measurements", "limits"];
 
-/// Prints all sections of a comparison.
+/// Prints all detailed sections of `callboard compare`.
 pub fn render(table: &ComparisonV1, out: &mut dyn Write) -> io::Result<()> {
-    super::sections(SECTIONS, &|name, out| section(table, name, out), out)
+    super::print_sections(SECTIONS, &|name, out| print_section(table, name, out), out)
 }
 
-pub(crate) fn section(table: &ComparisonV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(table: &ComparisonV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
     if name == "limits" {
-        return super::not_simulated(&table.not_modelled, out);
+        return super::print_not_simulated(&table.not_modelled, out);
     }
     for (column, estate) in table.estates.named() {
         let (name, path) = (printable(&estate.name), printable(&estate.path));
@@ -46,15 +46,15 @@ pub(crate) fn section(table: &ComparisonV1, name: &str, out: &mut dyn Write) -> 
 }
 
 fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "  {column:<10}  {}: {}", headline(cell), printable(&cell.detail))?;
+    writeln!(out, "  {column:<10}  {}: {}", format_cell_value(cell), printable(&cell.detail))?;
     let mut printed = vec![cell.detail.as_str()];
     for parts in cell.parts.chunk_by(|one, next| one.when == next.when) {
         let when = &parts[0].when;
         let parts: Vec<String> = parts
             .chunk_by(|one, next| one.what == next.what)
-            .take(MAX_PARTS)
+            .take(MAX_MEASUREMENTS)
             .map(|parts| format_measurement(parts, &mut printed))
-            .chain((parts.len() > MAX_PARTS).then(|| "more with `--format json`".to_owned()))
+            .chain((parts.len() > MAX_MEASUREMENTS).then(|| "more with `--format json`".to_owned()))
             .collect();
         writeln!(out, "              {}: {}", printable(when), printable(&parts.join("; ")))?;
     }
@@ -84,19 +84,19 @@ fn format_input(input: &InputV1) -> String {
     format!("{} = {}{assumed}", input.name, input.value)
 }
 
-/// Formats a cell's value, and marks it if it depends on assumed inputs.
-fn headline(cell: &CellV1) -> String {
+/// Formats the value of a comparison cell, and marks it if it depends on assumed inputs.
+fn format_cell_value(cell: &CellV1) -> String {
     let assumed = if cell.assumed { " (assumed)" } else { "" };
     format!("{}{assumed}", format_value(&cell.value, None, cell.unit))
 }
 
-/// Formats a value: a time as a duration, another number with its unit, and a keyword unchanged.
-fn format_value(value: &ValueV1, of: Option<u64>, unit: &str) -> String {
+/// Formats a measured value: a time as a duration, another number with its unit, and a keyword unchanged.
+fn format_value(value: &ValueV1, total: Option<u64>, unit: &str) -> String {
     match value {
-        ValueV1::Number(number) if unit == "ms" => duration(Millis(*number)),
+        ValueV1::Number(number) if unit == "ms" => display_duration(Millis(*number)),
         ValueV1::Number(number) => {
-            let of = of.map_or(String::new(), |of| format!("of {of} "));
-            format!("{number} {of}{unit}")
+            let total = total.map_or(String::new(), |total| format!("of {total} "));
+            format!("{number} {total}{unit}")
         }
         ValueV1::Word(word) => word.clone(),
     }

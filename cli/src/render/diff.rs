@@ -7,10 +7,11 @@ use callboard_sim::model::time::Millis;
 use crate::answer::diff::describe_setting;
 use crate::answer::wording::spell_out_states;
 use crate::json::diff::{ChangeV1, DiffV1, DifferenceV1, OutageChangeV1};
-use crate::text::phrases::duration;
-use crate::text::{plural, printable};
+use crate::text::phrases::display_duration;
+use crate::text::{count_with_noun, printable};
 
-/// Prints the items that only one input has, every difference, and the number of equal cases.
+/// Prints the details of `callboard diff`: the items that only one input has, every difference, and the
+/// number of equal cases.
 pub fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "a  {}\nb  {}", printable(&answer.a), printable(&answer.b))?;
     for (side, names) in [("a", &answer.only_in_a), ("b", &answer.only_in_b)] {
@@ -19,12 +20,12 @@ pub fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
         }
     }
     answer.differences.iter().try_for_each(|difference| print_difference(answer.kind, difference, out))?;
-    let what = if answer.kind == "estates" { "case" } else { "run" };
-    writeln!(out, "\nno difference in {} of {}", answer.same, plural(answer.compared, what))
+    let noun = if answer.kind == "estates" { "case" } else { "run" };
+    writeln!(out, "\nno difference in {} of {}", answer.same, count_with_noun(answer.compared, noun))
 }
 
-/// Prints every setting that differs.
-pub(crate) fn settings(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
+/// Prints every setting in which two estates differ.
+pub(crate) fn print_changed_settings(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
     answer
         .settings
         .iter()
@@ -52,11 +53,11 @@ fn print_difference(kind: &str, difference: &DifferenceV1, out: &mut dyn Write) 
     Ok(())
 }
 
-fn print_changes(what: &str, changes: &[ChangeV1], out: &mut dyn Write) -> io::Result<()> {
+fn print_changes(label: &str, changes: &[ChangeV1], out: &mut dyn Write) -> io::Result<()> {
     changes.iter().try_for_each(|ChangeV1 { object, a, b }| {
         writeln!(
             out,
-            "  {what:14}  {} {} -> {}",
+            "  {label:14}  {} {} -> {}",
             printable(object),
             spell_out_states(&printable(a)),
             spell_out_states(&printable(b))
@@ -65,5 +66,5 @@ fn print_changes(what: &str, changes: &[ChangeV1], out: &mut dyn Write) -> io::R
 }
 
 fn format_outage(ms: Option<u64>) -> String {
-    ms.map_or("to the end".to_owned(), |ms| duration(Millis(ms)))
+    ms.map_or("to the end".to_owned(), |ms| display_duration(Millis(ms)))
 }

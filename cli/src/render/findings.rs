@@ -9,23 +9,23 @@ use callboard_validator::source::{Place, Source};
 use clap::builder::styling::{AnsiColor, Style};
 
 use super::layout::Layout;
-use crate::answer::findings::{self as short, ListedFinding, label, sorted_findings};
+use crate::answer::findings::{self as short, ListedFinding, severity_label, sorted_findings};
 use crate::io::Io;
 use crate::text::printable;
-use crate::text::{is_hidden, without_commands};
+use crate::text::{escape_build_commands, is_unprintable};
 
 /// Maximum length of a source line in a snippet. For longer lines only the position is printed.
-const MAX_SNIPPET_LINE: usize = 2000;
+const MAX_SNIPPET_LINE_BYTES: usize = 2000;
 const DIAGNOSTIC_WIDTH: usize = 140;
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["sources", "skipped"];
 
-/// Prints the totals, then each finding with its fix, the worst first.
+/// Prints the result of validation: the totals, then each finding with its fix, the most severe first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    let (answer, layout) = (short::of(names, reports), &mut Layout::of(io));
-    super::answer::sentences(&answer, layout)?;
-    for (number, ListedFinding { place, finding, more }) in
+    let (answer, layout) = (short::validation_answer(names, reports), &mut Layout::for_output(io));
+    super::answer::print_sentences(&answer, layout)?;
+    for (number, ListedFinding { place, finding, omitted_summary: more }) in
         short::listed_findings(reports).into_iter().enumerate()
     {
         let color = match finding.severity {
@@ -36,31 +36,37 @@ pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Resu
         if number == 0 {
             writeln!(layout.out)?;
         }
-        layout.paragraph(
-            &format!("{:7} {:8} ", label(finding.severity), finding.code),
+        layout.print_paragraph(
+            &format!("{:7} {:8} ", severity_label(finding.severity), finding.code),
             color.on_default().bold(),
             &format!("{place}: {}", finding.message),
         )?;
         for (label, text) in [("fix", &finding.help), ("accepted", &finding.acknowledged), ("also", &more)] {
-            text.iter()
-                .try_for_each(|text| layout.paragraph(&format!("{:7} {label:8} ", ""), Style::new(), text))?;
+            text.iter().try_for_each(|text| {
+                layout.print_paragraph(&format!("{:7} {label:8} ", ""), Style::new(), text)
+            })?;
         }
     }
     writeln!(layout.out)?;
-    super::answer::to_do(&answer, layout)?;
-    super::answer::basis(&answer, &[], layout)
+    super::answer::print_advice(&answer, layout)?;
+    super::answer::print_footer(&answer, &[], layout)
 }
 
-pub(crate) fn section(reports: &[Report], colour: bool, name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(
+    reports: &[Report],
+    colour: bool,
+    name: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     match name {
-        "skipped" => reports.iter().try_for_each(|report| not_checked(report, out)),
+        "skipped" => reports.iter().try_for_each(|report| print_skipped_checks(report, out)),
         _ => sorted_findings(reports)
             .into_iter()
             .try_for_each(|(_, finding, report)| print_diagnostic(finding, report, colour, out)),
     }
 }
 
-fn not_checked(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+fn print_skipped_checks(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     if report.not_checked.is_empty() {
         return Ok(());
     }
@@ -82,20 +88,20 @@ pub fn diagnostics(report: &Report, from: Severity, colour: bool, out: &mut dyn 
 
 fn print_diagnostic(finding: &Finding, report: &Report, colour: bool, out: &mut dyn Write) -> io::Result<()> {
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() }.term_width(DIAGNOSTIC_WIDTH);
-    writeln!(out, "{}\n", without_commands(&renderer.render(&diagnostic_groups(finding, report))))
+    writeln!(out, "{}\n", escape_build_commands(&renderer.render(&build_diagnostic(finding, report))))
 }
 
-fn diagnostic_groups<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'a>> {
+fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'a>> {
     let level = match finding.severity {
         Severity::Error => Level::ERROR,
         Severity::Warning => Level::WARNING,
         Severity::Info => Level::INFO,
     };
     let mut group = Group::with_title(level.primary_title(printable(&finding.message)).id(finding.code));
-    let places = snippet_places(finding);
+    let places = snippet_locations(finding);
     for place in places.iter().copied() {
         let source = report.sources.get(place.source);
-        group = match snippet_at(source, finding, &places, place) {
+        group = match build_snippet(source, finding, &places, place) {
             Some(snippet) => group.element(snippet),
             None => group.element(position_without_snippet(source, place)),
         };
@@ -103,30 +109,30 @@ fn diagnostic_groups<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<
     if let Some(help) = &finding.help {
         group = group.element(Level::HELP.message(printable(help)));
     }
-    let trust = format!(
+    let source_note = format!(
         "{}: {}; `callboard explain {}`",
         finding.grade.name(),
         finding.sources.join(", "),
         finding.code
     );
-    vec![group.element(Level::NOTE.message(trust))]
+    vec![group.element(Level::NOTE.message(source_note))]
 }
 
 /// Maximum distance in bytes between two locations that share a snippet.
 const MAX_SNIPPET_DISTANCE: usize = 16 * 1024;
 
-/// Returns one location per snippet. Nearby locations are merged into the same snippet.
-fn snippet_places(finding: &Finding) -> Vec<Place> {
+/// Returns one source location for each snippet of a finding. Nearby locations share a snippet.
+fn snippet_locations(finding: &Finding) -> Vec<Place> {
     let mut places: Vec<Place> = finding.place.into_iter().collect();
     for (place, _) in &finding.related {
-        if !places.iter().any(|known| share_a_snippet(*known, *place)) {
+        if !places.iter().any(|known| is_in_same_snippet(*known, *place)) {
             places.push(*place);
         }
     }
     places
 }
 
-fn share_a_snippet(one: Place, other: Place) -> bool {
+fn is_in_same_snippet(one: Place, other: Place) -> bool {
     let apart = one.start.abs_diff(other.start).max(one.end.abs_diff(other.end));
     one.source == other.source && apart as usize <= MAX_SNIPPET_DISTANCE
 }
@@ -136,35 +142,35 @@ fn position_without_snippet<'a>(source: &'a Source, place: Place) -> Origin<'a> 
     Origin::path(printable(&source.name)).line(position.line).char_column(position.column)
 }
 
-/// Builds the annotated snippet around `place`; `None` if its lines are empty or too long.
-fn snippet_at<'a>(
+/// Builds the annotated source snippet around `place`; `None` if its lines are empty or too long.
+fn build_snippet<'a>(
     source: &'a Source,
     finding: &'a Finding,
     places: &[Place],
     place: Place,
 ) -> Option<Snippet<'a, Annotation<'a>>> {
-    let primary = finding.place.filter(|primary| share_a_snippet(place, *primary));
+    let primary = finding.place.filter(|primary| is_in_same_snippet(place, *primary));
     let is_here =
-        |related: &Place| places.iter().find(|known| share_a_snippet(**known, *related)) == Some(&place);
+        |related: &Place| places.iter().find(|known| is_in_same_snippet(**known, *related)) == Some(&place);
     let related: Vec<&(Place, String)> =
         finding.related.iter().filter(|(related, _)| is_here(related)).collect();
     let spans: Vec<Range<usize>> =
         primary.iter().copied().chain(related.iter().map(|(place, _)| *place)).map(Place::span).collect();
-    let whole = lines_around(
+    let whole = expand_to_whole_lines(
         &source.text,
         spans.iter().map(|span| span.start).min()?,
         spans.iter().map(|span| span.end).max()?,
     );
     let text = source.text.get(whole.clone())?;
-    if text.trim().is_empty() || text.lines().any(|line| line.len() > MAX_SNIPPET_LINE) {
+    if text.trim().is_empty() || text.lines().any(|line| line.len() > MAX_SNIPPET_LINE_BYTES) {
         return None;
     }
-    let drawn = sanitize(text);
+    let drawn = sanitize_snippet(text);
     let drawn = drawn.trim_end_matches('\r');
-    let within = |span: Range<usize>| {
+    let to_snippet_span = |span: Range<usize>| {
         let byte = |byte: usize| {
             let before = text.get(..byte.clamp(whole.start, whole.end) - whole.start).unwrap_or(text);
-            sanitize(before).len().min(drawn.len())
+            sanitize_snippet(before).len().min(drawn.len())
         };
         let (start, end) = (byte(span.start), byte(span.end));
         start..end.max(start)
@@ -173,23 +179,23 @@ fn snippet_at<'a>(
     let mut snippet =
         Snippet::source(drawn.to_owned()).line_start(first_line).path(printable(&source.name)).fold(true);
     if let Some(primary) = primary {
-        snippet = snippet.annotation(AnnotationKind::Primary.span(within(primary.span())));
+        snippet = snippet.annotation(AnnotationKind::Primary.span(to_snippet_span(primary.span())));
     }
     for (place, label) in related {
-        snippet =
-            snippet.annotation(AnnotationKind::Context.span(within(place.span())).label(printable(label)));
+        snippet = snippet
+            .annotation(AnnotationKind::Context.span(to_snippet_span(place.span())).label(printable(label)));
     }
     Some(snippet)
 }
 
 /// Prepares source text for a snippet: normalizes line endings, and replaces the invisible characters that
 /// the renderer would print.
-fn sanitize(text: &str) -> String {
-    let commands = |c: char| !c.is_ascii() && is_hidden(c);
-    text.replace("\r\n", "\n").replace(commands, "\u{fffd}")
+fn sanitize_snippet(text: &str) -> String {
+    let is_invisible = |c: char| !c.is_ascii() && is_unprintable(c);
+    text.replace("\r\n", "\n").replace(is_invisible, "\u{fffd}")
 }
 
-fn lines_around(text: &str, start: usize, end: usize) -> Range<usize> {
+fn expand_to_whole_lines(text: &str, start: usize, end: usize) -> Range<usize> {
     let start = start.min(text.len());
     let end = end.clamp(start, text.len());
     let before = text.get(..start).and_then(|before| before.rfind('\n')).map_or(0, |newline| newline + 1);

@@ -1,52 +1,56 @@
-//! Who can open which package store from where. Owner nodes for which the same happens are shown together.
+//! Renders the detailed sections of `hop`: which client can open which SSIS package store. Role placements
+//! with the same result are shown together.
 
 use std::io::{self, Write};
 
-use crate::answer::wording::yes_or_no;
-use crate::json::hops::{CellV1, ConditionsV1, HopV1, HopsV1, RemedyV1, StepV1};
+use crate::answer::wording::format_access_verdict;
+use crate::json::hops::{ConditionVerdictV1, ConditionsV1, HopV1, HopsV1, RemedyV1, StepV1};
 use crate::text::printable;
 
-/// What `--show` can name.
+/// The section names that `hop --show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["chains", "fixes", "exchanges", "conditions", "dcom", "limits"];
 
-/// The sections that have content without chains of calls, and those that have content without SSIS.
+/// The `--show` sections that have content for an estate without call chains.
 pub(crate) const SSIS_SECTIONS: &[&str] = SECTIONS.split_at(2).1;
+/// The `--show` sections that have content for an estate without SSIS.
 pub(crate) const CHAIN_SECTIONS: &[&str] = SECTIONS.split_at(3).0;
 
-const NOT_SIMULATED: &str =
+const NOT_SIMULATED_NOTE: &str =
     "not simulated: forest trusts (delegation:D-09), Kerberos ticket lifetimes (delegation:D-66)";
 
-/// Every section.
+/// Prints all detailed sections of `callboard hop`.
 pub fn render(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
-    super::sections(SECTIONS, &|name, out| section(hops, name, out), out)
+    super::print_sections(SECTIONS, &|name, out| print_section(hops, name, out), out)
 }
 
-pub(crate) fn section(hops: &HopsV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
-    super::chains::section(&hops.chains, name, out)?;
+pub(crate) fn print_section(hops: &HopsV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    super::chains::print_section(&hops.chains, name, out)?;
     match name {
         "chains" | "fixes" => Ok(()),
-        "limits" if hops.hops.is_empty() => writeln!(out, "{NOT_SIMULATED}"),
-        "exchanges" => folded(&hops.hops)
-            .chunk_by(|(one, _), (other, _)| is_one_way(one, other))
-            .try_for_each(|way| render_way(way, hops.mode, out)),
-        "conditions" => hops.conditions.iter().try_for_each(|conditions| render_conditions(conditions, out)),
-        "dcom" => dcom(hops, out),
-        _ => limits(hops, out),
+        "limits" if hops.hops.is_empty() => writeln!(out, "{NOT_SIMULATED_NOTE}"),
+        "exchanges" => merge_equal_hops(&hops.hops)
+            .chunk_by(|(one, _), (other, _)| has_same_client_and_store(one, other))
+            .try_for_each(|results| print_store_access(results, hops.mode, out)),
+        "conditions" => {
+            hops.conditions.iter().try_for_each(|conditions| print_double_hop_conditions(conditions, out))
+        }
+        "dcom" => print_dcom_access(hops, out),
+        _ => print_limits(hops, out),
     }
 }
 
-fn dcom(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_dcom_access(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
     if !hops.dcom.is_empty() {
         writeln!(out, "remote DCOM access, by node:")?;
     }
-    for door in &hops.dcom {
-        let (node, client, user) = (printable(&door.node), printable(&door.client), printable(&door.user));
-        writeln!(out, "  {node}: {client} ({user}) {}", door.access)?;
+    for entry in &hops.dcom {
+        let (node, client, user) = (printable(&entry.node), printable(&entry.client), printable(&entry.user));
+        writeln!(out, "  {node}: {client} ({user}) {}", entry.access)?;
     }
     Ok(())
 }
 
-fn limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
     if !hops.assumed.is_empty() {
         writeln!(out, "assumed about the domain, because the estate does not state it:")?;
     }
@@ -57,36 +61,37 @@ fn limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
         out,
         "assumed about the programs: Management Studio lets the service delegate, and the service uses that; neither is documented (delegation:D-75)"
     )?;
-    writeln!(out, "{NOT_SIMULATED}")
+    writeln!(out, "{NOT_SIMULATED_NOTE}")
 }
 
-fn is_one_way(one: &HopV1, other: &HopV1) -> bool {
+fn has_same_client_and_store(one: &HopV1, other: &HopV1) -> bool {
     (&one.client, &one.target) == (&other.client, &other.target)
 }
 
-/// One client computer to one store: what happens with each owner node, then what would change it.
-fn render_way(way: &[(HopV1, Vec<&str>)], mode: &str, out: &mut dyn Write) -> io::Result<()> {
-    let Some((first, _)) = way.first() else { return Ok(()) };
+/// Prints one client's access to one package store: the result for each placement of the roles, then the
+/// fixes.
+fn print_store_access(results: &[(HopV1, Vec<&str>)], mode: &str, out: &mut dyn Write) -> io::Result<()> {
+    let Some((first, _)) = results.first() else { return Ok(()) };
     let (client, user, computer) =
         (printable(&first.client), printable(&first.user), printable(&first.computer));
     writeln!(out, "{client} ({user} at {computer}) to {}", printable(&first.target))?;
-    for (hop, placements) in way {
+    for (hop, placements) in results {
         for placement in placements {
             writeln!(out, "  {}", printable(placement))?;
         }
-        render_hop(hop, mode, out)?;
+        print_hop(hop, mode, out)?;
     }
-    let all = |of: fn(&HopV1) -> &Vec<RemedyV1>| {
+    let all = |remedies_of: fn(&HopV1) -> &Vec<RemedyV1>| {
         let mut all: Vec<&RemedyV1> = Vec::new();
-        for remedy in way.iter().flat_map(|(hop, _)| of(hop)) {
+        for remedy in results.iter().flat_map(|(hop, _)| remedies_of(hop)) {
             if !all.iter().any(|known| known.change == remedy.change) {
                 all.push(remedy);
             }
         }
         all
     };
-    render_remedies("  to allow it, do one of these:", &all(|hop| &hop.remedies), out)?;
-    render_remedies(
+    print_remedies("  to allow it, do one of these:", &all(|hop| &hop.remedies), out)?;
+    print_remedies(
         "  Kerberos settings that would work, but that Microsoft does not support for SSIS:",
         &all(|hop| &hop.kdc_only),
         out,
@@ -94,10 +99,15 @@ fn render_way(way: &[(HopV1, Vec<&str>)], mode: &str, out: &mut dyn Write) -> io
     writeln!(out)
 }
 
-fn render_conditions(conditions: &ConditionsV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_double_hop_conditions(conditions: &ConditionsV1, out: &mut dyn Write) -> io::Result<()> {
     let verdict = |separate: bool, third_computer: bool| {
-        let is_it = |cell: &&CellV1| (cell.separate, cell.third_computer) == (separate, third_computer);
-        conditions.cells.iter().find(is_it).map_or("unknown".to_owned(), |cell| yes_or_no(cell.verdict))
+        let is_wanted =
+            |cell: &&ConditionVerdictV1| (cell.separate, cell.third_computer) == (separate, third_computer);
+        conditions
+            .cells
+            .iter()
+            .find(is_wanted)
+            .map_or("unknown".to_owned(), |cell| format_access_verdict(cell.verdict))
     };
     writeln!(
         out,
@@ -111,23 +121,24 @@ fn render_conditions(conditions: &ConditionsV1, out: &mut dyn Write) -> io::Resu
     Ok(())
 }
 
-/// Ways that differ in nothing but the places of the groups, with the places.
-fn folded(hops: &[HopV1]) -> Vec<(HopV1, Vec<&str>)> {
-    let mut folded: Vec<(HopV1, Vec<&str>)> = Vec::new();
+/// Merges the results that differ only in the nodes that own the roles, and returns each with its placements.
+fn merge_equal_hops(hops: &[HopV1]) -> Vec<(HopV1, Vec<&str>)> {
+    let mut merged: Vec<(HopV1, Vec<&str>)> = Vec::new();
     for hop in hops {
-        let anywhere = HopV1 { placement: String::new(), ..hop.clone() };
-        let mut alike = folded.iter_mut().rev().take_while(|(known, _)| is_one_way(known, hop));
-        match alike.find(|(known, _)| *known == anywhere) {
+        let without_placement = HopV1 { placement: String::new(), ..hop.clone() };
+        let mut same_route =
+            merged.iter_mut().rev().take_while(|(known, _)| has_same_client_and_store(known, hop));
+        match same_route.find(|(known, _)| *known == without_placement) {
             Some((_, places)) => places.push(&hop.placement),
-            None => folded.push((anywhere, vec![&hop.placement])),
+            None => merged.push((without_placement, vec![&hop.placement])),
         }
     }
-    folded
+    merged
 }
 
-fn render_hop(hop: &HopV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
+fn print_hop(hop: &HopV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
     let rules = if hop.rules.is_empty() { String::new() } else { format!(" ({})", hop.rules.join(", ")) };
-    writeln!(out, "    Microsoft's rule: {}; {}{rules}", yes_or_no(hop.verdict), hop.detail)?;
+    writeln!(out, "    Microsoft's rule: {}; {}{rules}", format_access_verdict(hop.verdict), hop.detail)?;
     if let Some(kdc) = &hop.kdc {
         writeln!(out, "    credentials (KDC: {mode}): {}", printable(kdc))?;
     }
@@ -138,7 +149,7 @@ fn render_hop(hop: &HopV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "    token path: {}", printable(path))?;
     }
     for (number, step) in hop.steps.iter().enumerate() {
-        render_step(number + 1, step, out)?;
+        print_authentication_step(number + 1, step, out)?;
     }
     for seen in &hop.seen {
         writeln!(out, "    {} would show: {}", seen.at, printable(&seen.text))?;
@@ -146,7 +157,7 @@ fn render_hop(hop: &HopV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn render_step(number: usize, step: &StepV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_authentication_step(number: usize, step: &StepV1, out: &mut dyn Write) -> io::Result<()> {
     let (from, to, acting_as) = (printable(&step.from), printable(&step.to), printable(&step.acting_as));
     let end = match &step.error {
         Some(error) => format!("refused: {}", printable(error)),
@@ -160,7 +171,7 @@ fn render_step(number: usize, step: &StepV1, out: &mut dyn Write) -> io::Result<
     )
 }
 
-fn render_remedies(title: &str, remedies: &[&RemedyV1], out: &mut dyn Write) -> io::Result<()> {
+fn print_remedies(title: &str, remedies: &[&RemedyV1], out: &mut dyn Write) -> io::Result<()> {
     if !remedies.is_empty() {
         writeln!(out, "{title}")?;
     }

@@ -7,7 +7,7 @@ use crate::text::printable;
 
 pub(crate) const SECTIONS: &[&str] = &["files", "findings", "not-understood"];
 
-pub(crate) fn section(result: &ImportV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(result: &ImportV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
     let notes = match name {
         "files" => &result.files,
         "findings" => &result.findings,

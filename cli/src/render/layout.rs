@@ -23,22 +23,22 @@ pub(crate) struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    pub(crate) fn of(io: &'a mut Io<'_>) -> Self {
+    pub(crate) fn for_output(io: &'a mut Io<'_>) -> Self {
         Layout { out: io.out, width: io.width, color: io.colour }
     }
 
-    pub(crate) fn plain(out: &'a mut dyn Write) -> Self {
+    pub(crate) fn without_wrapping(out: &'a mut dyn Write) -> Self {
         Layout { out, width: None, color: false }
     }
 
-    fn style(&self, style: Style) -> Style {
+    fn style_if_colored(&self, style: Style) -> Style {
         if self.color { style } else { Style::new() }
     }
 
     /// Prints a label followed by wrapped text with a hanging indent. The style applies to the label, or to
     /// the text if the label is empty.
-    pub(crate) fn paragraph(&mut self, label: &str, style: Style, text: &str) -> io::Result<()> {
-        let (style, indent) = (self.style(style), label.width());
+    pub(crate) fn print_paragraph(&mut self, label: &str, style: Style, text: &str) -> io::Result<()> {
+        let (style, indent) = (self.style_if_colored(style), label.width());
         for (at, line) in
             wrap_to_width(&printable(text), self.width.map(|width| width.saturating_sub(indent)))
                 .iter()
@@ -53,8 +53,8 @@ impl<'a> Layout<'a> {
         Ok(())
     }
 
-    /// Prints a table. One without headings is a timeline, whose first column is right-aligned.
-    pub(crate) fn table(&mut self, table: &TableV1) -> io::Result<()> {
+    /// Prints a table. A table without headings is a timeline, whose first column is right-aligned.
+    pub(crate) fn print_table(&mut self, table: &TableV1) -> io::Result<()> {
         let is_timeline = table.columns.is_empty();
         let rows = [&table.columns].into_iter().filter(|_| !is_timeline).chain(&table.rows);
         let rows: Vec<Vec<_>> = rows.map(|row| row.iter().map(|cell| printable(cell)).collect()).collect();
@@ -65,13 +65,16 @@ impl<'a> Layout<'a> {
                 })
                 .collect()
         };
-        let widths = self.fit_widths(
+        let widths = self.fit_column_widths(
             widest(str::width),
             &widest(|cell| cell.split(' ').map(str::width).fold(MIN_COLUMN_WIDTH, usize::max)),
         );
         for (number, row) in rows.iter().enumerate() {
-            let style =
-                self.style(if number == 0 && !is_timeline { Style::new().dimmed() } else { Style::new() });
+            let style = self.style_if_colored(if number == 0 && !is_timeline {
+                Style::new().dimmed()
+            } else {
+                Style::new()
+            });
             let cells: Vec<Vec<String>> =
                 row.iter().zip(&widths).map(|(cell, width)| wrap_to_width(cell, Some(*width))).collect();
             for at in 0..cells.iter().map(Vec::len).max().unwrap_or_default() {
@@ -90,8 +93,8 @@ impl<'a> Layout<'a> {
         Ok(())
     }
 
-    /// Shrinks the widest columns until the table fits the terminal, but not below `least`.
-    fn fit_widths(&self, mut widths: Vec<usize>, least: &[usize]) -> Vec<usize> {
+    /// Shrinks the widest columns until the table fits the terminal, but not below `min_widths`.
+    fn fit_column_widths(&self, mut widths: Vec<usize>, min_widths: &[usize]) -> Vec<usize> {
         let total = widths
             .iter()
             .map(|width| width + COLUMN_GAP.len())
@@ -99,7 +102,7 @@ impl<'a> Layout<'a> {
             .saturating_sub(COLUMN_GAP.len());
         for _ in self.width.unwrap_or(total)..total {
             if let Some((widest, _)) =
-                widths.iter_mut().zip(least).filter(|(width, least)| **width > **least).max()
+                widths.iter_mut().zip(min_widths).filter(|(width, min)| **width > **min).max()
             {
                 *widest -= 1;
             }
@@ -129,8 +132,8 @@ mod tests {
         let shown = |width, color| {
             let mut out = Vec::new();
             let mut layout = Layout { out: &mut out, width, color };
-            layout.table(&table).unwrap();
-            layout.paragraph("To do: ", Style::new().bold(), "make another node an owner").unwrap();
+            layout.print_table(&table).unwrap();
+            layout.print_paragraph("To do: ", Style::new().bold(), "make another node an owner").unwrap();
             String::from_utf8(out).unwrap()
         };
         assert_eq!(

@@ -1,23 +1,23 @@
-//! A lesson as text: explanations, questions and answers.
+//! Renders a lesson as text: explanations, questions and answers.
 
 use std::io::{self, Write};
 
 use callboard_validator::lesson::{Lesson, LessonStep, Question};
 
-use crate::analysis::lessons::{Answer, Fact, Situation, cited, letter};
+use crate::analysis::lessons::{Answer, Situation, TimelineEntry, find_citation, letter};
 use crate::library::shipped_name;
 use crate::reference::citations::{self, Citation};
 use crate::text::printable;
 use crate::text::prose::{paragraphs, wrapped};
 
-/// The width of a lesson in a file, and its greatest width on a terminal.
+/// The line width of a lesson in a file or pipe, and its maximum width on a terminal.
 const MAX_WIDTH: usize = 100;
-/// The least width that leaves room for text beside the labels.
+/// Minimum line width of a lesson, which leaves room for text beside the labels.
 const MIN_WIDTH: usize = 40;
-/// The indentation of everything below a heading.
-const MARGIN: usize = 3;
+/// The indentation of the text below a lesson's headings, in columns.
+const INDENT_WIDTH: usize = 3;
 
-/// Lists the lessons, one per line.
+/// Writes the name and title of each lesson on one line, then how to start a lesson.
 pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>, out: &mut dyn Write) -> io::Result<()> {
     for (name, lesson) in lessons {
         writeln!(out, "{name:17} {}", lesson.title)?;
@@ -26,180 +26,193 @@ pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>, out: &mut 
     writeln!(out, "For the lab in a browser: callboard lesson double-hop --format html -o lab.html")
 }
 
-/// Writes the title and the terms.
+/// Writes the beginning of a lesson: its title, introduction and glossary.
 pub fn opening(lesson: &Lesson, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).opening(lesson)
+    LessonWriter::new(out, None).write_introduction(lesson)
 }
 
-/// Writes the heading and the explanation of a step.
+/// Writes the heading and the explanation of one lesson step.
 pub fn step(number: usize, step: &LessonStep, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).step(number, step)
+    LessonWriter::new(out, None).write_step(number, step)
 }
 
-/// Writes a question with its setup and its choices.
-pub fn question(question: &Question, stage: &Situation, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).question(question, stage)
+/// Writes a lesson's question with the cluster setup that it is about, and its choices.
+pub fn question(question: &Question, situation: &Situation, out: &mut dyn Write) -> io::Result<()> {
+    LessonWriter::new(out, None).write_question(question, situation)
 }
 
-/// Writes the simulated answer with its timeline and its reasons.
+/// Writes the simulated answer to a lesson's question, with its timeline and its reasons.
 pub fn answer(question: &Question, answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).answer(question, answer)
+    LessonWriter::new(out, None).write_answer(question, answer)
 }
 
-/// Writes the whole lesson. If `shown`, the answers follow at the end.
-pub fn page(lesson: &Lesson, answers: &[Option<Answer>], shown: bool, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).page(lesson, answers, shown)
+/// Writes a whole lesson. If `with_answers` is true, the answers follow at the end.
+pub fn page(
+    lesson: &Lesson,
+    answers: &[Option<Answer>],
+    with_answers: bool,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    LessonWriter::new(out, None).write_lesson(lesson, answers, with_answers)
 }
 
-/// Writes the parts of a lesson in lines that fit a terminal.
+/// Writes the parts of a lesson, wrapped to the terminal's width.
 pub(crate) struct LessonWriter<'a> {
     pub(crate) out: &'a mut dyn Write,
     width: usize,
 }
 
 impl<'a> LessonWriter<'a> {
-    /// `columns` is the width of the terminal; `None` in a pipe or a file.
+    /// Creates a writer for a terminal that is `columns` wide; `None` stands for a pipe or a file.
     pub(crate) fn new(out: &'a mut dyn Write, columns: Option<usize>) -> Self {
         LessonWriter { out, width: columns.map_or(MAX_WIDTH, |columns| columns.clamp(MIN_WIDTH, MAX_WIDTH)) }
     }
 
-    pub(crate) fn opening(&mut self, lesson: &Lesson) -> io::Result<()> {
+    pub(crate) fn write_introduction(&mut self, lesson: &Lesson) -> io::Result<()> {
         writeln!(self.out, "{}\n{}\n", lesson.title, "=".repeat(lesson.title.chars().count()))?;
-        self.paragraph(&lesson.about)?;
+        self.write_paragraph(&lesson.about)?;
         writeln!(self.out, "\nTerms")?;
         let column = lesson.terms.iter().map(|(name, _)| name.chars().count()).max().unwrap_or_default() + 2;
-        lesson.terms.iter().try_for_each(|(name, says)| self.hanging(&format!("{name:column$}"), says))
+        lesson
+            .terms
+            .iter()
+            .try_for_each(|(name, definition)| self.write_labeled(&format!("{name:column$}"), definition))
     }
 
-    pub(crate) fn step(&mut self, number: usize, step: &LessonStep) -> io::Result<()> {
+    pub(crate) fn write_step(&mut self, number: usize, step: &LessonStep) -> io::Result<()> {
         writeln!(self.out)?;
-        self.paragraph(&format!("{number}. {}", step.heading))?;
+        self.write_paragraph(&format!("{number}. {}", step.heading))?;
         if !step.text.is_empty() {
             writeln!(self.out)?;
         }
-        for line in paragraphs(&step.text, self.width - MARGIN) {
-            let margin = if line.is_empty() { 0 } else { MARGIN };
+        for line in paragraphs(&step.text, self.width - INDENT_WIDTH) {
+            let margin = if line.is_empty() { 0 } else { INDENT_WIDTH };
             writeln!(self.out, "{:margin$}{line}", "")?;
         }
         Ok(())
     }
 
-    pub(crate) fn question(&mut self, question: &Question, situation: &Situation) -> io::Result<()> {
-        writeln!(self.out, "\n{:MARGIN$}Setup:", "")?;
+    pub(crate) fn write_question(&mut self, question: &Question, situation: &Situation) -> io::Result<()> {
+        writeln!(self.out, "\n{:INDENT_WIDTH$}Setup:", "")?;
         for part in &situation.parts {
-            self.hanging("  ", &printable(part))?;
+            self.write_labeled("  ", &printable(part))?;
         }
         if !situation.done.is_empty() {
-            writeln!(self.out, "\n{:MARGIN$}Actions:", "")?;
+            writeln!(self.out, "\n{:INDENT_WIDTH$}Actions:", "")?;
         }
         for fact in &situation.done {
-            self.hanging(&format!("  {:>12}  ", fact.at), &with_node(fact))?;
+            self.write_labeled(&format!("  {:>12}  ", fact.at), &format_event_with_node(fact))?;
         }
         writeln!(self.out)?;
-        self.hanging("", &format!("Question: {}", question.text))?;
+        self.write_labeled("", &format!("Question: {}", question.text))?;
         for (number, choice) in question.choices.iter().enumerate() {
-            self.hanging(&format!("  {}) ", letter(number)), &choice.text)?;
+            self.write_labeled(&format!("  {}) ", letter(number)), &choice.text)?;
         }
         Ok(())
     }
 
-    pub(crate) fn answer(&mut self, question: &Question, answer: &Answer) -> io::Result<()> {
-        self.hanging("", &format!("{}) {}", letter(answer.choice), question.choices[answer.choice].text))?;
+    pub(crate) fn write_answer(&mut self, question: &Question, answer: &Answer) -> io::Result<()> {
+        self.write_labeled(
+            "",
+            &format!("{}) {}", letter(answer.choice), question.choices[answer.choice].text),
+        )?;
         writeln!(self.out)?;
-        self.hanging(
+        self.write_labeled(
             "file    ",
             &printable(&format!("{} ({})", shipped_name(&answer.played), answer.title)),
         )?;
-        self.hanging("result  ", &printable(&answer.result))?;
+        self.write_labeled("result  ", &printable(&answer.result))?;
         writeln!(self.out)?;
-        self.timeline(&answer.timeline)?;
+        self.write_timeline(&answer.timeline)?;
         writeln!(self.out)?;
-        self.hanging("", &answer.because)?;
+        self.write_labeled("", &answer.because)?;
         writeln!(self.out)?;
         for id in &question.rules {
-            let statement = cited(id).map_or(String::new(), |cited| match cited.grade {
+            let statement = find_citation(id).map_or(String::new(), |cited| match cited.grade {
                 Some(grade) => format!("{} ({})", cited.says, grade.name()),
                 None => cited.says.to_owned(),
             });
             // Readers can look up the code of a rule. The id of a source is only in JSON.
             let code = if id.contains(':') { String::new() } else { format!("{id}: ") };
-            self.hanging("rule    ", &format!("{code}{statement}"))?;
+            self.write_labeled("rule    ", &format!("{code}{statement}"))?;
         }
-        for page in citations::merged(question.rules.iter().map(String::as_str)) {
+        for page in citations::for_sources(question.rules.iter().map(String::as_str)) {
             let address = page.address;
-            self.hanging("source  ", &Citation { address: None, ..page }.to_string())?;
+            self.write_labeled("source  ", &Citation { address: None, ..page }.to_string())?;
             // An address is not wrapped, so that a terminal can open it.
             if let Some(address) = address {
-                writeln!(self.out, "{:MARGIN$}        {address}", "")?;
+                writeln!(self.out, "{:INDENT_WIDTH$}        {address}", "")?;
             }
         }
         Ok(())
     }
 
-    pub(crate) fn page(
+    pub(crate) fn write_lesson(
         &mut self,
         lesson: &Lesson,
         answers: &[Option<Answer>],
         with_answers: bool,
     ) -> io::Result<()> {
-        self.opening(lesson)?;
+        self.write_introduction(lesson)?;
         for (number, (step, answer)) in (1..).zip(lesson.steps.iter().zip(answers)) {
-            self.step(number, step)?;
+            self.write_step(number, step)?;
             if let (Some(question), Some(answer)) = (&step.question, answer) {
-                self.question(question, &answer.stage)?;
+                self.write_question(question, &answer.stage)?;
             }
         }
         writeln!(self.out)?;
         if !with_answers {
-            return self.paragraph("Write down your predictions. Then add `--answers` to simulate each question and see the result.");
+            return self.write_paragraph("Write down your predictions. Then add `--answers` to simulate each question and see the result.");
         }
         writeln!(self.out, "Answers")?;
         for (number, (step, answer)) in (1..).zip(lesson.steps.iter().zip(answers)) {
             if let (Some(question), Some(answer)) = (&step.question, answer) {
                 writeln!(self.out)?;
-                self.paragraph(&format!("{number}. {}", step.heading))?;
+                self.write_paragraph(&format!("{number}. {}", step.heading))?;
                 writeln!(self.out)?;
-                self.answer(question, answer)?;
+                self.write_answer(question, answer)?;
             }
         }
         Ok(())
     }
 
-    /// Writes the facts beside an arrow that points down the page.
-    fn timeline(&mut self, facts: &[Fact]) -> io::Result<()> {
+    /// Writes simulated events beside a vertical time axis.
+    fn write_timeline(&mut self, facts: &[TimelineEntry]) -> io::Result<()> {
         let column = facts.iter().map(|fact| fact.at.chars().count()).max().unwrap_or_default();
-        let bar = format!("{:MARGIN$}{:column$}  |", "", "");
-        writeln!(self.out, "{:MARGIN$}{:column$} time\n{bar}", "", "")?;
+        let bar = format!("{:INDENT_WIDTH$}{:column$}  |", "", "");
+        writeln!(self.out, "{:INDENT_WIDTH$}{:column$} time\n{bar}", "", "")?;
         for fact in facts {
-            let text = with_node(fact);
+            let text = format_event_with_node(fact);
             for (number, line) in
-                wrapped(&text, self.width.saturating_sub(MARGIN + column + 6)).iter().enumerate()
+                wrapped(&text, self.width.saturating_sub(INDENT_WIDTH + column + 6)).iter().enumerate()
             {
                 match number {
-                    0 => writeln!(self.out, "{:MARGIN$}{:>column$}  +-- {line}", "", fact.at)?,
+                    0 => writeln!(self.out, "{:INDENT_WIDTH$}{:>column$}  +-- {line}", "", fact.at)?,
                     _ => writeln!(self.out, "{bar}   {line}")?,
                 }
             }
         }
-        writeln!(self.out, "{bar}\n{:MARGIN$}{:column$}  v", "", "")
+        writeln!(self.out, "{bar}\n{:INDENT_WIDTH$}{:column$}  v", "", "")
     }
 
-    /// Writes an indented text beside a label, which only the first line has.
-    fn hanging(&mut self, label: &str, text: &str) -> io::Result<()> {
+    /// Writes wrapped text with a hanging indent, and a label before its first line.
+    fn write_labeled(&mut self, label: &str, text: &str) -> io::Result<()> {
         let column = label.chars().count();
-        for (number, line) in wrapped(text, self.width.saturating_sub(MARGIN + column)).iter().enumerate() {
+        for (number, line) in
+            wrapped(text, self.width.saturating_sub(INDENT_WIDTH + column)).iter().enumerate()
+        {
             let label = if number == 0 { label } else { "" };
-            writeln!(self.out, "{:MARGIN$}{label:column$}{line}", "")?;
+            writeln!(self.out, "{:INDENT_WIDTH$}{label:column$}{line}", "")?;
         }
         Ok(())
     }
 
-    fn paragraph(&mut self, text: &str) -> io::Result<()> {
+    fn write_paragraph(&mut self, text: &str) -> io::Result<()> {
         wrapped(text, self.width).iter().try_for_each(|line| writeln!(self.out, "{line}"))
     }
 }
 
-fn with_node(fact: &Fact) -> String {
+fn format_event_with_node(fact: &TimelineEntry) -> String {
     let node = if fact.node.is_empty() { String::new() } else { format!("{}: ", fact.node) };
     format!("{}{}", printable(&node), printable(&fact.text))
 }

@@ -1,45 +1,51 @@
-//! Known messages as text: the cause and the fix, then the texts, codes, rules and sources.
+//! Renders known Windows and SQL Server messages as text: the cause and the fix, then the texts, codes, rules
+//! and sources.
 
 use std::io::{self, Write};
 
 use callboard_validator::rules::by_code;
 
 use super::layout::Layout;
-use crate::reference::messages::find::Lookup;
-use crate::reference::messages::heading::heading;
+use crate::reference::messages::find::SearchResult;
+use crate::reference::messages::heading::choose_heading;
 use crate::reference::messages::{Code, Entry, SECTIONS};
-use crate::reference::{ABOUT_COMMANDS, citations};
-use crate::text::phrases::cut;
-use crate::text::{plural, printable};
+use crate::reference::{EXAMPLE_COMMANDS_NOTE, citations};
+use crate::text::phrases::truncate_chars;
+use crate::text::{count_with_noun, printable};
 use clap::builder::styling::Style;
 
-/// The column at which everything beside a label begins.
-const MARGIN: usize = 10;
+/// The width of the label column, in characters.
+const LABEL_WIDTH: usize = 10;
 
-/// A page quotes at most this many texts, each cut to this length.
-const MAX_TEXTS: usize = 6;
-const MAX_TEXT_LENGTH: usize = 200;
+/// Maximum message texts that one explanation quotes.
+const MAX_QUOTED_TEXTS: usize = 6;
+const MAX_QUOTED_TEXT_LENGTH: usize = 200;
 
-/// Prints the entries that explain a query, the best first.
+/// Prints the known messages that explain a query, in the given order.
 pub fn render(query: &str, entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
-    pages(query, entries, &mut Layout::plain(out))
+    print_entries(query, entries, &mut Layout::without_wrapping(out))
 }
 
-/// Prints the result of a search: its matches, the possible contexts of its one message, or its guesses.
-pub(crate) fn lookup(query: &str, found: &Lookup, layout: &mut Layout<'_>) -> io::Result<()> {
+/// Prints the result of a message search: its matches, the specific meanings of a general message, or its
+/// guesses.
+pub(crate) fn print_search_result(
+    query: &str,
+    found: &SearchResult,
+    layout: &mut Layout<'_>,
+) -> io::Result<()> {
     match found.matches.split_first() {
         Some((general, _)) if found.lacks_context => {
             let (contexts, others): (Vec<&Entry>, Vec<&Entry>) =
                 found.matches.iter().partition(|entry| entry.refines.contains(&general.id));
-            pages(query, &others, layout)?;
-            titles(
+            print_entries(query, &others, layout)?;
+            print_titles(
                 "\nIn a known context the answer is more exact. Give one of these ids to `callboard explain`:",
                 &contexts,
                 layout,
             )
         }
-        Some(_) => pages(query, &found.matches, layout),
-        None => titles(
+        Some(_) => print_entries(query, &found.matches, layout),
+        None => print_titles(
             "No known message matches. These are only guesses, and may be unrelated:",
             &found.guesses,
             layout,
@@ -47,78 +53,97 @@ pub(crate) fn lookup(query: &str, found: &Lookup, layout: &mut Layout<'_>) -> io
     }
 }
 
-fn titles(heading: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_titles(heading: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
     if !entries.is_empty() {
         writeln!(layout.out, "{heading}")?;
     }
     entries.iter().try_for_each(|entry| writeln!(layout.out, "{} · {}", entry.id, entry.title))
 }
 
-fn pages(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_entries(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
     if entries.len() > 1 {
         let asked = query.trim().lines().next().unwrap_or_default();
         let more = if asked.len() < query.trim().len() { " ..." } else { "" };
-        let count = plural(entries.len(), "answer");
-        writeln!(layout.out, "{count} to `{}{more}`, the most likely first\n", cut(&printable(asked), 60))?;
+        let count = count_with_noun(entries.len(), "answer");
+        writeln!(
+            layout.out,
+            "{count} to `{}{more}`, the most likely first\n",
+            truncate_chars(&printable(asked), 60)
+        )?;
     }
     for (position, entry) in entries.iter().enumerate() {
         if position > 0 {
             writeln!(layout.out)?;
         }
-        entry_page(query, entry, layout)?;
+        print_entry(query, entry, layout)?;
     }
     Ok(())
 }
 
-/// Shows the known messages of a log below its incidents: the best in full, the others by their titles.
-pub(crate) fn in_log(log: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+/// Prints the known messages found in a log: the best match with its cause and fix, the others by their
+/// titles.
+pub(crate) fn print_messages_in_log(
+    log: &str,
+    entries: &[&Entry],
+    layout: &mut Layout<'_>,
+) -> io::Result<()> {
     let Some((best, others)) = entries.split_first() else { return Ok(()) };
-    writeln!(layout.out, "\nKnown messages in these lines:\n\n{} · {}", heading(best, log), best.title)?;
-    labeled("cause", [best.cause.to_owned()], layout)?;
-    labeled("fix", [best.fix.to_owned()], layout)?;
-    titles("\nAlso:", others, layout)
+    writeln!(
+        layout.out,
+        "\nKnown messages in these lines:\n\n{} · {}",
+        choose_heading(best, log),
+        best.title
+    )?;
+    print_labeled("cause", [best.cause.to_owned()], layout)?;
+    print_labeled("fix", [best.fix.to_owned()], layout)?;
+    print_titles("\nAlso:", others, layout)
 }
 
-fn entry_page(query: &str, entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
-    writeln!(layout.out, "{} · {}\n", heading(entry, query), entry.title)?;
-    cause_and_fix(entry, layout)?;
-    labeled("message", entry.texts.iter().take(MAX_TEXTS).map(|text| cut(text, MAX_TEXT_LENGTH)), layout)?;
-    let codes: Vec<String> = entry.codes.iter().map(|code| spelled(*code)).collect();
-    labeled("codes", (!codes.is_empty()).then(|| codes.join(", ")), layout)?;
+fn print_entry(query: &str, entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
+    writeln!(layout.out, "{} · {}\n", choose_heading(entry, query), entry.title)?;
+    print_cause_and_fix(entry, layout)?;
+    print_labeled(
+        "message",
+        entry.texts.iter().take(MAX_QUOTED_TEXTS).map(|text| truncate_chars(text, MAX_QUOTED_TEXT_LENGTH)),
+        layout,
+    )?;
+    let codes: Vec<String> = entry.codes.iter().map(|code| describe_code(*code)).collect();
+    print_labeled("codes", (!codes.is_empty()).then(|| codes.join(", ")), layout)?;
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
-    labeled("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), layout)?;
+    print_labeled("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), layout)?;
     let pages: Vec<String> =
-        citations::merged(entry.sources.iter().copied()).iter().map(ToString::to_string).collect();
+        citations::for_sources(entry.sources.iter().copied()).iter().map(ToString::to_string).collect();
     let pages = if pages.is_empty() { "none published".to_owned() } else { pages.join("\n") };
-    labeled("sources", [format!("{pages} ({})", entry.grade.name())], layout)
+    print_labeled("sources", [format!("{pages} ({})", entry.grade.name())], layout)
 }
 
-/// Prints the cause, the fix and their commands. Commands are never wrapped, so that they can be pasted.
-pub(super) fn cause_and_fix(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
-    labeled("cause", [entry.cause.to_owned()], layout)?;
-    labeled("fix", [entry.fix.to_owned()], layout)?;
+/// Prints the cause and the fix of a known message, with its commands. Commands are never wrapped, so that
+/// they can be pasted.
+pub(super) fn print_cause_and_fix(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
+    print_labeled("cause", [entry.cause.to_owned()], layout)?;
+    print_labeled("fix", [entry.fix.to_owned()], layout)?;
     for (label, command) in [("check", entry.check), ("rehearse", entry.rehearse)] {
         if !command.is_empty() {
-            writeln!(layout.out, "{label:MARGIN$}{command}")?;
+            writeln!(layout.out, "{label:LABEL_WIDTH$}{command}")?;
         }
     }
     for block in entry.powershell {
         let mut lines = block.lines();
         writeln!(layout.out)?;
-        labeled("", lines.next().map(|caption| caption.trim_start_matches("# ").to_owned()), layout)?;
+        print_labeled("", lines.next().map(|caption| caption.trim_start_matches("# ").to_owned()), layout)?;
         for command in lines {
-            writeln!(layout.out, "{:MARGIN$}    {command}", "")?;
+            writeln!(layout.out, "{:LABEL_WIDTH$}    {command}", "")?;
         }
     }
     if !entry.powershell.is_empty() {
         writeln!(layout.out)?;
-        labeled("note", [ABOUT_COMMANDS.to_owned()], layout)?;
+        print_labeled("note", [EXAMPLE_COMMANDS_NOTE.to_owned()], layout)?;
     }
     Ok(())
 }
 
-/// Names a code with its kind, such as "event 1069 of FailoverClustering".
-fn spelled(code: Code) -> String {
+/// Formats an error code with its kind, such as "event 1069 of FailoverClustering".
+fn describe_code(code: Code) -> String {
     let value = code.value();
     match code {
         Code::Event(source, _) => format!("event {value} of {source}"),
@@ -131,20 +156,24 @@ fn spelled(code: Code) -> String {
 }
 
 /// Prints paragraphs, with a label before the first line.
-fn labeled(
+fn print_labeled(
     mut label: &str,
     paragraphs: impl IntoIterator<Item = String>,
     layout: &mut Layout<'_>,
 ) -> io::Result<()> {
     for paragraph in paragraphs {
         for line in paragraph.lines() {
-            layout.paragraph(&format!("{:MARGIN$}", std::mem::take(&mut label)), Style::new(), line)?;
+            layout.print_paragraph(
+                &format!("{:LABEL_WIDTH$}", std::mem::take(&mut label)),
+                Style::new(),
+                line,
+            )?;
         }
     }
     Ok(())
 }
 
-/// Prints one line for each entry.
+/// Prints the section, id and title of each known message on one line.
 pub fn list(out: &mut dyn Write) -> io::Result<()> {
     for (section, entries) in SECTIONS {
         for entry in entries {
@@ -154,13 +183,13 @@ pub fn list(out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Prints the ids of the entries' sources, for `-v`.
-pub(crate) fn source_ids(entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
+/// Prints the source ids of known messages, for `-v`.
+pub(crate) fn print_source_ids(entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
     for entry in entries {
         let ids: Vec<&str> =
             entry.sources.iter().copied().filter(|source| !source.starts_with("https://")).collect();
         if !ids.is_empty() {
-            writeln!(out, "{:MARGIN$}{}: {}", "ids", entry.id, ids.join(", "))?;
+            writeln!(out, "{:LABEL_WIDTH$}{}: {}", "ids", entry.id, ids.join(", "))?;
         }
     }
     Ok(())

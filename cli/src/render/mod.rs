@@ -32,15 +32,19 @@ use std::io::{self, Write};
 pub use crate::text::{printable, printable_lines, prose};
 
 /// Formats rule ids in brackets with a leading space. Returns an empty string if there are none.
-fn in_brackets(rules: &[&str]) -> String {
+fn format_rule_ids(rules: &[&str]) -> String {
     if rules.is_empty() { String::new() } else { format!(" [{}]", rules.join(" ")) }
 }
 
 /// A function that writes one detailed section of a result, given its `--show` name.
-pub(crate) type Section<'a> = &'a dyn Fn(&str, &mut dyn Write) -> io::Result<()>;
+pub(crate) type SectionPrinter<'a> = &'a dyn Fn(&str, &mut dyn Write) -> io::Result<()>;
 
-/// Writes the named sections, with an empty line between the non-empty ones.
-pub(crate) fn sections(names: &[&str], section: Section<'_>, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the named `--show` sections of a result, with an empty line between the non-empty ones.
+pub(crate) fn print_sections(
+    names: &[&str],
+    section: SectionPrinter<'_>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let mut gap = "";
     for name in names {
         let mut text = Vec::new();
@@ -54,7 +58,7 @@ pub(crate) fn sections(names: &[&str], section: Section<'_>, out: &mut dyn Write
 }
 
 /// Prints the list of topics that the simulation does not cover.
-fn not_simulated(topics: &[impl AsRef<str>], out: &mut dyn Write) -> io::Result<()> {
+fn print_not_simulated(topics: &[impl AsRef<str>], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nnot simulated")?;
     topics.iter().try_for_each(|topic| writeln!(out, "  {}", printable(topic.as_ref())))
 }

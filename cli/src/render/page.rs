@@ -4,16 +4,16 @@ use std::io::{self, Write};
 
 use callboard_validator::rule::{Harm, Rule};
 
-use crate::reference::{ABOUT_COMMANDS, source_page};
+use crate::reference::{EXAMPLE_COMMANDS_NOTE, source_page};
 
 /// The heading that follows the fix and its commands on a rule's page.
 const HEADING_AFTER_FIX: &str = "**What people see.**";
 
-/// Prints the rule's page, followed by its summary and severity.
+/// Prints the documentation page of a validation rule, followed by its summary and severity.
 pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     for line in rule.page.trim_end().lines() {
         if line.starts_with(HEADING_AFTER_FIX) && rule.page.contains("```powershell") {
-            writeln!(out, "{ABOUT_COMMANDS}\n")?;
+            writeln!(out, "{EXAMPLE_COMMANDS_NOTE}\n")?;
         }
         writeln!(out, "{}", strip_test_directives(line))?;
     }
@@ -25,8 +25,8 @@ pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Prints the ids of a rule's sources, for `-v`.
-pub(crate) fn source_ids(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
+/// Prints the source ids of a validation rule, for `-v`.
+pub(crate) fn print_source_ids(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nids       {}", rule.sources.join(", "))?;
     if rule.sources.iter().any(|source| source.starts_with("seed:")) {
         writeln!(out, "seed      Microsoft's page \"{}\" ({})", source_page::TITLE, source_page::ASSET)?;

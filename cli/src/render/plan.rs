@@ -8,7 +8,12 @@ use crate::text::printable;
 
 pub(crate) const SECTIONS: &[&str] = &["steps", "failures", "order", "gate", "limits"];
 
-pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(
+    plan: &PlanV1,
+    answer: &AnswerV1,
+    name: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let by_step = |lines: fn(&RehearsedStepV1) -> Vec<String>| -> Vec<String> {
         plan.steps
             .iter()
@@ -20,8 +25,8 @@ pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dy
             .collect()
     };
     let lines = match name {
-        "steps" => by_step(change_lines),
-        "failures" => by_step(failure_lines),
+        "steps" => by_step(describe_step_changes),
+        "failures" => by_step(describe_step_failures),
         "order" => plan
             .other_orders
             .iter()
@@ -30,10 +35,10 @@ pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dy
             .collect(),
         "gate" => plan
             .gate
-            .texts()
+            .reason_texts()
             .cloned()
-            .chain(plan.warnings.iter().map(|one| format!("Warning: {}", one.line())))
-            .chain(plan.older_errors.iter().map(|one| format!("Older error {}", one.line())))
+            .chain(plan.warnings.iter().map(|one| format!("Warning: {}", one.to_line())))
+            .chain(plan.older_errors.iter().map(|one| format!("Older error {}", one.to_line())))
             .chain(plan.preparations.iter().cloned())
             .chain(plan.not_included.iter().map(|one| format!("Not included: {one}")))
             .collect(),
@@ -50,11 +55,11 @@ pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dy
     lines.iter().try_for_each(|line| writeln!(out, "  {}", printable(line)))
 }
 
-fn change_lines(step: &RehearsedStepV1) -> Vec<String> {
+fn describe_step_changes(step: &RehearsedStepV1) -> Vec<String> {
     let tasks = step.changes.iter().filter_map(|change| change.by_hand.as_ref()?.task.clone());
     step.changes
         .iter()
-        .map(PlanChangeV1::line)
+        .map(PlanChangeV1::to_line)
         .chain(tasks)
         .chain([format!(
             "Interrupts{} {}. Undo: {}.",
@@ -65,11 +70,11 @@ fn change_lines(step: &RehearsedStepV1) -> Vec<String> {
         .collect()
 }
 
-fn failure_lines(step: &RehearsedStepV1) -> Vec<String> {
+fn describe_step_failures(step: &RehearsedStepV1) -> Vec<String> {
     [format!("Usual cause of a failure: {}", step.risk)]
         .into_iter()
         .chain(step.failures.iter().cloned())
-        .chain(step.no_way_back.iter().map(|why| format!("There is no way back: {why}.")))
+        .chain(step.no_way_back.iter().map(|reason| format!("There is no way back: {reason}.")))
         .chain([format!("If you stop here: {}", step.now)])
         .chain(step.checks.iter().map(|check| format!("  {check}")))
         .collect()

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use crate::analysis::outcome::{Outcome, SimulationResult};
 use crate::answer::wording;
 use crate::answer::wording::spell_out_states;
-use crate::text::phrases::duration;
+use crate::text::phrases::display_duration;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
@@ -15,7 +15,7 @@ use callboard_sim::run::Run;
 use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Grade, Severity};
 
-use super::status::{estate_summary, status};
+use super::status::{print_cluster_status, print_estate_summary};
 use super::trace;
 use crate::io::Io;
 use crate::json::runs::not_modelled;
@@ -24,26 +24,26 @@ use crate::text::printable;
 /// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["findings", "before", "timeline", "after", "expectations", "limits"];
 
-/// Prints the verdict and all sections of one run.
+/// Prints the verdict and all detailed sections of one scenario run.
 pub fn render(outcome: &Outcome, io: &mut Io<'_>) -> io::Result<()> {
     writeln!(io.out, "{}: {}\n", outcome.verdict(), printable(outcome.title()))?;
-    super::sections(SECTIONS, &|name, out| section(outcome, name, out), io.out)
+    super::print_sections(SECTIONS, &|name, out| print_section(outcome, name, out), io.out)
 }
 
-pub(crate) fn section(outcome: &Outcome, name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(outcome: &Outcome, name: &str, out: &mut dyn Write) -> io::Result<()> {
     match (name, &outcome.course) {
         ("findings", _) => print_findings(outcome, out),
         ("expectations", _) => print_expectations(outcome, out),
         (_, SimulationResult::Played(simulated)) => {
             let scenario = &simulated.rehearsal.scenario;
-            section_of_run(scenario, &World::new(scenario), &simulated.run, name, out)
+            print_simulation_section(scenario, &World::new(scenario), &simulated.run, name, out)
         }
         (_, SimulationResult::Refused(_)) => Ok(()),
     }
 }
 
-/// Prints one of the sections that `run` and `what-if` have in common.
-pub(super) fn section_of_run(
+/// Prints one of the `--show` sections that the commands `run` and `what-if` have in common.
+pub(super) fn print_simulation_section(
     scenario: &Scenario,
     before: &World,
     run: &Run,
@@ -53,9 +53,9 @@ pub(super) fn section_of_run(
     let estate = &scenario.estate;
     match name {
         "before" => {
-            estate_summary(estate, out)?;
+            print_estate_summary(estate, out)?;
             writeln!(out, "\nbefore")?;
-            status(scenario.in_force(before.estate), before, out)
+            print_cluster_status(scenario.estate_version(before.estate), before, out)
         }
         "timeline" => {
             writeln!(out, "\ntimeline, with [rules] and {{events}}")?;
@@ -63,12 +63,12 @@ pub(super) fn section_of_run(
         }
         "after" => {
             writeln!(out, "after")?;
-            status(scenario.in_force(run.last.estate), &run.last, out)?;
+            print_cluster_status(scenario.estate_version(run.last.estate), &run.last, out)?;
             print_outages(estate, run, out)
         }
         _ => {
             print_assumptions(estate, run, out)?;
-            super::not_simulated(&not_modelled(estate, run), out)
+            super::print_not_simulated(&not_modelled(estate, run), out)
         }
     }
 }
@@ -80,13 +80,13 @@ fn print_findings(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
     };
     let (shown, counted): (Vec<_>, Vec<_>) = outcome.report.findings.iter().partition(is_shown);
     for finding in shown {
-        let trust = match finding.grade {
+        let grade_note = match finding.grade {
             Grade::Documented => String::new(),
             grade => format!(" ({})", grade.name()),
         };
         writeln!(
             out,
-            "{} {}: {}{trust}",
+            "{} {}: {}{grade_note}",
             finding.severity.name(),
             finding.code,
             printable(&finding.message)
@@ -100,17 +100,17 @@ fn print_findings(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
 
 /// Prints the service outages, split-brain periods and aborted packages of a run.
 pub(super) fn print_outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    let of_service =
+    let is_service =
         |resource: ResourceId| impact::services(estate, estate.resources[resource].group).contains(&resource);
-    for outage in run.outages.iter().filter(|outage| of_service(outage.resource)) {
+    for outage in run.outages.iter().filter(|outage| is_service(outage.resource)) {
         let until = outage.to.map_or("the end".to_owned(), |to| {
-            format!("{}, for {}", to.spoken(), duration(to.since(outage.from)))
+            format!("{}, for {}", to.human_readable(), display_duration(to.since(outage.from)))
         });
         writeln!(
             out,
             "  outage  {} from {} to {until}",
             printable(&estate.resources[outage.resource].name),
-            outage.from.spoken()
+            outage.from.human_readable()
         )?;
     }
     for overlap in &run.overlaps {
@@ -120,12 +120,12 @@ pub(super) fn print_outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> 
         );
         let online = overlap
             .online_from
-            .map_or(String::new(), |from| format!("; online on both sides from {}", from.spoken()));
+            .map_or(String::new(), |from| format!("; online on both sides from {}", from.human_readable()));
         writeln!(
             out,
             "  split   {role} also runs on {node} from {} to {}{online}",
-            overlap.from.spoken(),
-            overlap.to.map_or("the end".to_owned(), |to| to.spoken())
+            overlap.from.human_readable(),
+            overlap.to.map_or("the end".to_owned(), |to| to.human_readable())
         )?;
     }
     for (record, package, since) in run.lost_work() {
@@ -133,8 +133,8 @@ pub(super) fn print_outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> 
         writeln!(
             out,
             "  lost    package {package}, started at {}, aborted at {}",
-            since.spoken(),
-            record.at.spoken()
+            since.human_readable(),
+            record.at.human_readable()
         )?;
     }
     Ok(())
@@ -150,15 +150,15 @@ fn print_expectations(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> 
     Ok(())
 }
 
-/// Prints the assumptions that influenced the run.
+/// Prints the assumptions that influenced a simulation run.
 pub(super) fn print_assumptions(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    let untimed = wording::assumed_times(estate, run);
+    let untimed = wording::describe_assumed_times(estate, run);
     if run.assumptions.is_empty() && untimed.is_empty() {
         return Ok(());
     }
     writeln!(out, "\nassumed")?;
     for assumption in &run.assumptions {
-        let assumed = wording::assumption(estate, *assumption);
+        let assumed = wording::format_assumption(estate, *assumption);
         writeln!(out, "  {assumed}: {} [{}]", assumption.info().meaning, assumption.info().rule)?;
     }
     untimed.iter().try_for_each(|times| writeln!(out, "  {times}: state yours in [timings]"))

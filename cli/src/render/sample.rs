@@ -8,28 +8,28 @@ use callboard_sim::record::Record;
 use callboard_sim::sample::tally::RunTally;
 
 use crate::json::sample::{IntervalV1, RareV1, SampleV1};
-use crate::json::shard::StudyV1;
-use crate::text::phrases::duration;
-use crate::text::{plural, printable};
+use crate::json::shard::SampleParametersV1;
+use crate::text::phrases::display_duration;
+use crate::text::{count_with_noun, printable};
 
-#[deprecated(note = "renamed to `single_run`")]
+#[deprecated(note = "renamed to `print_single_run`")]
 #[doc(hidden)]
-pub use single_run as life;
+pub use print_single_run as life;
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["statistics", "causes", "packages", "timeline", "limits"];
 
-/// Prints all sections of a sample.
+/// Prints all detailed sections of `callboard sample`.
 pub fn render(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
-    super::sections(SECTIONS, &|name, out| section(sample, name, out), out)
+    super::print_sections(SECTIONS, &|name, out| print_section(sample, name, out), out)
 }
 
-pub(crate) fn section(sample: &SampleV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(sample: &SampleV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
     match name {
         "statistics" => print_statistics(sample, out),
         "causes" => print_causes(sample, out),
         "packages" => print_packages(sample, out),
-        "limits" => super::not_simulated(&sample.not_modelled, out),
+        "limits" => super::print_not_simulated(&sample.not_modelled, out),
         _ => Ok(()),
     }
 }
@@ -40,7 +40,7 @@ fn print_statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(
         out,
         "{} of {} each, seed {}",
-        plural(usize::try_from(sample.runs).unwrap_or(usize::MAX), "run"),
+        count_with_noun(usize::try_from(sample.runs).unwrap_or(usize::MAX), "run"),
         format_years(years),
         sample.seed
     )?;
@@ -49,11 +49,11 @@ fn print_statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     }
     let confidence = sample.availability.confidence * 100.0;
     writeln!(out, "\n{:<22} {:<14} {confidence} % between", "", "mean")?;
-    percent_row("available", &sample.availability, out)?;
-    number_row("unavailable", &sample.unavailability, out)?;
-    percent_row("runs with an outage", &sample.runs_with_an_outage, out)?;
+    print_percent_row("available", &sample.availability, out)?;
+    print_number_row("unavailable", &sample.unavailability, out)?;
+    print_percent_row("runs with an outage", &sample.runs_with_an_outage, out)?;
     writeln!(out, "{:<22} {}", "outages a year", format_number(sample.outages_per_year))?;
-    writeln!(out, "{:<22} {}", "downtime per year", downtime_per_year(sample.unavailability.mean))?;
+    writeln!(out, "{:<22} {}", "downtime per year", format_yearly_downtime(sample.unavailability.mean))?;
     if sample.looks_well > 0.0 {
         writeln!(
             out,
@@ -81,27 +81,27 @@ pub fn rare(rare: &RareV1, out: &mut dyn Write) -> io::Result<()> {
     }
     let confidence = rare.availability.confidence * 100.0;
     writeln!(out, "\n{:<22} {:<14} {confidence} % between", "", "mean")?;
-    number_row("unavailable", &rare.unavailability, out)?;
-    writeln!(out, "{:<22} {}", "downtime per year", downtime_per_year(rare.unavailability.mean))?;
-    super::not_simulated(&rare.not_modelled, out)
+    print_number_row("unavailable", &rare.unavailability, out)?;
+    writeln!(out, "{:<22} {}", "downtime per year", format_yearly_downtime(rare.unavailability.mean))?;
+    super::print_not_simulated(&rare.not_modelled, out)
 }
 
 /// Prints the timeline and totals of the single run that `sample --run` selects.
-pub fn single_run(
-    study: &StudyV1,
+pub fn print_single_run(
+    study: &SampleParametersV1,
     number: u64,
     estate: &Estate,
     (tally, trace): (&RunTally, &[Record]),
     out: &mut dyn Write,
 ) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&study.estate), printable(&study.path), printable(&study.of))?;
-    writeln!(out, "run {number} of seed {}, {}\n", study.seed, duration(Millis(study.length_ms)))?;
+    writeln!(out, "run {number} of seed {}, {}\n", study.seed, display_duration(Millis(study.length_ms)))?;
     super::trace::render(estate, trace, out)?;
     writeln!(
         out,
         "\ndowntime {} in {}",
-        duration(Millis(tally.down / u64::from(study.parts))),
-        plural(tally.outages.len(), "outage")
+        display_duration(Millis(tally.down / u64::from(study.parts))),
+        count_with_noun(tally.outages.len(), "outage")
     )?;
     for ([package, through], work) in study.packages.iter().zip(&tally.work) {
         writeln!(
@@ -109,10 +109,10 @@ pub fn single_run(
             "{} through {}: {} started, {} could not start, {} aborted after {} of work",
             printable(package),
             printable(through),
-            plural(usize::try_from(work.started).unwrap_or(usize::MAX), "run"),
+            count_with_noun(usize::try_from(work.started).unwrap_or(usize::MAX), "run"),
             work.refused,
             work.lost,
-            duration(Millis(work.lost_time))
+            display_duration(Millis(work.lost_time))
         )?;
     }
     Ok(())
@@ -120,7 +120,7 @@ pub fn single_run(
 
 fn print_outages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     let Some(outage) = &sample.outage_ms else { return writeln!(out, "\nno outage was seen") };
-    let shown = |length: u64| duration(Millis(length));
+    let shown = |length: u64| display_duration(Millis(length));
     writeln!(
         out,
         "\noutage length: median {}, 95 % under {}, 99 % under {}, longest {}",
@@ -138,12 +138,12 @@ fn print_causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\ncauses of downtime:")?;
     for cause in &sample.causes {
         let name = cause.failure.as_deref().map_or("not working from the start".into(), printable);
-        let mean = duration(Millis(cause.mean_ms));
+        let mean = display_duration(Millis(cause.mean_ms));
         writeln!(
             out,
             "  {:>5.1} %  {name}: {} of {mean} on average",
             cause.share * 100.0,
-            plural(usize::try_from(cause.outages).unwrap_or(usize::MAX), "outage")
+            count_with_noun(usize::try_from(cause.outages).unwrap_or(usize::MAX), "outage")
         )?;
     }
     Ok(())
@@ -167,24 +167,30 @@ fn print_packages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
             format_number(lost.mean),
             format_number(lost.low),
             format_number(lost.high),
-            duration(Millis(package.lost_ms_per_year.round() as u64))
+            display_duration(Millis(package.lost_ms_per_year.round() as u64))
         )?;
     }
     Ok(())
 }
 
-fn percent_row(name: &str, found: &IntervalV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_percent_row(name: &str, interval: &IntervalV1, out: &mut dyn Write) -> io::Result<()> {
     let percent = |share: f64| format!("{:.6} %", share * 100.0);
-    writeln!(out, "{name:<22} {:<14} {} and {}", percent(found.mean), percent(found.low), percent(found.high))
-}
-
-fn number_row(name: &str, found: &IntervalV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(
         out,
         "{name:<22} {:<14} {} and {}",
-        format_number(found.mean),
-        format_number(found.low),
-        format_number(found.high)
+        percent(interval.mean),
+        percent(interval.low),
+        percent(interval.high)
+    )
+}
+
+fn print_number_row(name: &str, interval: &IntervalV1, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(
+        out,
+        "{name:<22} {:<14} {} and {}",
+        format_number(interval.mean),
+        format_number(interval.low),
+        format_number(interval.high)
     )
 }
 
@@ -201,7 +207,7 @@ fn format_years(years: f64) -> String {
     if years == 1.0 { "a year".to_owned() } else { format!("{years} years") }
 }
 
-fn downtime_per_year(share: f64) -> String {
+fn format_yearly_downtime(share: f64) -> String {
     let lost = share * Millis::hours(24 * 365).0 as f64;
-    duration(Millis(lost.round() as u64))
+    display_duration(Millis(lost.round() as u64))
 }

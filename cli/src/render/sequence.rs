@@ -4,71 +4,77 @@ use std::io::{self, Write};
 
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopV1, StepV1};
-use crate::text::is_hidden;
+use crate::text::is_unprintable;
 
-/// Draws the exchanges between one client and one package store.
+/// Writes the authentication exchanges between one client and one package store as a Mermaid diagram.
 pub fn render(hop: &HopV1, out: &mut dyn Write) -> io::Result<()> {
     let vendor = hop.vendor.map(|vendor| format!("delegation is {vendor}"));
     let notes: Vec<String> =
         [format!("documented rule - {}", hop.verdict)].into_iter().chain(vendor).collect();
-    draw(&hop.steps, &notes, out)
+    write_diagram(&hop.steps, &notes, out)
 }
 
-/// Draws the exchanges of a chain of calls.
+/// Writes the authentication exchanges of a call chain as a Mermaid diagram.
 pub(crate) fn render_chain(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
     let steps: Vec<StepV1> = chain.hops.iter().flat_map(|hop| hop.steps.iter().cloned()).collect();
-    draw(&steps, std::slice::from_ref(&chain.summary), out)
+    write_diagram(&steps, std::slice::from_ref(&chain.summary), out)
 }
 
-fn draw(steps: &[StepV1], notes: &[String], out: &mut dyn Write) -> io::Result<()> {
+fn write_diagram(steps: &[StepV1], notes: &[String], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "sequenceDiagram")?;
     let mut names: Vec<&str> = Vec::new();
-    for name in steps.iter().flat_map(|step| [step.from.as_str(), recipient(step)]) {
+    for name in steps.iter().flat_map(|step| [step.from.as_str(), message_recipient(step)]) {
         if !names.contains(&name) {
             names.push(name);
         }
     }
     for (number, name) in names.iter().enumerate() {
-        let shown = if *name == KDC { "KDC" } else { name };
-        writeln!(out, "    participant P{number} as {}", escaped(shown))?;
+        let shown = if *name == KDC_PRINCIPAL { "KDC" } else { name };
+        writeln!(out, "    participant P{number} as {}", escape_mermaid(shown))?;
     }
     let number_of = |name: &str| names.iter().position(|known| *known == name).unwrap_or_default();
     for step in steps {
-        let (from, to) = (number_of(&step.from), number_of(recipient(step)));
+        let (from, to) = (number_of(&step.from), number_of(message_recipient(step)));
         let arrow = if step.allowed { "->>" } else { "-x" };
-        writeln!(out, "    P{from}{arrow}P{to}: {}", escaped(&label(step)))?;
+        writeln!(out, "    P{from}{arrow}P{to}: {}", escape_mermaid(&format_arrow_label(step)))?;
     }
     let Some(last) = steps.last() else { return Ok(()) };
-    notes
-        .iter()
-        .try_for_each(|note| writeln!(out, "    Note over P{}: {}", number_of(&last.from), escaped(note)))
+    notes.iter().try_for_each(|note| {
+        writeln!(out, "    Note over P{}: {}", number_of(&last.from), escape_mermaid(note))
+    })
 }
 
-const KDC: &str = "krbtgt";
+const KDC_PRINCIPAL: &str = "krbtgt";
 
-/// Returns the participant that receives a step's message. Ticket requests go to the KDC, not to the target
-/// service.
-fn recipient(step: &StepV1) -> &str {
+/// Returns the diagram participant that receives an authentication step's message. Ticket requests go to the
+/// KDC, not to the target service.
+fn message_recipient(step: &StepV1) -> &str {
     const FOR_TICKETS: [&str; 6] =
         ["client-tgs", "client-forward", "forwarded-tgs", "front-tgs", "s4u2self", "s4u2proxy"];
-    if FOR_TICKETS.contains(&step.step) { KDC } else { &step.to }
+    if FOR_TICKETS.contains(&step.step) { KDC_PRINCIPAL } else { &step.to }
 }
 
-fn label(step: &StepV1) -> String {
-    let of = if recipient(step) == step.to { String::new() } else { format!(" for {}", step.to) };
+fn format_arrow_label(step: &StepV1) -> String {
+    let target = if message_recipient(step) == step.to { String::new() } else { format!(" for {}", step.to) };
     let end = step.error.as_ref().map(|error| format!(" - {error}")).unwrap_or_default();
-    format!("{}{of}, {} as {}{end} ({})", step.exchange, step.protocol, step.acting_as, step.rules.join(", "))
+    format!(
+        "{}{target}, {} as {}{end} ({})",
+        step.exchange,
+        step.protocol,
+        step.acting_as,
+        step.rules.join(", ")
+    )
 }
 
 /// Escapes the characters that would end a Mermaid statement or start markup.
-fn escaped(text: &str) -> String {
+fn escape_mermaid(text: &str) -> String {
     let mut escaped = String::new();
     for character in text.chars() {
         match character {
             '#' | ';' | '<' | '>' | '"' | '&' | '{' | '}' | '%' => {
                 escaped.push_str(&format!("#{};", u32::from(character)));
             }
-            control if is_hidden(control) => escaped.push(' '),
+            control if is_unprintable(control) => escaped.push(' '),
             other => escaped.push(other),
         }
     }

@@ -1,18 +1,18 @@
-//! Renders a source that rules cite, for `explain`.
+//! Renders a documented statement that validation rules cite, for `callboard explain`.
 
 use std::io::{self, Write};
 
 use super::layout::Layout;
-use super::message::cause_and_fix;
+use super::message::print_cause_and_fix;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
 
-/// Prints the source's statement, any advice on it, and the rules that cite it.
+/// Prints a cited statement, any advice on it, its published sources, and the validation rules that cite it.
 pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n\n{}.", source.id, source.says.trim_end_matches('.'))?;
     if let Some(entry) = entries().find(|entry| entry.id == source.id) {
         writeln!(out)?;
-        cause_and_fix(entry, &mut Layout::plain(out))?;
+        print_cause_and_fix(entry, &mut Layout::without_wrapping(out))?;
     }
     if let Some(decided) = source.decided {
         writeln!(out, "\ndecided   {decided}")?;
@@ -23,7 +23,7 @@ pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     for (position, page) in source.citations().iter().enumerate() {
         writeln!(out, "{}{page}", if position == 0 { "\nsources   " } else { "          " })?;
     }
-    let rules: Vec<_> = source.rules().collect();
+    let rules: Vec<_> = source.citing_rules().collect();
     if !rules.is_empty() {
         writeln!(out, "\nrules")?;
         for rule in rules {

@@ -1,53 +1,53 @@
-//! Why things are as they are, for people.
+//! Renders the explanation of why a node, role or resource is in its state.
 
 use std::io::{self, Write};
 
 use callboard_sim::model::time::SimTime;
 
-use super::in_brackets;
+use super::format_rule_ids;
 use crate::answer::wording::spell_out_states;
 use crate::json::graded;
 use crate::json::state::{StateV1, StatesV1};
 use crate::text::printable;
 
-/// Everything of the name that was asked for.
-pub fn render(told: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
-    for (index, state) in told.states.iter().enumerate() {
+/// Prints the state of each object with the requested name, with its reasons, pending events and history.
+pub fn render(explanation: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
+    for (index, state) in explanation.states.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
-        let (name, is) = (printable(&state.name), spell_out_states(&printable(&state.state)));
+        let (name, state_name) = (printable(&state.name), spell_out_states(&printable(&state.state)));
         writeln!(
             out,
-            "{gap}{} {name} at {}: {is}",
+            "{gap}{} {name} at {}: {state_name}",
             state.kind.replace("group", "role"),
-            SimTime(told.at_ms).spoken()
+            SimTime(explanation.at_ms).human_readable()
         )?;
-        one(state, out)?;
+        print_state_details(state, out)?;
     }
     Ok(())
 }
 
-fn one(state: &StateV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_state_details(state: &StateV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nbecause")?;
     if state.because.is_empty() {
         writeln!(out, "  no problem found")?;
     }
     for because in &state.because {
-        writeln!(out, "  {}{}", printable(&because.text), graded::in_brackets(&because.rules))?;
+        writeln!(out, "  {}{}", printable(&because.text), graded::format_graded_rules(&because.rules))?;
     }
     if !state.due.is_empty() {
         writeln!(out, "\nnext")?;
     }
     for due in &state.due {
-        let rules = in_brackets(&due.rules);
-        writeln!(out, "  {:>8}  {}{rules}", SimTime(due.at_ms).spoken(), printable(&due.text))?;
+        let rules = format_rule_ids(&due.rules);
+        writeln!(out, "  {:>8}  {}{rules}", SimTime(due.at_ms).human_readable(), printable(&due.text))?;
     }
     if !state.facts.is_empty() {
         writeln!(out, "\nhistory")?;
     }
     for (fact, told) in state.facts.iter().zip(&state.told) {
-        let rules = in_brackets(&fact.rules);
+        let rules = format_rule_ids(&fact.rules);
         let node = printable(fact.node.as_deref().unwrap_or_default());
-        writeln!(out, "  {:>8}  {node:4} {}{rules}", SimTime(fact.t_ms).spoken(), printable(told))?;
+        writeln!(out, "  {:>8}  {node:4} {}{rules}", SimTime(fact.t_ms).human_readable(), printable(told))?;
     }
     Ok(())
 }

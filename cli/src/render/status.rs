@@ -14,7 +14,7 @@ use crate::answer::wording::spell_out_states;
 use crate::text::printable;
 
 /// Prints the estate's name and releases, and the intended configuration of each SSIS service.
-pub(super) fn estate_summary(estate: &Estate, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn print_estate_summary(estate: &Estate, out: &mut dyn Write) -> io::Result<()> {
     let sql = estate.sql_server.map_or(String::new(), |version| format!(", SQL Server {version}"));
     writeln!(out, "estate {}: Windows Server {}{sql}", printable(&estate.name), estate.cluster.windows)?;
     for intended in &estate.intended {
@@ -25,7 +25,7 @@ pub(super) fn estate_summary(estate: &Estate, out: &mut dyn Write) -> io::Result
 }
 
 /// Prints the state of the nodes, the quorum, the roles and the SSIS services.
-pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn print_cluster_status(estate: &Estate, world: &World, out: &mut dyn Write) -> io::Result<()> {
     let nodes: Vec<String> = estate
         .cluster
         .nodes
@@ -46,7 +46,11 @@ pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io:
     for group in estate.groups.ids() {
         let name = printable(&estate.groups[group].name);
         let state = spell_out_states(&printable(&state_text(estate, world, Subject::Group(group))));
-        writeln!(out, "  role    {name} {state}{}", printable(&not_online(estate, world, group)))?;
+        writeln!(
+            out,
+            "  role    {name} {state}{}",
+            printable(&format_resources_not_online(estate, world, group))
+        )?;
     }
     for intended in &estate.intended {
         print_service(estate, world, intended.resource, out)?;
@@ -55,7 +59,7 @@ pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io:
 }
 
 /// Lists the resources that are not online, for a role that is neither fully online nor offline.
-fn not_online(estate: &Estate, world: &World, group: GroupId) -> String {
+fn format_resources_not_online(estate: &Estate, world: &World, group: GroupId) -> String {
     if matches!(world.group_state(estate, group), GroupState::Online | GroupState::Offline) {
         return String::new();
     }

@@ -6,38 +6,38 @@ use crate::analysis::outcome::{Outcome, SimulationResult};
 use callboard_validator::finding::Report;
 
 use crate::io::Io;
-use crate::text::{plural, printable};
+use crate::text::{count_with_noun, printable};
 
 /// Prints one line per scenario, then the details of the failures and a total.
 pub fn render(outcomes: &[Outcome], unreadable: &[(String, Report)], io: &mut Io<'_>) -> io::Result<()> {
-    section(outcomes, unreadable, io.out)
+    print_section(outcomes, unreadable, io.out)
 }
 
-pub(crate) fn section(
+pub(crate) fn print_section(
     outcomes: &[Outcome],
     unreadable: &[(String, Report)],
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    for one in outcomes {
-        let id = printable(one.id().unwrap_or(""));
-        writeln!(out, "{:7} {id:5} {}", one.verdict(), printable(one.title()))?;
+    for outcome in outcomes {
+        let id = printable(outcome.id().unwrap_or(""));
+        writeln!(out, "{:7} {id:5} {}", outcome.verdict(), printable(outcome.title()))?;
     }
     for (path, _) in unreadable {
         writeln!(out, "error         {} can't be simulated", printable(path))?;
     }
-    let failed: Vec<&Outcome> = outcomes.iter().filter(|one| !one.passed()).collect();
+    let failed: Vec<&Outcome> = outcomes.iter().filter(|outcome| !outcome.passed()).collect();
     if !failed.is_empty() {
         writeln!(out, "\nfailures")?;
     }
-    for one in &failed {
-        writeln!(out, "  {}", printable(&one.path))?;
-        if let SimulationResult::Played(simulated) = &one.course
+    for outcome in &failed {
+        writeln!(out, "  {}", printable(&outcome.path))?;
+        if let SimulationResult::Played(simulated) = &outcome.course
             && simulated.run.given_up
         {
             let limit = callboard_sim::run::step_limit(simulated.run.last.resources.len());
             writeln!(out, "    stopped after {limit} steps: the cluster keeps changing state")?;
         }
-        for judgement in one.judgements().iter().filter(|judgement| !judgement.held) {
+        for judgement in outcome.judgements().iter().filter(|judgement| !judgement.held) {
             writeln!(out, "    EXP001 {} ({})", printable(&judgement.text), printable(&judgement.detail))?;
         }
     }
@@ -47,7 +47,7 @@ pub(crate) fn section(
     writeln!(
         out,
         "\n{}: {passed} passed, {} failed{errors}",
-        plural(outcomes.len() + unreadable.len(), "scenario"),
+        count_with_noun(outcomes.len() + unreadable.len(), "scenario"),
         failed.len()
     )
 }

@@ -9,25 +9,29 @@ use callboard_sim::sweep::counter_example::CounterExample;
 
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{availability, wording};
-use crate::json::sweep::{CounterExampleV1, PointV1, PromiseV1, SweepV1, facts};
-use crate::text::phrases::duration;
-use crate::text::{plural, printable};
+use crate::json::sweep::{CounterExampleV1, PointOfFailureV1, PromiseV1, SweepV1, counter_example_events};
+use crate::text::phrases::display_duration;
+use crate::text::{count_with_noun, printable};
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["promises", "outages", "search", "limits", "groups"];
 
-/// Returns the sections that apply to a result. `groups` is omitted if the estate has no replicas.
-pub(crate) fn sections_of(sweep: &SweepResult) -> &'static [&'static str] {
+/// Returns the `--show` sections that apply to a sweep. `groups` is omitted if the estate has no replicas.
+pub(crate) fn available_sections(sweep: &SweepResult) -> &'static [&'static str] {
     &SECTIONS[..SECTIONS.len() - usize::from(sweep.vocabulary.estate.replicas.is_empty())]
 }
 
-/// Prints all sections of a sweep.
+/// Prints all detailed sections of `callboard sweep`.
 pub fn render(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
     let result = SweepV1::of(sweep);
-    super::sections(sections_of(sweep), &|name, out| section(sweep, &result, name, out), out)
+    super::print_sections(
+        available_sections(sweep),
+        &|name, out| print_section(sweep, &result, name, out),
+        out,
+    )
 }
 
-pub(crate) fn section(
+pub(crate) fn print_section(
     sweep: &SweepResult,
     result: &SweepV1,
     name: &str,
@@ -35,16 +39,19 @@ pub(crate) fn section(
 ) -> io::Result<()> {
     match name {
         "promises" => print_promises(sweep, result, out),
-        "outages" => weak_points(result, out),
+        "outages" => print_outages_by_fault(result, out),
         "groups" => {
             writeln!(out, "\navailability groups")?;
-            let lines = availability::sweep::detail_lines(&sweep.vocabulary.estate, &sweep.groups);
+            let lines = availability::sweep::downtime_detail_lines(
+                &sweep.vocabulary.estate,
+                &sweep.availability_groups,
+            );
             lines.iter().try_for_each(|line| writeln!(out, "{line}"))
         }
-        "search" => search_statistics(sweep, result, out),
+        "search" => print_search_statistics(sweep, result, out),
         _ => {
             print_assumptions(sweep, result, out)?;
-            super::not_simulated(&result.not_modelled, out)
+            super::print_not_simulated(&result.not_modelled, out)
         }
     }
 }
@@ -59,13 +66,13 @@ fn print_promises(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) ->
         writeln!(out, "  {} {}", promise_label(promise), printable(&promise.promise))?;
         if let Some(counterexample) = &promise.counterexample {
             let example = examples.next().expect("there is one for each broken promise");
-            counter_example(counterexample, example, out)?;
+            print_counterexample(counterexample, example, out)?;
         }
     }
     Ok(())
 }
 
-fn search_statistics(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_search_statistics(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     let when = match answer.mode {
         "settled" => "after each recovery",
         "stormy" => "during each recovery",
@@ -73,7 +80,7 @@ fn search_statistics(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write)
     };
     let chance = if answer.textbook { "typical times and choices" } else { "every random outcome" };
     let name = printable(&sweep.vocabulary.estate.name);
-    writeln!(out, "estate {name}: every sequence of up to {}", plural(answer.faults, "fault"))?;
+    writeln!(out, "estate {name}: every sequence of up to {}", count_with_noun(answer.faults, "fault"))?;
     writeln!(out, "  timing    {when}, with {chance}")?;
     writeln!(out, "  faults    {}, of {}", answer.vocabulary, answer.classes.join(", "))?;
     writeln!(out, "  tried     {} sequences, {} runs", answer.sequences, answer.courses)?;
@@ -94,19 +101,20 @@ fn promise_label(promise: &PromiseV1) -> String {
         (Some(true), _) => "kept  ".to_owned(),
         (Some(false), _) => "BROKEN".to_owned(),
         (None, 0) => "not tried (it covers none of these faults)".to_owned(),
-        (None, tried) => format!("not broken by what was tried, up to {}:", plural(tried, "fault")),
+        (None, tried) => format!("not broken by what was tried, up to {}:", count_with_noun(tried, "fault")),
     }
 }
 
-/// Prints the timeline of a counter-example. Each line has a time, an event, and the rules behind it.
-fn counter_example(
+/// Prints the timeline of the faults that break a promise. Each line has a time, an event, and the rules
+/// behind it.
+fn print_counterexample(
     found: &CounterExampleV1,
     example: &CounterExample,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut faults = found.faults.iter().peekable();
     let estate = &example.scenario.estate;
-    for fact in facts(example) {
+    for fact in counter_example_events(example) {
         while let Some(fault) = faults.next_if(|fault| fault.at_ms <= fact.at.0) {
             print_event(out, fault.at_ms, &format!("fault: {}", fault.fault), &fault.rules)?;
         }
@@ -119,11 +127,11 @@ fn counter_example(
     print_event(out, found.broken_at_ms, &format!("broken: {}", found.instead), &["EXP001"])
 }
 
-fn print_event(out: &mut dyn Write, at_ms: u64, what: &str, rules: &[&str]) -> io::Result<()> {
-    writeln!(out, "    {:>9}  {} [{}]", SimTime(at_ms).spoken(), printable(what), rules.join(" "))
+fn print_event(out: &mut dyn Write, at_ms: u64, text: &str, rules: &[&str]) -> io::Result<()> {
+    writeln!(out, "    {:>9}  {} [{}]", SimTime(at_ms).human_readable(), printable(text), rules.join(" "))
 }
 
-fn weak_points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_outages_by_fault(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\noutages by fault, longest first")?;
     if answer.points_of_failure.is_empty() {
         let which = if answer.complete { "" } else { " that was tried" };
@@ -141,10 +149,10 @@ fn weak_points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn describe_outage(point: &PointV1) -> String {
+fn describe_outage(point: &PointOfFailureV1) -> String {
     let outage = match (point.outage_ms, point.until_retry_ms) {
-        (Some(outage), _) => duration(Millis(outage)),
-        (None, Some(outage)) => format!("{}, until a retry", duration(Millis(outage))),
+        (Some(outage), _) => display_duration(Millis(outage)),
+        (None, Some(outage)) => format!("{}, until a retry", display_duration(Millis(outage))),
         (None, None) => "offline until repaired".to_owned(),
     };
     match point.wrong {
@@ -159,7 +167,7 @@ fn print_assumptions(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write)
     }
     writeln!(out, "\nassumed")?;
     for assumption in sweep.found.knobs.iter() {
-        let assumed = wording::assumption(&sweep.vocabulary.estate, assumption);
+        let assumed = wording::format_assumption(&sweep.vocabulary.estate, assumption);
         let matters =
             answer.assumptions_that_matter.as_ref().map(|matter| matter.contains(&assumption.name()));
         let verdicts = match matters {
@@ -174,30 +182,31 @@ fn print_assumptions(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write)
         0 => String::new(),
         count => format!(", {count} left out"),
     };
-    writeln!(out, "  {} of assumptions tried{left_out}", plural(combinations.played, "combination"))
+    writeln!(out, "  {} of assumptions tried{left_out}", count_with_noun(combinations.played, "combination"))
 }
 
-/// Prints `--format lines`: one line of `key=value` pairs per promise, fault and weak point.
+/// Prints `sweep --format lines`: one line of `key=value` pairs per promise, fault and single point of
+/// failure.
 pub fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
     let answer = SweepV1::of(sweep);
     for promise in &answer.promises {
         let held = promise.held.map_or("unknown".to_owned(), |held| held.to_string());
-        writeln!(out, "promise={} held={held} tried={}", quoted(&promise.promise), promise.tried)?;
+        writeln!(out, "promise={} held={held} tried={}", quote_value(&promise.promise), promise.tried)?;
         for fault in promise.counterexample.iter().flat_map(|example| &example.faults) {
             let rule = fault.rules.join(",");
             writeln!(
                 out,
                 "t={} fault={} rule={rule} breaks={}",
                 fault.at_ms,
-                quoted(&fault.fault),
-                quoted(&promise.promise)
+                quote_value(&fault.fault),
+                quote_value(&promise.promise)
             )?;
         }
     }
     for point in &answer.points_of_failure {
         let outage = point.outage_ms.map_or("never-ends".to_owned(), |outage| outage.to_string());
         let wrong = point.wrong.unwrap_or("no");
-        let (fault, resource) = (quoted(&point.fault), quoted(&point.resource));
+        let (fault, resource) = (quote_value(&point.fault), quote_value(&point.resource));
         writeln!(
             out,
             "point={fault} resource={resource} outage={outage} wrong={wrong} rule={}",
@@ -205,14 +214,14 @@ pub fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
         )?;
     }
     for broken in &answer.broken_chains {
-        let (chain, faults) = (quoted(&broken.chain.path.join(" > ")), broken.faults.len());
+        let (chain, faults) = (quote_value(&broken.chain.path.join(" > ")), broken.faults.len());
         writeln!(out, "chain={chain} verdict={} faults={faults}", broken.chain.verdict)?;
     }
     let (states, sequences, complete) = (answer.states, answer.sequences, answer.complete);
     writeln!(out, "states={states} sequences={sequences} memory={} complete={complete}", answer.memory_bytes)
 }
 
-/// Quotes and escapes a value, so that the line can be parsed.
-fn quoted(text: &str) -> String {
+/// Quotes and escapes a value for a `key=value` line, so that programs can parse it.
+fn quote_value(text: &str) -> String {
     format!("{:?}", printable(text))
 }

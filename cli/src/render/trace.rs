@@ -6,26 +6,26 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::record_text;
 
-use super::in_brackets;
+use super::format_rule_ids;
 use crate::text::printable;
 
-/// Prints the trace in order, with related records merged into one line.
+/// Prints the trace of a simulation run in order, with related records merged into one line.
 pub(super) fn render(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
-    group_records(trace).into_iter().try_for_each(|facts| print_line(estate, facts, out))
+    group_records(trace).into_iter().try_for_each(|facts| print_timeline_line(estate, facts, out))
 }
 
-/// Groups the records that share a line: the same change of several resources for the same reason. A service
-/// start is dropped if its configuration read follows.
+/// Groups the trace records that share a timeline line: the same change of several resources for the same
+/// reason. A service start is dropped if the next record says that it read its configuration.
 fn group_records(trace: &[Record]) -> Vec<&[Record]> {
     let mut lines: Vec<&[Record]> = trace.chunk_by(is_same_change).collect();
     let starts = |facts: &[Record]| matches!(facts, [Record { what: RecordKind::ServiceStarted { .. }, .. }]);
     let reads =
         |facts: &[Record]| matches!(facts, [Record { what: RecordKind::ConfigurationRead { .. }, .. }]);
-    let said_by_the_next: Vec<bool> = (0..lines.len())
+    let is_redundant: Vec<bool> = (0..lines.len())
         .map(|index| starts(lines[index]) && lines.get(index + 1).is_some_and(|next| reads(next)))
         .collect();
-    let mut said = said_by_the_next.into_iter();
-    lines.retain(|_| !said.next().unwrap_or(false));
+    let mut redundant = is_redundant.into_iter();
+    lines.retain(|_| !redundant.next().unwrap_or(false));
     lines
 }
 
@@ -47,10 +47,10 @@ fn has_same_time_and_cause(a: &Record, b: &Record) -> bool {
     (a.at, a.node, a.reason) == (b.at, b.node, b.reason)
 }
 
-fn print_line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Result<()> {
+fn print_timeline_line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Result<()> {
     let record = &facts[0];
     let node = record.node.map_or("", |node| &estate.cluster.nodes[node].name);
-    let rules = in_brackets(record.rules());
+    let rules = format_rule_ids(record.rules());
     let mut sentence = record_text::sentence(estate, record);
     if facts.len() > 1 {
         let objects: Vec<_> = facts.iter().map(|fact| record_text::describe(estate, fact).object).collect();
@@ -60,13 +60,13 @@ fn print_line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Res
     writeln!(
         out,
         "  {:>8}  {node:4} {sentence}{rules}{}",
-        record.at.spoken(),
+        record.at.human_readable(),
         format_event_ids(estate, record)
     )
 }
 
-/// Formats a record's Windows event ids with the nodes that log them. Those of routine state changes appear
-/// only in the JSON.
+/// Formats a record's Windows event ids with the nodes that log them. The ids of routine state changes are
+/// left out; they appear only in the JSON.
 fn format_event_ids(estate: &Estate, record: &Record) -> String {
     const STATE_CHANGE_EVENTS: [u16; 2] = [1637, 1674];
     let notable = record.events.iter().filter(|event| !STATE_CHANGE_EVENTS.contains(&event.id));

@@ -1,27 +1,28 @@
-//! Recorded cases: what differs, then the counts.
+//! Renders the comparison of simulated Kerberos results with those recorded from real domain controllers.
 
 use std::io::{self, Write};
 
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_validator::recorded::{CaseTable, Mismatch, Tally, Verified};
 use callboard_validator::syntax::Complaint;
 
 use crate::text::printable;
 
-/// What is wrong with the file, and what was not read of it.
+/// Prints the notes and errors from reading a file of recorded cases, each with its position.
 pub fn complaints(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {
-    let mut tell = |word: &str, complaint: &Complaint| {
+    let mut print = |severity: &str, complaint: &Complaint| {
         let position = table.sources.position(complaint.place);
         let name = printable(&table.sources.get(complaint.place.source).name);
         let help = complaint.help.as_ref().map(|help| format!("; {}", printable(help))).unwrap_or_default();
         let (line, column, message) = (position.line, position.column, printable(&complaint.message));
-        writeln!(err, "{word}: {name}:{line}:{column}: {message}{help}")
+        writeln!(err, "{severity}: {name}:{line}:{column}: {message}{help}")
     };
-    table.notes.iter().try_for_each(|note| tell("note", note))?;
-    table.complaints.iter().try_for_each(|complaint| tell("error", complaint))
+    table.notes.iter().try_for_each(|note| print("note", note))?;
+    table.complaints.iter().try_for_each(|complaint| print("error", complaint))
 }
 
-/// Every mismatch, a line for each mode, and the sum.
+/// Prints every mismatch between simulated and recorded results, the counts for each KDC mode, and the
+/// totals.
 pub fn render(table: &CaseTable, verified: &Verified, out: &mut dyn Write) -> io::Result<()> {
     let Tally { passed, failed, unknown } = verified.total();
     match (passed, failed) {
@@ -36,9 +37,9 @@ pub fn render(table: &CaseTable, verified: &Verified, out: &mut dyn Write) -> io
         }
     }
     for mismatch in &verified.mismatches {
-        render_mismatch(table, mismatch, out)?;
+        print_mismatch(table, mismatch, out)?;
     }
-    for (mode, Tally { passed, failed, unknown }) in Mode::ALL.iter().filter_map(|mode| {
+    for (mode, Tally { passed, failed, unknown }) in KdcMode::ALL.iter().filter_map(|mode| {
         let tally = verified.modes.get(mode)?;
         Some((mode, *tally))
     }) {
@@ -49,7 +50,7 @@ pub fn render(table: &CaseTable, verified: &Verified, out: &mut dyn Write) -> io
     writeln!(out, "{passed} passed, {failed} failed")
 }
 
-fn render_mismatch(table: &CaseTable, mismatch: &Mismatch, out: &mut dyn Write) -> io::Result<()> {
+fn print_mismatch(table: &CaseTable, mismatch: &Mismatch, out: &mut dyn Write) -> io::Result<()> {
     let line = table.sources.position(mismatch.place).line;
     let name = printable(&table.sources.get(mismatch.place.source).name);
     writeln!(out, "{} as {} ({name}:{line})", printable(&mismatch.case), mismatch.mode.name())?;
@@ -58,8 +59,8 @@ fn render_mismatch(table: &CaseTable, mismatch: &Mismatch, out: &mut dyn Write) 
     let why = mismatch.why.map(|why| format!(": {why}")).unwrap_or_default();
     writeln!(out, "  decided by {}{why} ({})", mismatch.step.name(), mismatch.rules.join(", "))?;
     for difference in &mismatch.differences {
-        let (expected, came) = (printable(&difference.expected), printable(&difference.came));
-        writeln!(out, "  {}: expected `{expected}`, found `{came}`", difference.what)?;
+        let (expected, found) = (printable(&difference.expected), printable(&difference.came));
+        writeln!(out, "  {}: expected `{expected}`, found `{found}`", difference.what)?;
     }
     writeln!(out)
 }

@@ -13,9 +13,9 @@ use callboard_sim::quiescence::Quiescence;
 use callboard_sim::record_text::votes_text;
 use callboard_sim::world::World;
 
-use super::in_brackets;
+use super::format_rule_ids;
 use super::run::print_outages;
-use super::run::section_of_run;
+use super::run::print_simulation_section;
 use crate::answer::wording::spell_out_states;
 use crate::json::answer::RiskV1;
 use crate::json::what_if::RequestedActionV1;
@@ -24,26 +24,27 @@ use crate::text::printable;
 /// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["before", "timeline", "after", "risks", "limits"];
 
-/// Prints all sections of a what-if.
+/// Prints all detailed sections of `callboard what-if`.
 pub fn render(
     chain: &Chain,
     asked: &[RequestedActionV1],
     outcome: &ChainOutcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    super::sections(SECTIONS, &|name, out| section((chain, asked, outcome), &[], name, out), out)
+    super::print_sections(SECTIONS, &|name, out| print_section((chain, asked, outcome), &[], name, out), out)
 }
 
-pub(crate) fn section(
+pub(crate) fn print_section(
     (chain, asked, outcome): (&Chain, &[RequestedActionV1], &ChainOutcome),
     risks: &[RiskV1],
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let shared =
-        |out: &mut dyn Write| section_of_run(&chain.scenario, &outcome.before, &outcome.run, name, out);
+    let shared = |out: &mut dyn Write| {
+        print_simulation_section(&chain.scenario, &outcome.before, &outcome.run, name, out)
+    };
     match name {
-        "risks" => risks.iter().try_for_each(|one| print_risk(one, out)),
+        "risks" => risks.iter().try_for_each(|risk| print_risk(risk, out)),
         "timeline" => print_steps(asked, out).and_then(|()| shared(out)),
         "after" => shared(out).and_then(|()| print_end_state(chain, outcome, out)),
         _ => shared(out),
@@ -69,7 +70,8 @@ pub fn differences(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let (scenario, run) = (&chain.scenario, &outcome.run);
-    let (first, last) = (scenario.in_force(outcome.before.estate), scenario.in_force(run.last.estate));
+    let (first, last) =
+        (scenario.estate_version(outcome.before.estate), scenario.estate_version(run.last.estate));
     print_steps(asked, out)?;
     writeln!(out, "\nwhat differs")?;
     let is_same = print_changed_states(first, &outcome.before, last, &run.last, out)?;
@@ -83,7 +85,7 @@ pub fn differences(
 fn print_steps(asked: &[RequestedActionV1], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nsteps")?;
     for asked in asked {
-        let at = asked.at_ms.map_or("skipped".to_owned(), |at| SimTime(at).spoken());
+        let at = asked.at_ms.map_or("skipped".to_owned(), |at| SimTime(at).human_readable());
         let note = match (asked.once_settled, asked.at_ms) {
             (true, Some(_)) => " (when the cluster was stable)",
             (true, None) => " (the cluster was not stable yet)",
@@ -108,41 +110,47 @@ fn print_changed_states(
         first.resources.pairs().map(|(id, resource)| ("resource", &resource.name, Subject::Resource(id)));
     let mut is_same = true;
     for (kind, name, subject) in nodes.chain(groups).chain(resources) {
-        let (was, is) = (state_text(first, before, subject), state_text(last, after, subject));
-        if was != is {
+        let (old, new) = (state_text(first, before, subject), state_text(last, after, subject));
+        if old != new {
             is_same = false;
             writeln!(
                 out,
-                "  {kind:8} {} {was} -> {is}",
+                "  {kind:8} {} {old} -> {new}",
                 printable(name),
-                was = spell_out_states(&printable(&was)),
-                is = spell_out_states(&printable(&is))
+                old = spell_out_states(&printable(&old)),
+                new = spell_out_states(&printable(&new))
             )?;
         }
     }
     if before.votes != after.votes {
         is_same = false;
-        let (was, is) = (votes_text(first, before.votes), votes_text(last, after.votes));
-        writeln!(out, "  quorum   {} -> {}", printable(&was), printable(&is))?;
+        let (old, new) = (votes_text(first, before.votes), votes_text(last, after.votes));
+        writeln!(out, "  quorum   {} -> {}", printable(&old), printable(&new))?;
     }
     Ok(is_same)
 }
 
 /// Prints whether the cluster is stable at the end, and the events that are still pending.
 fn print_end_state(chain: &Chain, outcome: &ChainOutcome, out: &mut dyn Write) -> io::Result<()> {
-    let (estate, run) = (chain.scenario.in_force(outcome.run.last.estate), &outcome.run);
+    let (estate, run) = (chain.scenario.estate_version(outcome.run.last.estate), &outcome.run);
     let due = due::all(estate, &run.last);
     match outcome.rest {
         _ if run.given_up => {
-            writeln!(out, "\nstopped at {}: the cluster keeps changing state", run.last.now.spoken())?;
+            writeln!(
+                out,
+                "\nstopped at {}: the cluster keeps changing state",
+                run.last.now.human_readable()
+            )?;
         }
-        Quiescence::UnderWay => writeln!(out, "\nstill changing at {}", chain.scenario.horizon.spoken())?,
-        Quiescence::Waiting => writeln!(out, "\nstable after {}; next:", run.last.now.spoken())?,
-        Quiescence::Settled => return writeln!(out, "\nstable after {}", run.last.now.spoken()),
+        Quiescence::UnderWay => {
+            writeln!(out, "\nstill changing at {}", chain.scenario.horizon.human_readable())?
+        }
+        Quiescence::Waiting => writeln!(out, "\nstable after {}; next:", run.last.now.human_readable())?,
+        Quiescence::Settled => return writeln!(out, "\nstable after {}", run.last.now.human_readable()),
     }
     for due in &due {
-        let rules = in_brackets(due::rules(due.event));
-        writeln!(out, "  {:>8}  {}{rules}", due.at.spoken(), printable(&due::text(estate, due)))?;
+        let rules = format_rule_ids(due::rules(due.event));
+        writeln!(out, "  {:>8}  {}{rules}", due.at.human_readable(), printable(&due::text(estate, due)))?;
     }
     Ok(())
 }

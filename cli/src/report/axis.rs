@@ -1,4 +1,5 @@
-//! The time axis of a replay. It is linear, except that long waits are drawn shorter.
+//! The time axis of a replay, the timeline of one simulated failure. It is linear, except that long waits are
+//! drawn shorter.
 
 use std::collections::BTreeSet;
 
@@ -6,56 +7,59 @@ use callboard_sim::model::time::SimTime;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// A wait of more milliseconds than this is shortened.
-const LONG_WAIT: u64 = 45_000;
-/// Drawn length of a shortened wait, in milliseconds.
-const SHORTENED_WAIT: u64 = 15_000;
-/// Positions of the first and the last moment. The margins show the state before and after the run.
-const FIRST: u64 = 60;
-const LAST: u64 = 730;
-/// The position of the right edge.
-pub(super) const WIDTH: u64 = 1_000;
-/// Minimum distance between two labels.
-const LABEL_GAP: u64 = 150;
+/// The longest gap between two events that the time axis draws to scale, in milliseconds.
+const LONG_WAIT_MS: u64 = 45_000;
+/// The length at which the time axis draws a long gap between two events, in milliseconds.
+const SHORTENED_WAIT_MS: u64 = 15_000;
+/// The axis position of the first event. The margin before it shows the state before the run.
+const FIRST_EVENT_POSITION: u64 = 60;
+/// The axis position of the last event. The margin after it shows the state after the run.
+const LAST_EVENT_POSITION: u64 = 730;
+/// The width of the time axis, in the units of its positions.
+pub(super) const AXIS_WIDTH: u64 = 1_000;
+/// Minimum distance between two time labels on the axis.
+const MIN_LABEL_GAP: u64 = 150;
 
-/// The position of each moment at which something happens.
+/// The time axis of a replay, with a position for each moment at which something happens.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct AxisV1 {
     points: Vec<AxisPointV1>,
-    /// Whether a long wait is drawn shorter.
+    /// Whether the axis draws a long gap between two events shorter than to scale.
     is_shortened: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
 struct AxisPointV1 {
     at_ms: u64,
-    /// The distance from the left edge, in thousandths of the width.
+    /// The distance from the left edge of the axis, in thousandths of its width.
     position: u64,
-    /// Whether there is room to write the time.
+    /// Whether the axis has room for a time label at this point.
     has_label: bool,
 }
 
 impl AxisV1 {
-    pub(super) fn of(moments: &BTreeSet<SimTime>) -> AxisV1 {
+    pub(super) fn from_times(moments: &BTreeSet<SimTime>) -> AxisV1 {
         let times: Vec<u64> = moments.iter().map(|at| at.0).collect();
         let waits = || times.windows(2).map(|pair| pair[1] - pair[0]);
-        let drawn = |wait: u64| if wait > LONG_WAIT { SHORTENED_WAIT } else { wait };
+        let drawn = |wait: u64| if wait > LONG_WAIT_MS { SHORTENED_WAIT_MS } else { wait };
         let total = waits().map(drawn).sum::<u64>().max(1);
         let (mut offset, mut next_label, mut points) = (0, 0, Vec::new());
         for (at_ms, wait) in times.iter().copied().zip([0].into_iter().chain(waits())) {
             offset += drawn(wait);
-            let position = FIRST + (LAST - FIRST) * offset / total;
-            let has_label = position == LAST || (next_label..=LAST - LABEL_GAP).contains(&position);
+            let position =
+                FIRST_EVENT_POSITION + (LAST_EVENT_POSITION - FIRST_EVENT_POSITION) * offset / total;
+            let has_label = position == LAST_EVENT_POSITION
+                || (next_label..=LAST_EVENT_POSITION - MIN_LABEL_GAP).contains(&position);
             if has_label {
-                next_label = position + LABEL_GAP;
+                next_label = position + MIN_LABEL_GAP;
             }
             points.push(AxisPointV1 { at_ms, position, has_label });
         }
-        AxisV1 { points, is_shortened: waits().any(|wait| wait > LONG_WAIT) }
+        AxisV1 { points, is_shortened: waits().any(|wait| wait > LONG_WAIT_MS) }
     }
 
-    /// The position of one of the moments that the axis was made of.
-    pub(super) fn position(&self, at: SimTime) -> u64 {
+    /// Returns the axis position of a time, which must be one of those that the axis was built from.
+    pub(super) fn position_at(&self, at: SimTime) -> u64 {
         self.points[self.points.partition_point(|point| point.at_ms < at.0)].position
     }
 }
@@ -67,8 +71,11 @@ mod tests {
     #[test]
     fn an_hour_of_waiting_takes_no_more_room_than_15_seconds() {
         let moments = [0, 15_000, 3_615_000].map(SimTime);
-        let axis = AxisV1::of(&moments.into());
-        assert_eq!(moments.map(|at| axis.position(at)), [FIRST, (FIRST + LAST) / 2, LAST]);
+        let axis = AxisV1::from_times(&moments.into());
+        assert_eq!(
+            moments.map(|at| axis.position_at(at)),
+            [FIRST_EVENT_POSITION, (FIRST_EVENT_POSITION + LAST_EVENT_POSITION) / 2, LAST_EVENT_POSITION]
+        );
         assert!(axis.is_shortened);
     }
 }

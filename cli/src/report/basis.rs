@@ -6,36 +6,36 @@ use callboard_validator::finding::Report;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::findings::TYPE_NOT_SIMULATED;
+use super::findings::TYPE_NOT_SIMULATED_RULE;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, wording};
 use crate::json::sweep::SweepV1;
-use crate::text::phrases::sentence;
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::to_sentence;
 
-/// Maximum entries of each list.
+/// Maximum entries in each list of the report's limits.
 const MAX_LISTED: usize = 20;
 
-/// A promise of the estate, as `sweep` judges it.
+/// An availability promise of the estate, with the verdict of `sweep` on it.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct PromiseResultV1 {
     /// The promise in words, with its time limit.
     text: String,
-    /// Whether it is kept; null if that is unknown.
+    /// Whether the promise is kept; null if that is unknown.
     pub(super) held: Option<bool>,
-    /// The faults that break it, such as `not if N1 loses power`.
+    /// The faults that break the promise, such as `not if N1 loses power`.
     broken_by: Option<String>,
 }
 
 impl PromiseResultV1 {
-    /// Lists the promises in the order of the estate.
-    pub(super) fn all(swept: &SweepResult, result: &SweepV1) -> Vec<PromiseResultV1> {
+    /// Returns the verdict on each promise, in the order in which the estate lists them.
+    pub(super) fn from_sweep(swept: &SweepResult, result: &SweepV1) -> Vec<PromiseResultV1> {
         let estate = &swept.vocabulary.estate;
-        let mut breaches: BTreeMap<usize, String> = answer::sweep::breaches(swept).collect();
+        let mut breaches: BTreeMap<usize, String> = answer::sweep::describe_broken_promises(swept).collect();
         let promises = estate.promises.iter().zip(&result.promises).enumerate();
         promises
-            .map(|(index, (stated, judged))| PromiseResultV1 {
-                text: wording::promise(estate, stated),
+            .map(|(index, (promise, judged))| PromiseResultV1 {
+                text: wording::describe_promise(estate, promise),
                 held: judged.held,
                 broken_by: breaches.remove(&index),
             })
@@ -43,10 +43,11 @@ impl PromiseResultV1 {
     }
 }
 
-/// The limits of a report, beside the facts in `unknown`.
+/// The limits of a report: checks that were skipped, things that are not simulated, and assumptions.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct BasisV1 {
-    /// Missing facts that kept rules from being checked.
+#[schemars(rename = "BasisV1")]
+pub(super) struct ReportLimitsV1 {
+    /// Missing facts that kept validation rules from being checked.
     not_checked: Vec<String>,
     /// The things that the simulation leaves out.
     not_simulated: Vec<String>,
@@ -57,7 +58,7 @@ pub(super) struct BasisV1 {
 
 #[derive(Serialize, JsonSchema)]
 struct AssumptionV1 {
-    /// Its name and value.
+    /// The name and value of the assumption.
     setting: String,
     meaning: String,
 }
@@ -69,30 +70,33 @@ struct DefaultTimeV1 {
     online_ms: u64,
 }
 
-impl BasisV1 {
-    pub(super) fn of(swept: &SweepResult, result: &SweepV1, report: &Report) -> BasisV1 {
+impl ReportLimitsV1 {
+    pub(super) fn new(swept: &SweepResult, result: &SweepV1, report: &Report) -> ReportLimitsV1 {
         let estate = &swept.vocabulary.estate;
-        let checked = answer::findings::of(std::slice::from_ref(&swept.path), std::slice::from_ref(report));
+        let checked = answer::findings::validation_answer(
+            std::slice::from_ref(&swept.path),
+            std::slice::from_ref(report),
+        );
         let types =
-            report.findings.iter().filter(|one| one.code == TYPE_NOT_SIMULATED).map(|one| &one.message);
+            report.findings.iter().filter(|one| one.code == TYPE_NOT_SIMULATED_RULE).map(|one| &one.message);
         let untimed = estate.resources.iter().filter(|one| one.times_are_assumed);
         let times: BTreeMap<&String, u64> =
             untimed.map(|one| (&one.type_name, one.online_time.nominal().0)).collect();
-        let volumes = answer::shared_volumes::not_simulated(&report.shared_volumes);
-        BasisV1 {
-            not_checked: shortened(checked.unknown),
-            not_simulated: shortened(
+        let volumes = answer::shared_volumes::unsimulated_behavior(&report.shared_volumes);
+        ReportLimitsV1 {
+            not_checked: truncate_with_count(checked.unknown),
+            not_simulated: truncate_with_count(
                 volumes
                     .iter()
                     .chain(result.not_modelled.iter().rev())
                     .chain(types)
-                    .map(|text| sentence(text))
+                    .map(|text| to_sentence(text))
                     .collect(),
             ),
             assumptions: (swept.found.knobs.iter())
                 .map(|one| AssumptionV1 {
-                    setting: wording::assumption(estate, one),
-                    meaning: sentence(one.info().meaning),
+                    setting: wording::format_assumption(estate, one),
+                    meaning: to_sentence(one.info().meaning),
                 })
                 .collect(),
             default_times: (times.into_iter().take(MAX_LISTED))
@@ -102,11 +106,11 @@ impl BasisV1 {
     }
 }
 
-/// Replaces the end of a long list by its count.
-fn shortened(mut lines: Vec<String>) -> Vec<String> {
+/// Replaces the end of an overlong list by a line that counts the omitted items.
+fn truncate_with_count(mut lines: Vec<String>) -> Vec<String> {
     if lines.len() > MAX_LISTED {
         let more = lines.split_off(MAX_LISTED - 1).len();
-        lines.push(format!("{}; `callboard validate -v` lists them.", plural(more, "more item")));
+        lines.push(format!("{}; `callboard validate -v` lists them.", count_with_noun(more, "more item")));
     }
     lines
 }

@@ -1,4 +1,4 @@
-//! The report of an estate that has services and calls, and no cluster.
+//! The report of an estate that describes services and the calls between them, but no cluster.
 
 use callboard_sim::model::estate::Estate;
 use callboard_validator::finding::Report;
@@ -6,32 +6,32 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::connections::ConnectionsV1;
-use super::display_name;
+use super::estate_display_name;
 use super::findings::FindingGroupsV1;
 use crate::json::answer::AnswerV1;
 
-/// The two sections that need no cluster.
+/// The report of an estate without a cluster: its connections and its findings.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct CallsReportV1 {
     name: String,
-    /// The estate's file.
+    /// The path of the estate file.
     pub(super) path: String,
     connections: ConnectionsV1,
     findings: FindingGroupsV1,
 }
 
 impl CallsReportV1 {
-    pub(crate) fn of(path: String, estate: &Estate, report: &Report) -> CallsReportV1 {
+    pub(crate) fn new(path: String, estate: &Estate, report: &Report) -> CallsReportV1 {
         CallsReportV1 {
-            name: display_name(estate, &path),
-            connections: ConnectionsV1::of(&path, estate),
-            findings: FindingGroupsV1::of(estate, report, &[]),
+            name: estate_display_name(estate, &path),
+            connections: ConnectionsV1::from_estate(&path, estate),
+            findings: FindingGroupsV1::from_validation(estate, report, &[]),
             path,
         }
     }
 
-    /// The worst path, with its reason and its first fix.
-    pub(super) fn answer(&self) -> AnswerV1 {
+    /// Returns the report's short answer: the worst connection path, with its reason and its first fix.
+    pub(super) fn short_answer(&self) -> AnswerV1 {
         let Some(worst) = self.connections.paths.first() else {
             return AnswerV1::new(
                 "The estate has no cluster, and no chain of calls from a client.".to_owned(),

@@ -1,4 +1,4 @@
-//! Words the worst that a sweep found for some parts.
+//! Describes in words the worst effect that a sweep found when certain components fail.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,20 +6,25 @@ use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
 
-use super::failures::{Damage, Part, worst};
+use super::failures::{Component, Damage, worst_damage_and_outage};
 use super::roles;
-use crate::text::phrases::{agree, duration, list, name};
+use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
 
-/// The consequence as a clause, such as `"Sales" stays offline until somebody acts`.
-pub(super) fn consequence(estate: &Estate, parts: &[&Part<'_>]) -> String {
-    let Some(damage) = parts.iter().filter_map(|part| worst(&part.hits).0).max() else {
+/// Describes the worst effect of the components' failures as a clause, such as `"Sales" stays offline until
+/// somebody acts`.
+pub(super) fn describe_consequence(estate: &Estate, parts: &[&Component<'_>]) -> String {
+    let Some(damage) = parts.iter().filter_map(|part| worst_damage_and_outage(&part.role_damage).0).max()
+    else {
         return "no role is interrupted".to_owned();
     };
-    let longest = duration(parts.iter().map(|part| worst(&part.hits).1).max().unwrap_or_default());
-    let (victims, count) = victims(estate, parts, damage);
-    let [stay, run, are] =
-        [("stays", "stay"), ("runs", "run"), ("is", "are")].map(|(one, several)| agree(count, one, several));
-    let mut resources = parts.iter().flat_map(|part| part.hits.values()).flat_map(|hit| &hit.resources);
+    let longest = display_duration(
+        parts.iter().map(|part| worst_damage_and_outage(&part.role_damage).1).max().unwrap_or_default(),
+    );
+    let (victims, count) = describe_affected_roles(estate, parts, damage);
+    let [stay, run, are] = [("stays", "stay"), ("runs", "run"), ("is", "are")]
+        .map(|(one, several)| singular_or_plural(count, one, several));
+    let mut resources =
+        parts.iter().flat_map(|part| part.role_damage.values()).flat_map(|hit| &hit.resources);
     match damage {
         Damage::Outage if resources.any(|one| estate.resources[*one].is_database()) => {
             format!("everything runs again within {longest}; databases may need longer to recover")
@@ -38,18 +43,19 @@ pub(super) fn consequence(estate: &Estate, parts: &[&Part<'_>]) -> String {
     }
 }
 
-fn is_shown_online(estate: &Estate, part: &Part<'_>) -> bool {
+fn is_shown_online(estate: &Estate, part: &Component<'_>) -> bool {
     part.worst_replay().is_some_and(|one| {
-        part.hits.keys().any(|role| one.replay.ends_unresponsive(&estate.groups[*role].name))
+        part.role_damage.keys().any(|role| one.replay.ends_unresponsive(&estate.groups[*role].name))
     })
 }
 
-/// Names the roles with some damage, or the one service of a role that has it. Also gives the grammatical number of the phrase.
-fn victims(estate: &Estate, parts: &[&Part<'_>], damage: Damage) -> (String, usize) {
+/// Names the roles that suffer the given damage, or a role's service if only that one does. Also returns the
+/// count that the following verb must agree with.
+fn describe_affected_roles(estate: &Estate, parts: &[&Component<'_>], damage: Damage) -> (String, usize) {
     let mut by_role: BTreeMap<GroupId, BTreeSet<ResourceId>> = BTreeMap::new();
     let mut counts = Vec::new();
     for part in parts {
-        let hits = part.hits.iter().filter(|(_, hit)| hit.damage == damage);
+        let hits = part.role_damage.iter().filter(|(_, hit)| hit.damage == damage);
         counts.push(hits.clone().count());
         hits.for_each(|(role, hit)| by_role.entry(*role).or_default().extend(&hit.resources));
     }
@@ -60,17 +66,17 @@ fn victims(estate: &Estate, parts: &[&Part<'_>], damage: Damage) -> (String, usi
             .filter(|_| resources.len() == 1 && impact::services(estate, role).len() > 1)
     };
     let label = |(role, resources): (&GroupId, &BTreeSet<ResourceId>)| match only_service(*role, resources) {
-        Some(service) => name(&estate.resources[service].name),
-        None => name(&estate.groups[*role].name),
+        Some(service) => quoted_name(&estate.resources[service].name),
+        None => quoted_name(&estate.groups[*role].name),
     };
     let count = by_role.len();
     let is_everything = count > 2
-        && count == roles::listed(estate).len()
+        && count == roles::reported_roles(estate).len()
         && by_role.iter().all(|(role, hit)| only_service(*role, hit).is_none());
-    match counts.iter().all(|of_part| [0, count].contains(of_part)) {
+    match counts.iter().all(|role_count| [0, count].contains(role_count)) {
         true if is_everything => (format!("all {count} roles"), count),
-        true => (list(by_role.iter().map(label), "and"), count),
+        true => (join_list(by_role.iter().map(label), "and"), count),
         false if counts.contains(&count) => (format!("up to {count} roles"), count),
-        false => (list(by_role.iter().map(label), "or"), 1),
+        false => (join_list(by_role.iter().map(label), "or"), 1),
     }
 }

@@ -1,37 +1,41 @@
-//! The answer to "Would we lose data?".
+//! The report section that answers "Would we lose data?".
 
 use callboard_sim::impact;
 use callboard_sim::model::availability_group::DataLoss;
-use callboard_sim::verdict::availability::Downtime;
+use callboard_sim::verdict::availability::GroupDowntime;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::survival::Doubts;
+use super::survival::SweepGaps;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::availability::sweep::{describe_data_loss, describe_faults};
-use crate::text::phrases::{list, name};
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::{join_list, quoted_name};
 
-const MAX_LISTED: usize = 2;
+const MAX_LISTED_CASES: usize = 2;
 
-/// Whether a failover can lose committed data.
+/// The risk that a failover loses committed data.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct DataRiskV1 {
-    /// `none`, `possible` or `unknown`.
+    /// Whether committed data can be lost: `none`, `possible` or `unknown`.
     loss: &'static str,
-    /// The cases in which it can, the worst first; then what is unknown.
+    /// The cases in which a failover can lose data, the worst first, followed by what is unknown.
     pub(super) sentences: Vec<String>,
-    /// Whether roles have shared disks, whose loss only a backup makes good.
+    /// Whether any role uses a shared disk, whose data only a backup can restore.
     has_shared_disks: bool,
 }
 
 impl DataRiskV1 {
-    pub(super) fn of(swept: &SweepResult, doubts: &Doubts) -> DataRiskV1 {
+    pub(super) fn from_sweep(swept: &SweepResult, doubts: &SweepGaps) -> DataRiskV1 {
         let estate = &swept.vocabulary.estate;
-        let role = |group| name(&estate.groups[estate.resources[group].group].name);
-        let risky: Vec<&Downtime> =
-            swept.groups.downtimes.iter().filter(|one| one.loss != DataLoss::None).collect();
-        let case = |one: &&Downtime| {
+        let role = |group| quoted_name(&estate.groups[estate.resources[group].group].name);
+        let risky: Vec<&GroupDowntime> = swept
+            .availability_groups
+            .downtimes
+            .iter()
+            .filter(|one| one.data_loss != DataLoss::None)
+            .collect();
+        let case = |one: &&GroupDowntime| {
             format!(
                 "If {}: {} in {}.",
                 describe_faults(estate, one),
@@ -39,17 +43,20 @@ impl DataRiskV1 {
                 role(one.availability_group)
             )
         };
-        let mut sentences: Vec<String> = risky.iter().take(MAX_LISTED).map(case).collect();
-        if let more @ 1.. = risky.len().saturating_sub(MAX_LISTED) {
-            sentences.push(format!("`callboard sweep --show groups` lists {}.", plural(more, "more case")));
+        let mut sentences: Vec<String> = risky.iter().take(MAX_LISTED_CASES).map(case).collect();
+        if let more @ 1.. = risky.len().saturating_sub(MAX_LISTED_CASES) {
+            sentences.push(format!(
+                "`callboard sweep --show groups` lists {}.",
+                count_with_noun(more, "more case")
+            ));
         }
         let unplaced = &estate.unplaced_availability_groups;
         let unknown = if !unplaced.is_empty() {
-            let groups = list(unplaced.iter().copied().map(role), "and");
+            let groups = join_list(unplaced.iter().copied().map(role), "and");
             Some(format!(
                 "It is unknown whether a failover of {groups} loses data: the estate states no replicas."
             ))
-        } else if doubts.is_general || swept.groups.untried > 0 {
+        } else if doubts.affects_all_roles || swept.availability_groups.skipped_sequences > 0 {
             let which = if risky.is_empty() { "a" } else { "any other" };
             Some(format!(
                 "It is unknown whether {which} failover loses data: facts are missing, or not everything was tried."
@@ -57,7 +64,8 @@ impl DataRiskV1 {
         } else {
             None
         };
-        let worst = risky.iter().map(|one| one.loss).chain(unknown.as_ref().map(|_| DataLoss::Unknown)).max();
+        let worst =
+            risky.iter().map(|one| one.data_loss).chain(unknown.as_ref().map(|_| DataLoss::Unknown)).max();
         sentences.extend(unknown);
         if sentences.is_empty() {
             sentences.push("No failover after a single failure loses committed data.".to_owned());

@@ -1,7 +1,7 @@
 //! The drawing of a cluster: sites, nodes, roles on their owner nodes, replicas and the witness.
 
 use callboard_sim::impact;
-use callboard_sim::model::availability_group::Instance;
+use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::cluster::WitnessKind;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
@@ -10,75 +10,79 @@ use callboard_sim::world::World;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::lanes::{State, Status};
+use super::lanes::{LabeledState, VisibleState};
 use super::roles;
 
 /// Maximum roles, and maximum replicas, that are drawn on one node.
 const MAX_PER_NODE: usize = 6;
 
-/// A cluster at one moment.
+/// The diagram of a cluster at one moment: its sites, nodes, roles and witness.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct DrawingV1 {
-    /// The sites. Nodes without a site are in one that has no name.
-    sites: Vec<SiteV1>,
-    /// The witness; null if the estate states none.
-    witness: Option<WitnessV1>,
-    /// Whether facts about votes were not read, so that a witness may exist that is not drawn.
+    /// The sites with their nodes. Nodes without a site are grouped in a site that has no name.
+    sites: Vec<DrawnSiteV1>,
+    /// The quorum witness; null if the estate states none.
+    witness: Option<DrawnWitnessV1>,
+    /// Whether the quorum settings were not imported, so that a witness may exist that is not drawn.
     votes_are_unknown: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
-struct SiteV1 {
+#[schemars(rename = "SiteV1")]
+struct DrawnSiteV1 {
     name: Option<String>,
-    nodes: Vec<NodeV1>,
+    nodes: Vec<DrawnNodeV1>,
 }
 
 #[derive(Serialize, JsonSchema)]
-struct NodeV1 {
+#[schemars(rename = "NodeV1")]
+struct DrawnNodeV1 {
     name: String,
-    status: Status,
-    /// `NodeWeight`.
+    status: LabeledState,
+    /// Whether the node has a quorum vote (`NodeWeight`).
     has_vote: bool,
-    /// The first of the roles that it owns.
+    /// The first few roles that the node owns.
     roles: Vec<OwnedRoleV1>,
-    /// The first of the replicas that it hosts.
-    replicas: Vec<ReplicaV1>,
-    /// The number of roles and replicas that are not listed.
+    /// The first few availability replicas that the node hosts.
+    replicas: Vec<DrawnReplicaV1>,
+    /// The number of the node's roles and replicas that are not listed.
     more: usize,
 }
 
 #[derive(Serialize, JsonSchema)]
 struct OwnedRoleV1 {
     name: String,
-    /// Its purpose, such as `file server`.
+    /// The purpose of the role, such as `file server`.
     kind: String,
-    status: Status,
+    status: LabeledState,
 }
 
 #[derive(Serialize, JsonSchema)]
-struct ReplicaV1 {
-    /// The role of its availability group.
+#[schemars(rename = "ReplicaV1")]
+struct DrawnReplicaV1 {
+    /// The name of the cluster role of the replica's availability group.
     role: String,
     is_synchronous: bool,
-    /// Whether its failover mode is automatic.
+    /// Whether the replica's failover mode is automatic.
     is_automatic: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
-struct WitnessV1 {
-    /// `disk`, `file share` or `cloud`.
+#[schemars(rename = "WitnessV1")]
+struct DrawnWitnessV1 {
+    /// The kind of witness: `disk`, `file share` or `cloud`.
     kind: &'static str,
-    /// The site of a witness share, if that site has nodes too.
+    /// The site that holds the witness, if the estate names one.
     site: Option<String>,
-    status: Status,
+    status: LabeledState,
 }
 
 impl DrawingV1 {
-    pub(super) fn of(estate: &Estate, world: &World) -> DrawingV1 {
-        let (cluster, roles) = (&estate.cluster, roles::listed(estate));
-        let site = |name: Option<&String>, nodes: NodeSet| SiteV1 {
+    pub(super) fn from_world(estate: &Estate, world: &World) -> DrawingV1 {
+        let (cluster, roles) = (&estate.cluster, roles::reported_roles(estate));
+        let site = |name: Option<&String>, nodes: NodeSet| DrawnSiteV1 {
             name: name.cloned(),
-            nodes: nodes.iter().map(|one| node(estate, world, &roles, one)).collect(),
+            nodes: nodes.iter().map(|one| draw_node(estate, world, &roles, one)).collect(),
         };
         let mut sites: Vec<_> = cluster.sites.iter().map(|one| (Some(&one.name), one.nodes)).collect();
         sites
@@ -87,7 +91,7 @@ impl DrawingV1 {
         sites.sort_by_key(|(_, nodes)| nodes.iter().next());
         DrawingV1 {
             sites: sites.into_iter().map(|(name, nodes)| site(name, nodes)).collect(),
-            witness: cluster.witness.map(|witness| WitnessV1 {
+            witness: cluster.witness.map(|witness| DrawnWitnessV1 {
                 kind: match witness.kind {
                     WitnessKind::Disk => "disk",
                     WitnessKind::FileShare => "file share",
@@ -96,24 +100,24 @@ impl DrawingV1 {
                 site: cluster
                     .sites
                     .iter()
-                    .find(|one| one.has_witness == Some(true))
+                    .find(|one| one.hosts_witness_share == Some(true))
                     .map(|one| one.name.clone()),
-                status: Status::of_witness(world),
+                status: LabeledState::from_witness(world),
             }),
             votes_are_unknown: estate.unknown.iter().any(UnknownFact::is_about_votes),
         }
     }
 }
 
-fn node(estate: &Estate, world: &World, roles: &[GroupId], node: NodeId) -> NodeV1 {
+fn draw_node(estate: &Estate, world: &World, roles: &[GroupId], node: NodeId) -> DrawnNodeV1 {
     let owned: Vec<GroupId> =
         roles.iter().copied().filter(|role| world.groups[*role].owner == node).collect();
     let hosted = estate.replicas.pairs().filter(|(_, replica)| match replica.instance {
-        Instance::StandAlone(service) => estate.services[service].node == node,
-        Instance::Clustered(instance) => world.owner_of(estate, instance) == node,
+        ReplicaInstance::StandAlone(service) => estate.services[service].node == node,
+        ReplicaInstance::Clustered(instance) => world.owner_of(estate, instance) == node,
     });
-    let mut replicas: Vec<ReplicaV1> = hosted
-        .map(|(id, replica)| ReplicaV1 {
+    let mut replicas: Vec<DrawnReplicaV1> = hosted
+        .map(|(id, replica)| DrawnReplicaV1 {
             role: estate.groups[estate.resources[replica.availability_group].group].name.clone(),
             is_synchronous: world.replica(id).modes.is_synchronous(),
             is_automatic: world.replica(id).modes.is_automatic(),
@@ -121,25 +125,29 @@ fn node(estate: &Estate, world: &World, roles: &[GroupId], node: NodeId) -> Node
         .collect();
     let more = owned.len().saturating_sub(MAX_PER_NODE) + replicas.len().saturating_sub(MAX_PER_NODE);
     replicas.truncate(MAX_PER_NODE);
-    NodeV1 {
+    DrawnNodeV1 {
         name: estate.cluster.nodes[node].name.clone(),
-        status: Status::of_node(world, node),
+        status: LabeledState::from_node(world, node),
         has_vote: estate.cluster.nodes[node].node_weight,
-        roles: owned.iter().take(MAX_PER_NODE).map(|role| owned_role(estate, world, *role)).collect(),
+        roles: owned.iter().take(MAX_PER_NODE).map(|role| draw_owned_role(estate, world, *role)).collect(),
         replicas,
         more,
     }
 }
 
-fn owned_role(estate: &Estate, world: &World, role: GroupId) -> OwnedRoleV1 {
+fn draw_owned_role(estate: &Estate, world: &World, role: GroupId) -> OwnedRoleV1 {
     let services = impact::services(estate, role);
     let is_owner_unread = |fact: &UnknownFact| fact.key == "owner-node" && fact.role(estate) == Some(role);
     let status = if services.is_empty() && !estate.unknown.is_empty() {
-        Status::new(State::Unknown, "resources not read")
+        LabeledState::new(VisibleState::Unknown, "resources not read")
     } else if estate.unknown.iter().any(is_owner_unread) {
-        Status::new(State::Unknown, "owner not read")
+        LabeledState::new(VisibleState::Unknown, "owner not read")
     } else {
-        Status::of_role(estate, world, role, &services)
+        LabeledState::from_role(estate, world, role, &services)
     };
-    OwnedRoleV1 { name: estate.groups[role].name.clone(), kind: roles::kind(estate, role), status }
+    OwnedRoleV1 {
+        name: estate.groups[role].name.clone(),
+        kind: roles::describe_role_purpose(estate, role),
+        status,
+    }
 }

@@ -1,4 +1,4 @@
-//! The report of one estate, put together from its parts.
+//! Assembles the report of one estate from its sections.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -14,133 +14,136 @@ use callboard_validator::finding::Report;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::basis::{BasisV1, PromiseResultV1};
+use super::basis::{PromiseResultV1, ReportLimitsV1};
 use super::connections::ConnectionsV1;
 use super::data_loss::DataRiskV1;
 use super::drawing::DrawingV1;
-use super::failures::{self, Part};
+use super::failures::{self, Component};
 use super::findings::FindingGroupsV1;
 use super::first_action::FirstActionV1;
 use super::roles::{self, RoleSummaryV1};
-use super::statements::{self, StatementV1};
-use super::survival::{Doubts, Survival};
-use super::table::FailuresV1;
+use super::statements::{self, VerdictStatementV1};
+use super::survival::{Survival, SweepGaps};
+use super::table::FailureTableV1;
 use super::what_ifs;
 use crate::analysis::findings::suspect_roles;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, unknown};
 use crate::json::answer::AnswerV1;
 use crate::json::sweep::SweepV1;
-use crate::text::phrases::name;
+use crate::text::phrases::quoted_name;
 
-/// Up to this many faults, interchangeable parts are simulated one by one, so that each has its own row.
-const MAX_UNFOLDED_FAULTS: usize = 1_500;
+/// Maximum faults for which interchangeable components are simulated one by one, so that each gets its own
+/// table row.
+const MAX_INDIVIDUAL_FAULTS: usize = 1_500;
 const MAX_ROLES: usize = 40;
 
 /// The results of `validate` and `sweep` for one estate.
-pub(crate) struct Examined {
-    pub(crate) report: Report,
-    pub(crate) swept: SweepResult,
-    pub(crate) result: SweepV1,
-    pub(crate) answer: AnswerV1,
+pub(crate) struct EstateAnalysis {
+    pub(crate) validation: Report,
+    pub(crate) sweep: SweepResult,
+    pub(crate) sweep_json: SweepV1,
+    pub(crate) sweep_answer: AnswerV1,
 }
 
-/// The report of one estate.
+/// The report of one estate that has a cluster.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct EstateReportV1 {
     name: String,
-    /// The estate's file.
+    /// The path of the estate file.
     pub(super) path: String,
     windows_server: &'static str,
     sql_server: Option<u16>,
     node_count: usize,
     role_count: usize,
-    /// The answer to "Would we survive?".
-    pub(super) verdict: Vec<StatementV1>,
+    /// The statements that answer "Would we survive?".
+    pub(super) verdict: Vec<VerdictStatementV1>,
     data: DataRiskV1,
     /// The most urgent action; null if nothing was found.
     first: Option<FirstActionV1>,
-    /// Facts that matter and that nobody stated, each with the way to find it out.
+    /// Missing facts that affect the result, each with a way to find it out.
     unknown: Vec<String>,
     drawing: DrawingV1,
-    /// The first of the roles.
+    /// Summaries of the cluster's roles. A long list is truncated.
     roles: Vec<RoleSummaryV1>,
     promises: Vec<PromiseResultV1>,
     findings: FindingGroupsV1,
-    failures: FailuresV1,
+    failures: FailureTableV1,
     connections: ConnectionsV1,
-    basis: BasisV1,
+    basis: ReportLimitsV1,
 }
 
 impl EstateReportV1 {
-    pub(crate) fn of(examined: &Examined, stop: &AtomicBool) -> EstateReportV1 {
-        let Examined { report, swept, result, answer } = examined;
+    pub(crate) fn from_analysis(examined: &EstateAnalysis, stop: &AtomicBool) -> EstateReportV1 {
+        let EstateAnalysis { validation: report, sweep: swept, sweep_json: result, sweep_answer: answer } =
+            examined;
         let estate = &swept.vocabulary.estate;
-        let world = World::new(&Scenario::of_nothing(estate.clone()));
-        let found = single_faults(swept, stop);
-        let mut parts = failures::parts(&swept.vocabulary, &found);
+        let world = World::new(&Scenario::without_script(estate.clone()));
+        let found = sweep_single_faults(swept, stop);
+        let mut parts = failures::group_by_component(&swept.vocabulary, &found);
         what_ifs::add_replays(&mut parts, swept, report);
-        let mut verdict = reservations(swept, &found, &world);
-        let doubts = doubts(examined, &found, &world);
-        let roles = roles::listed(estate);
+        let mut verdict = describe_caveats(swept, &found, &world);
+        let doubts = find_sweep_gaps(examined, &found, &world);
+        let roles = roles::reported_roles(estate);
         verdict.extend(match roles.is_empty() {
-            true => vec![StatementV1::new(
+            true => vec![VerdictStatementV1::new(
                 Survival::Unknown,
                 "Nothing to judge: the estate has no roles",
                 Vec::new(),
             )],
-            false => statements::of(estate, &parts, &doubts),
+            false => statements::build_verdict(estate, &parts, &doubts),
         });
-        let findings = FindingGroupsV1::of(estate, report, &parts);
-        let unknown = unknown_facts(answer, &parts);
+        let findings = FindingGroupsV1::from_validation(estate, report, &parts);
+        let unknown = collect_unknown_facts(answer, &parts);
         EstateReportV1 {
-            name: super::display_name(estate, &swept.path),
+            name: super::estate_display_name(estate, &swept.path),
             path: swept.path.clone(),
             windows_server: estate.cluster.windows.name(),
             sql_server: estate.sql_server.map(|release| release.year()),
             node_count: estate.cluster.nodes.len(),
             role_count: roles.len(),
-            data: DataRiskV1::of(swept, &doubts),
-            first: FirstActionV1::choose(
+            data: DataRiskV1::from_sweep(swept, &doubts),
+            first: FirstActionV1::choose_most_urgent(
                 estate,
                 &findings,
-                unknown.first().filter(|_| doubts.is_general),
+                unknown.first().filter(|_| doubts.affects_all_roles),
                 &parts,
             ),
             verdict,
             unknown,
-            drawing: DrawingV1::of(estate, &world),
+            drawing: DrawingV1::from_world(estate, &world),
             roles: roles
                 .iter()
                 .take(MAX_ROLES)
-                .map(|role| RoleSummaryV1::of(estate, &world, *role, &parts, &doubts))
+                .map(|role| RoleSummaryV1::new(estate, &world, *role, &parts, &doubts))
                 .collect(),
-            promises: PromiseResultV1::all(swept, result),
+            promises: PromiseResultV1::from_sweep(swept, result),
             findings,
-            failures: FailuresV1::of(swept, parts, &doubts),
-            connections: ConnectionsV1::of(&swept.path, estate),
-            basis: BasisV1::of(swept, result, report),
+            failures: FailureTableV1::from_components(swept, parts, &doubts),
+            connections: ConnectionsV1::from_estate(&swept.path, estate),
+            basis: ReportLimitsV1::new(swept, result, report),
         }
     }
 
-    /// The first screen as sentences.
-    pub(super) fn answer(&self) -> AnswerV1 {
-        let mut answer = AnswerV1::new(format!("Would {} survive?", name(&self.name)));
+    /// Returns the report's summary as a short answer: the verdict, the risk of data loss, and the most
+    /// urgent action.
+    pub(super) fn short_answer(&self) -> AnswerV1 {
+        let mut answer = AnswerV1::new(format!("Would {} survive?", quoted_name(&self.name)));
         for statement in &self.verdict {
             answer.sentences.push(format!("{}.", statement.heading));
             answer.sentences.extend(statement.details.iter().map(|detail| format!("- {detail}")));
         }
         answer.sentences.push(format!("Data: {}", self.data.sentences.join(" ")));
-        answer.to_do = self.first.as_ref().map(FirstActionV1::lines).unwrap_or_default();
+        answer.to_do = self.first.as_ref().map(FirstActionV1::to_lines).unwrap_or_default();
         answer.unknown.clone_from(&self.unknown);
         answer
     }
 }
 
-/// The result of the sweep for single faults. It is repeated where it names only one of several like parts, or where
-/// longer sequences have made it incomplete.
-fn single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a, Exploration> {
-    let unfolds = swept.found.folded > 0 && swept.vocabulary.script.len() <= MAX_UNFOLDED_FAULTS;
+/// Returns the sweep's results for single faults. The sweep is repeated if it simulated only one of several
+/// interchangeable components, or if longer fault sequences made it incomplete.
+fn sweep_single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a, Exploration> {
+    let unfolds = swept.found.folded > 0 && swept.vocabulary.script.len() <= MAX_INDIVIDUAL_FAULTS;
     if !unfolds && (swept.settings.faults == 1 || swept.found.is_complete()) {
         return Cow::Borrowed(&swept.found);
     }
@@ -151,18 +154,23 @@ fn single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a, Explo
     ))
 }
 
-fn doubts(Examined { report, swept, .. }: &Examined, found: &Exploration, world: &World) -> Doubts {
+fn find_sweep_gaps(
+    EstateAnalysis { validation: report, sweep: swept, .. }: &EstateAnalysis,
+    found: &Exploration,
+    world: &World,
+) -> SweepGaps {
     let estate = &swept.vocabulary.estate;
     let services = estate.intended.iter().map(|intended| intended.resource);
-    let at_risk =
-        |one: &_| !estate.clients.is_empty() || ssis::gap_on_any_owner(estate, world, *one).is_some();
+    let at_risk = |one: &_| {
+        !estate.clients.is_empty() || ssis::missing_information_on_any_owner(estate, world, *one).is_some()
+    };
     let resources = services.filter(at_risk).chain(estate.unplaced_availability_groups.iter().copied());
-    let called = estate.calls.services.iter().filter_map(|service| service.role);
-    Doubts {
-        is_general: swept.evidence.deciding_facts().next().is_some()
+    let called = estate.call_graph.services.iter().filter_map(|service| service.role);
+    SweepGaps {
+        affects_all_roles: swept.evidence.deciding_facts().next().is_some()
             || !found.is_complete()
             || lacks_quorum(estate),
-        roles: resources
+        unverified_roles: resources
             .map(|one| estate.resources[one].group)
             .chain(called)
             .chain(suspect_roles(estate, &report.findings))
@@ -170,17 +178,17 @@ fn doubts(Examined { report, swept, .. }: &Examined, found: &Exploration, world:
     }
 }
 
-/// The statements that go before the verdict, because they limit all of it.
-fn reservations(swept: &SweepResult, found: &Exploration, world: &World) -> Vec<StatementV1> {
+/// Returns the caveats that precede the verdict: existing problems, missing facts, and an incomplete search.
+fn describe_caveats(swept: &SweepResult, found: &Exploration, world: &World) -> Vec<VerdictStatementV1> {
     let estate: &Estate = &swept.vocabulary.estate;
     let mut all = Vec::new();
-    let problems = answer::existing_problems(estate, world);
+    let problems = answer::describe_existing_problems(estate, world);
     if !problems.is_empty() {
-        all.push(StatementV1::new(Survival::No, "Not everything works today", problems));
+        all.push(VerdictStatementV1::new(Survival::No, "Not everything works today", problems));
     }
-    if let Some(facts) = unknown::summary(estate, swept.evidence.deciding_facts()) {
+    if let Some(facts) = unknown::summarize_missing_facts(estate, swept.evidence.deciding_facts()) {
         let detail = format!("The result depends on {facts}. What follows assumes the defaults of Windows.");
-        all.push(StatementV1::new(
+        all.push(VerdictStatementV1::new(
             Survival::Unknown,
             "Unknown: facts about this cluster are missing",
             vec![detail],
@@ -190,7 +198,7 @@ fn reservations(swept: &SweepResult, found: &Exploration, world: &World) -> Vec<
         let detail =
             "The search reached its limit or was interrupted. `callboard sweep` says what it left out."
                 .to_owned();
-        all.push(StatementV1::new(
+        all.push(VerdictStatementV1::new(
             Survival::Unknown,
             "Unknown: not every failure was simulated",
             vec![detail],
@@ -199,14 +207,16 @@ fn reservations(swept: &SweepResult, found: &Exploration, world: &World) -> Vec<
     all
 }
 
-/// The unknown facts of the sweep, then those that keep the verdict of a replay open.
-fn unknown_facts(of_sweep: &AnswerV1, parts: &[Part<'_>]) -> Vec<String> {
+/// Lists the facts that the sweep lacks, then those that leave the verdict of a replayed fault unknown.
+fn collect_unknown_facts(sweep_answer: &AnswerV1, parts: &[Component<'_>]) -> Vec<String> {
     let replays = parts.iter().flat_map(|part| &part.cases).filter_map(|case| case.replay.as_ref());
-    let open =
-        replays.filter(|one| one.assessment.verdict == Verdict::Unknown && one.assessment.unread.is_empty());
+    let open = replays.filter(|replayed| {
+        replayed.assessment.verdict == Verdict::Unknown && replayed.assessment.unread_settings.is_empty()
+    });
     // Both commands word a fact alike up to its first comma or semicolon.
     let subject = |fact: &String| fact.split([',', ';']).next().map(str::to_owned);
-    let mut seen: BTreeSet<_> = of_sweep.unknown.iter().map(subject).collect();
-    let further = open.flat_map(|one| &one.replay.answer.unknown).filter(|fact| seen.insert(subject(fact)));
-    of_sweep.unknown.iter().chain(further).cloned().collect()
+    let mut seen: BTreeSet<_> = sweep_answer.unknown.iter().map(subject).collect();
+    let further =
+        open.flat_map(|replayed| &replayed.replay.answer.unknown).filter(|fact| seen.insert(subject(fact)));
+    sweep_answer.unknown.iter().chain(further).cloned().collect()
 }

@@ -1,4 +1,4 @@
-//! Groups the single faults of a sweep by the part that fails.
+//! Groups the single faults of a sweep by the component that fails.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,10 +20,11 @@ use serde::Serialize;
 
 use super::replay::ReplayV1;
 
-/// The kinds of parts that can fail, in the order of the table.
+/// The kinds of components that can fail, in the order of the failure table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum PartKind {
+#[schemars(rename = "PartKind")]
+pub(super) enum ComponentKind {
     /// A node that loses power or freezes.
     Server,
     Site,
@@ -35,19 +36,19 @@ pub(super) enum PartKind {
     Address,
 }
 
-impl PartKind {
-    pub(super) fn has_nodes(self) -> bool {
-        self <= PartKind::Site
+impl ComponentKind {
+    pub(super) fn is_server_or_site(self) -> bool {
+        self <= ComponentKind::Site
     }
 }
 
-/// The effect of a fault on a role, from the least to the worst.
+/// The effect of a fault on a role, from the mildest to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Damage {
-    /// The role comes back by itself.
+    /// The role comes back online by itself.
     Outage,
-    /// The cluster gives up, and succeeds when it tries again later.
+    /// The role stays failed until the cluster's later retry succeeds.
     UntilRetry,
     /// The role comes back with a wrong configuration.
     Wrong,
@@ -55,67 +56,74 @@ pub(super) enum Damage {
     Offline,
 }
 
-/// The worst that a sweep found for one fault and one role.
+/// The worst effect that a sweep found for one fault on one role.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Hit {
+pub(super) struct RoleDamage {
     pub(super) damage: Damage,
-    /// The longest interruption that ends.
-    pub(super) longest: Millis,
-    /// The resources with that damage.
+    /// The longest outage of the role that ends by itself; zero if the role stays offline.
+    pub(super) longest_outage: Millis,
+    /// The role's resources that suffer the worst damage.
     pub(super) resources: BTreeSet<ResourceId>,
 }
 
-pub(super) type Hits = BTreeMap<GroupId, Hit>;
+pub(super) type DamageByRole = BTreeMap<GroupId, RoleDamage>;
 
-/// Faults of one part that have the same effect.
-pub(super) struct Case<'a> {
-    /// The first of them.
+/// A group of faults of one component that have the same effect on the roles.
+pub(super) struct FaultCase<'a> {
+    /// The first fault of the group, which represents the others.
     pub(super) fault: &'a Action,
-    pub(super) hits: Hits,
-    pub(super) replay: Option<Replayed>,
+    pub(super) role_damage: DamageByRole,
+    pub(super) replay: Option<WhatIfResult>,
 }
 
-/// The result of `what-if` for a fault.
-pub(super) struct Replayed {
-    /// Its number among the replays of the estate, from 1.
+/// The result of simulating one fault with `what-if`.
+pub(super) struct WhatIfResult {
+    /// The number of this replay among those of the estate, counted from 1.
     pub(super) number: usize,
     pub(super) assessment: Assessment,
     pub(super) replay: ReplayV1,
 }
 
-/// One part, or several of one kind whose faults do the same at worst.
-pub(super) struct Part<'a> {
-    pub(super) kind: PartKind,
+/// A component that can fail, or several of one kind whose faults have the same worst effect.
+pub(super) struct Component<'a> {
+    pub(super) kind: ComponentKind,
     pub(super) names: Vec<String>,
-    /// Their faults that interrupt a role, each with the number of interchangeable faults that it stands for.
+    /// The component's faults that interrupt a role, each with the number of interchangeable faults that it
+    /// stands for.
     pub(super) faults: Vec<(&'a Action, usize)>,
-    /// The worst effect on each role.
-    pub(super) hits: Hits,
-    /// The cases of the first name, the worst first. Never empty.
-    pub(super) cases: Vec<Case<'a>>,
+    /// The worst effect of any of the component's faults on each role.
+    pub(super) role_damage: DamageByRole,
+    /// The faults of the first named component, grouped by effect, the worst first. Never empty.
+    pub(super) cases: Vec<FaultCase<'a>>,
 }
 
-impl<'a> Part<'a> {
-    fn new(kind: PartKind, name: &str) -> Self {
-        Part { kind, names: vec![name.to_owned()], faults: Vec::new(), hits: Hits::new(), cases: Vec::new() }
-    }
-
-    fn add(&mut self, fault: &'a Action, alike: usize, hits: Hits) {
-        self.faults.extend((!hits.is_empty()).then_some((fault, alike)));
-        hits.iter().for_each(|(role, hit)| hit.clone().add_to(&mut self.hits, *role));
-        if self.cases.iter().all(|case| case.hits != hits) {
-            self.cases.push(Case { fault, hits, replay: None });
+impl<'a> Component<'a> {
+    fn new(kind: ComponentKind, name: &str) -> Self {
+        Component {
+            kind,
+            names: vec![name.to_owned()],
+            faults: Vec::new(),
+            role_damage: DamageByRole::new(),
+            cases: Vec::new(),
         }
     }
 
-    /// The number of faults that interrupt a role.
+    fn add_fault(&mut self, fault: &'a Action, equivalent_count: usize, hits: DamageByRole) {
+        self.faults.extend((!hits.is_empty()).then_some((fault, equivalent_count)));
+        hits.iter().for_each(|(role, hit)| hit.clone().merge_into(&mut self.role_damage, *role));
+        if self.cases.iter().all(|case| case.role_damage != hits) {
+            self.cases.push(FaultCase { fault, role_damage: hits, replay: None });
+        }
+    }
+
+    /// Counts the component's faults that interrupt a role.
     pub(super) fn fault_count(&self) -> usize {
         self.faults.iter().map(|(_, alike)| alike).sum()
     }
 }
 
-impl Hit {
-    fn of(point: &WeakPoint) -> Hit {
+impl RoleDamage {
+    fn from_weak_point(point: &WeakPoint) -> RoleDamage {
         let damage = match (point.outage, point.until_retry, point.wrong) {
             (None, None, _) => Damage::Offline,
             (.., Some(_)) => Damage::Wrong,
@@ -123,19 +131,19 @@ impl Hit {
             _ => Damage::Outage,
         };
         let longest = point.outage.or(point.until_retry).unwrap_or(Millis::ZERO);
-        Hit { damage, longest, resources: [point.resource].into() }
+        RoleDamage { damage, longest_outage: longest, resources: [point.resource].into() }
     }
 
-    fn add_to(mut self, hits: &mut Hits, role: GroupId) {
+    fn merge_into(mut self, hits: &mut DamageByRole, role: GroupId) {
         if let Some(known) = hits.remove(&role) {
             let (lesser, mut worse) = if known.damage < self.damage { (known, self) } else { (self, known) };
             if lesser.damage == worse.damage {
                 worse.resources.extend(lesser.resources);
             }
-            worse.longest = if worse.damage == Damage::Offline {
+            worse.longest_outage = if worse.damage == Damage::Offline {
                 Millis::ZERO
             } else {
-                worse.longest.max(lesser.longest)
+                worse.longest_outage.max(lesser.longest_outage)
             };
             self = worse;
         }
@@ -143,55 +151,64 @@ impl Hit {
     }
 }
 
-/// The worst damage and the longest interruption of any role.
-pub(super) fn worst(hits: &Hits) -> (Option<Damage>, Millis) {
-    let longest = hits.values().map(|hit| hit.longest).max().unwrap_or(Millis::ZERO);
+/// Returns the worst damage and the longest outage of any role.
+pub(super) fn worst_damage_and_outage(hits: &DamageByRole) -> (Option<Damage>, Millis) {
+    let longest = hits.values().map(|hit| hit.longest_outage).max().unwrap_or(Millis::ZERO);
     (hits.values().map(|hit| hit.damage).max(), longest)
 }
 
-/// Whether a role does not simply come back.
-pub(super) fn is_lasting(hits: &Hits) -> bool {
-    worst(hits).0 > Some(Damage::Outage)
+/// Returns true if a role stays offline, waits for a later retry, or comes back with a wrong configuration.
+pub(super) fn has_lasting_damage(hits: &DamageByRole) -> bool {
+    worst_damage_and_outage(hits).0 > Some(Damage::Outage)
 }
 
 pub(super) fn is_power_loss(fault: &Action) -> bool {
     matches!(fault, Action::NodePowerOff(_) | Action::SiteLoss(_))
 }
 
-/// Groups the faults that interrupt a role, and the loss of each node and site. The worst part of each kind comes first.
-pub(super) fn parts<'a>(vocabulary: &'a Scenario, found: &Exploration) -> Vec<Part<'a>> {
+/// Groups by component the faults that interrupt a role, and the loss of each node and site. The worst
+/// component of each kind comes first.
+pub(super) fn group_by_component<'a>(vocabulary: &'a Scenario, found: &Exploration) -> Vec<Component<'a>> {
     let estate = &vocabulary.estate;
-    let mut by_fault: BTreeMap<usize, (usize, Hits)> = BTreeMap::new();
+    let mut by_fault: BTreeMap<usize, (usize, DamageByRole)> = BTreeMap::new();
     for point in found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
-        let (_, hits) = by_fault.entry(usize::from(point.fault)).or_insert((point.alike, Hits::new()));
-        Hit::of(point).add_to(hits, estate.resources[point.resource].group);
+        let (_, hits) =
+            by_fault.entry(usize::from(point.fault)).or_insert((point.alike, DamageByRole::new()));
+        RoleDamage::from_weak_point(point).merge_into(hits, estate.resources[point.resource].group);
     }
-    // A node that an interchangeable one stands for has no result of its own, and must not pass for harmless.
+    // The sweep simulates only one of several interchangeable nodes. The others have no result, and must not
+    // be reported as harmless.
     let nodes_are_folded = by_fault
         .iter()
         .any(|(line, (alike, _))| *alike > 1 && is_power_loss(&vocabulary.script[*line].action));
-    let mut by_part: BTreeMap<(PartKind, String), Part<'a>> = BTreeMap::new();
+    let mut by_part: BTreeMap<(ComponentKind, String), Component<'a>> = BTreeMap::new();
     for (line, ScriptStep { action: fault, .. }) in vocabulary.script.iter().enumerate() {
-        let harmless = (is_power_loss(fault) && !nodes_are_folded).then(|| (0, Hits::new()));
+        let harmless = (is_power_loss(fault) && !nodes_are_folded).then(|| (0, DamageByRole::new()));
         let Some((alike, hits)) = by_fault.remove(&line).or(harmless) else { continue };
-        let part =
-            by_part.entry(part_of(estate, fault)).or_insert_with_key(|(kind, name)| Part::new(*kind, name));
-        part.add(fault, alike, hits);
+        let part = by_part
+            .entry(failing_component(estate, fault))
+            .or_insert_with_key(|(kind, name)| Component::new(*kind, name));
+        part.add_fault(fault, alike, hits);
     }
-    let mut parts = merge_alike(by_part.into_values());
-    parts.sort_by_key(|part| (part.kind, Reverse(worst(&part.hits))));
+    let mut parts = merge_equivalent_components(by_part.into_values());
+    parts.sort_by_key(|part| (part.kind, Reverse(worst_damage_and_outage(&part.role_damage))));
     parts
 }
 
-/// Sorts the cases of each part, and merges the parts of one kind that do the same at worst. Servers and sites stay apart.
-fn merge_alike<'a>(separate: impl Iterator<Item = Part<'a>>) -> Vec<Part<'a>> {
-    let (mut parts, mut positions) = (Vec::<Part<'a>>::new(), BTreeMap::new());
+/// Sorts the fault cases of each component, and merges components of one kind that have the same worst
+/// effect. Servers and sites are never merged.
+fn merge_equivalent_components<'a>(separate: impl Iterator<Item = Component<'a>>) -> Vec<Component<'a>> {
+    let (mut parts, mut positions) = (Vec::<Component<'a>>::new(), BTreeMap::new());
     for mut part in separate {
         part.cases.sort_by_key(|case| {
-            Reverse((worst(&case.hits).0, is_power_loss(case.fault), worst(&case.hits).1))
+            Reverse((
+                worst_damage_and_outage(&case.role_damage).0,
+                is_power_loss(case.fault),
+                worst_damage_and_outage(&case.role_damage).1,
+            ))
         });
-        let first = *positions.entry((part.kind, part.hits.clone())).or_insert(parts.len());
-        match parts.get_mut(first).filter(|_| !part.kind.has_nodes()) {
+        let first = *positions.entry((part.kind, part.role_damage.clone())).or_insert(parts.len());
+        match parts.get_mut(first).filter(|_| !part.kind.is_server_or_site()) {
             Some(known) => {
                 known.names.append(&mut part.names);
                 known.faults.append(&mut part.faults);
@@ -202,36 +219,40 @@ fn merge_alike<'a>(separate: impl Iterator<Item = Part<'a>>) -> Vec<Part<'a>> {
     parts
 }
 
-/// The kind and the name of the part that a fault is about.
-fn part_of(estate: &Estate, fault: &Action) -> (PartKind, String) {
+/// Returns the kind and the name of the component that a fault affects.
+fn failing_component(estate: &Estate, fault: &Action) -> (ComponentKind, String) {
     let target = fault.target().0;
     let kind = match (fault, target) {
-        (Action::Interruption { fault, .. }, _) => return part_of(estate, fault),
-        (Action::SiteLoss(site), _) => return (PartKind::Site, estate.cluster.sites[*site].name.clone()),
-        (Action::WitnessLoss, _) => return (PartKind::Network, "Witness".to_owned()),
-        (Action::Fault(Fault::DnsLoss), _) => return (PartKind::Network, "DNS".to_owned()),
-        (Action::Fault(Fault::AdLoss), _) => return (PartKind::Network, "Domain controllers".to_owned()),
+        (Action::Interruption { fault, .. }, _) => return failing_component(estate, fault),
+        (Action::SiteLoss(site), _) => {
+            return (ComponentKind::Site, estate.cluster.sites[*site].name.clone());
+        }
+        (Action::WitnessLoss, _) => return (ComponentKind::Network, "Witness".to_owned()),
+        (Action::Fault(Fault::DnsLoss), _) => return (ComponentKind::Network, "DNS".to_owned()),
+        (Action::Fault(Fault::AdLoss), _) => {
+            return (ComponentKind::Network, "Domain controllers".to_owned());
+        }
         (Action::NetworkCut(_), Object::Node(_)) => {
-            return (PartKind::Network, format!("Network of {}", object_name(estate, target)));
+            return (ComponentKind::Network, format!("Network of {}", object_name(estate, target)));
         }
         (Action::ClusterServiceKill(_) | Action::Fault(Fault::ClusterServiceHang(_)), _) => {
-            return (PartKind::Program, format!("Cluster service of {}", object_name(estate, target)));
+            return (ComponentKind::Program, format!("Cluster service of {}", object_name(estate, target)));
         }
         (_, Object::Service(service)) => {
             let service = &estate.services[service];
             return (
-                PartKind::Program,
+                ComponentKind::Program,
                 format!("{} on {}", service.name, estate.cluster.nodes[service.node].name),
             );
         }
-        (_, Object::Node(_)) => PartKind::Server,
-        (Action::NetworkCut(_), _) => PartKind::Network,
+        (_, Object::Node(_)) => ComponentKind::Server,
+        (Action::NetworkCut(_), _) => ComponentKind::Network,
         (_, Object::Resource(resource)) => match estate.resources[resource].kind {
-            ResourceKind::PhysicalDisk => PartKind::Disk,
-            ResourceKind::IpAddress { .. } | ResourceKind::NetworkName { .. } => PartKind::Address,
-            _ => PartKind::Program,
+            ResourceKind::PhysicalDisk => ComponentKind::Disk,
+            ResourceKind::IpAddress { .. } | ResourceKind::NetworkName { .. } => ComponentKind::Address,
+            _ => ComponentKind::Program,
         },
-        _ => PartKind::Program,
+        _ => ComponentKind::Program,
     };
     (kind, object_name(estate, target))
 }

@@ -9,81 +9,88 @@ use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{Case, Part};
-use crate::analysis::findings::{concerns_roles, role_of};
+use super::failures::{Component, FaultCase};
+use crate::analysis::findings::{concerns_roles, role_of_finding};
 use crate::answer::actions;
-use crate::answer::findings::{label, sorted_findings};
-use crate::text::phrases::{name, sentence};
+use crate::answer::findings::{severity_label, sorted_findings};
+use crate::text::phrases::{quoted_name, to_sentence};
 
-/// The rule that reports a limit of the simulation, not a defect of the cluster.
-pub(super) const TYPE_NOT_SIMULATED: &str = "CLU010";
-const QUORUM_LOST: &str = "CLU007";
-/// The warnings that a role has no node, address or replica to fail over to.
-const NO_FAILOVER_TARGET: [&str; 7] = ["CLU003", "CLU018", "CLU021", "CLU028", "CLU042", "CLU043", "CLU044"];
+/// The code of the validation rule that reports a resource type as not simulated, which is no defect of the
+/// cluster.
+pub(super) const TYPE_NOT_SIMULATED_RULE: &str = "CLU010";
+const QUORUM_LOST_RULE: &str = "CLU007";
+/// The codes of the validation rules that warn that a role has no node, address or replica to fail over to.
+const NO_FAILOVER_TARGET_RULES: [&str; 7] =
+    ["CLU003", "CLU018", "CLU021", "CLU028", "CLU042", "CLU043", "CLU044"];
 /// Maximum findings of one rule that are listed.
 const MAX_LISTED: usize = 3;
 
-/// The findings of an estate.
+/// The validation findings of an estate, grouped by rule.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct FindingGroupsV1 {
-    /// The counts of `validate`.
+    /// The number of errors that `validate` reports.
     errors: usize,
     warnings: usize,
     notes: usize,
-    /// The most urgent first. Limits of the simulation are in `basis`.
+    /// The groups of findings, the most urgent first. Limits of the simulation are listed in `basis` instead.
     pub(super) groups: Vec<FindingGroupV1>,
 }
 
-/// The findings of one rule and severity.
+/// The findings of one validation rule that have the same severity.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct FindingGroupV1 {
     rule: &'static str,
-    /// `error`, `warning` or `note`.
+    /// The severity of the findings: `error`, `warning` or `note`.
     pub(super) severity: &'static str,
-    /// Whether it is an error or a warning.
+    /// Whether the findings are errors or warnings, not notes.
     pub(super) is_urgent: bool,
-    /// The first few findings.
-    pub(super) findings: Vec<PlacedFindingV1>,
-    /// The number of the others.
+    /// The first few findings of the group.
+    pub(super) findings: Vec<LocatedFindingV1>,
+    /// The number of the group's findings that are not listed.
     more: usize,
-    /// The fix for the first finding.
+    /// The fix for the first finding of the group.
     pub(super) fix: Option<String>,
-    /// The first paragraph of the rule's page.
+    /// The explanation of the validation rule, from the first paragraph of its page.
     meaning: Option<String>,
-    /// The owner's reason for accepting it.
+    /// The reason that the estate gives for accepting the finding.
     acknowledged: Option<String>,
-    /// The loss of a server or site after which the subject of the finding does not work.
+    /// The loss of a server or site after which the role or service in the finding does not work.
     pub(super) related_failure: Option<RelatedFailureV1>,
 }
 
 #[derive(Serialize, JsonSchema)]
-pub(super) struct PlacedFindingV1 {
+#[schemars(rename = "PlacedFindingV1")]
+pub(super) struct LocatedFindingV1 {
     pub(super) message: String,
-    /// File and line.
+    /// The file and line of the finding.
     place: String,
 }
 
 #[derive(Serialize, JsonSchema)]
 pub(super) struct RelatedFailureV1 {
-    /// The thing that does not work afterwards, as a noun phrase.
+    /// The role, service or cluster that does not work after the failure, as a noun phrase.
     pub(super) victim: String,
-    /// The fault, as it follows an "if".
+    /// The fault as a clause that can follow "if", such as `N1 loses power`.
     pub(super) fault: String,
-    /// The number of its replay.
+    /// The number of the replay that shows the failure.
     replay: usize,
 }
 
 impl FindingGroupsV1 {
-    pub(super) fn of(estate: &Estate, report: &Report, parts: &[Part<'_>]) -> FindingGroupsV1 {
+    pub(super) fn from_validation(
+        estate: &Estate,
+        report: &Report,
+        parts: &[Component<'_>],
+    ) -> FindingGroupsV1 {
         let mut by_rule: BTreeMap<_, Vec<(String, &Finding)>> = BTreeMap::new();
         for (place, finding, _) in sorted_findings(std::slice::from_ref(report)) {
             let key = (Reverse(finding.severity), finding.code, finding.acknowledged.is_some());
             by_rule.entry(key).or_default().push((place, finding));
         }
-        by_rule.retain(|(_, code, _), _| *code != TYPE_NOT_SIMULATED);
+        by_rule.retain(|(_, code, _), _| *code != TYPE_NOT_SIMULATED_RULE);
         let mut groups: Vec<_> = by_rule
             .into_iter()
-            .map(|((severity, ..), found)| (severity, FindingGroupV1::of(estate, &found, parts)))
+            .map(|((severity, ..), found)| (severity, FindingGroupV1::from_findings(estate, &found, parts)))
             .collect();
         groups.sort_by_key(|(severity, group)| (*severity, group.related_failure.is_none()));
         FindingGroupsV1 {
@@ -96,16 +103,21 @@ impl FindingGroupsV1 {
 }
 
 impl FindingGroupV1 {
-    fn of(estate: &Estate, found: &[(String, &Finding)], parts: &[Part<'_>]) -> FindingGroupV1 {
+    fn from_findings(
+        estate: &Estate,
+        found: &[(String, &Finding)],
+        parts: &[Component<'_>],
+    ) -> FindingGroupV1 {
         let first = found[0].1;
-        let placed = |(place, finding): &(String, &Finding)| PlacedFindingV1 {
-            message: sentence(&finding.message),
+        let placed = |(place, finding): &(String, &Finding)| LocatedFindingV1 {
+            message: to_sentence(&finding.message),
             place: place.clone(),
         };
-        let mut cases = parts.iter().filter(|part| part.kind.has_nodes()).flat_map(|part| &part.cases);
+        let mut cases =
+            parts.iter().filter(|part| part.kind.is_server_or_site()).flat_map(|part| &part.cases);
         FindingGroupV1 {
             rule: first.code,
-            severity: label(first.severity),
+            severity: severity_label(first.severity),
             is_urgent: first.severity > Severity::Info,
             findings: found.iter().take(MAX_LISTED).map(placed).collect(),
             more: found.len().saturating_sub(MAX_LISTED),
@@ -113,30 +125,35 @@ impl FindingGroupV1 {
                 .help
                 .as_deref()
                 .filter(|_| first.acknowledged.is_none() || first.severity > Severity::Info)
-                .map(sentence),
-            meaning: by_code(first.code).and_then(|rule| meaning(rule.page)),
+                .map(to_sentence),
+            meaning: by_code(first.code).and_then(|rule| extract_rule_explanation(rule.page)),
             acknowledged: first.acknowledged.clone(),
-            related_failure: cases.find_map(|case| related_failure(estate, first, case)),
+            related_failure: cases.find_map(|case| find_related_failure(estate, first, case)),
         }
     }
 }
 
-fn related_failure(estate: &Estate, finding: &Finding, case: &Case<'_>) -> Option<RelatedFailureV1> {
+fn find_related_failure(
+    estate: &Estate,
+    finding: &Finding,
+    case: &FaultCase<'_>,
+) -> Option<RelatedFailureV1> {
     let replayed = case.replay.as_ref()?;
     let effects = &replayed.assessment.effects;
     let is_error = finding.severity == Severity::Error;
     let victim = if effects.cluster_stop.is_some() {
-        (finding.code == QUORUM_LOST).then(|| "the cluster".to_owned())
+        (finding.code == QUORUM_LOST_RULE).then(|| "the cluster".to_owned())
     } else {
-        let mut lost = effects.lost.iter().map(|lost| lost.impact.role);
+        let mut lost = effects.lost_roles.iter().map(|lost| lost.impact.role);
         let lost = lost.find(|role| {
-            (is_error || NO_FAILOVER_TARGET.contains(&finding.code))
-                && role_of(estate, finding) == Some(*role)
+            (is_error || NO_FAILOVER_TARGET_RULES.contains(&finding.code))
+                && role_of_finding(estate, finding) == Some(*role)
         });
         let mut wrong = effects.aftermath.wrong_starts.keys().map(|one| &estate.resources[*one]);
         let wrong =
             wrong.find(|service| is_error && concerns_roles(estate, finding, &|role| role == service.group));
-        lost.map(|role| name(&estate.groups[role].name)).or_else(|| wrong.map(|service| name(&service.name)))
+        lost.map(|role| quoted_name(&estate.groups[role].name))
+            .or_else(|| wrong.map(|service| quoted_name(&service.name)))
     };
     Some(RelatedFailureV1 {
         victim: victim?,
@@ -146,7 +163,7 @@ fn related_failure(estate: &Estate, finding: &Finding, case: &Case<'_>) -> Optio
 }
 
 /// Extracts the paragraph "What it means" from the Markdown page of a rule, as one line.
-fn meaning(page: &str) -> Option<String> {
+fn extract_rule_explanation(page: &str) -> Option<String> {
     let (_, rest) = page.split_once("**What it means.**")?;
     let lines: Vec<&str> = rest.trim_start().lines().take_while(|line| !line.is_empty()).collect();
     Some(lines.join(" ").replace("**", ""))

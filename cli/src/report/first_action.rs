@@ -1,54 +1,55 @@
-//! Chooses the one thing to do first.
+//! Chooses the most urgent action that a report recommends.
 
 use callboard_sim::model::estate::Estate;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{Part, PartKind};
+use super::failures::{Component, ComponentKind};
 use super::findings::{FindingGroupV1, FindingGroupsV1};
 use crate::answer::actions;
 
-/// The most urgent action.
+/// The most urgent action that the report recommends.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct FirstActionV1 {
-    /// Its purpose, in words that need no knowledge of clusters.
+    /// The purpose of the action, in words that need no knowledge of clusters.
     goal: String,
-    /// The problem, if a rule has found it.
+    /// The problem that the action solves, if a validation rule found it.
     problem: Option<String>,
     action: String,
 }
 
 impl FirstActionV1 {
-    /// Takes the first of: an error, a missing fact that decides the verdict, a warning whose harm a replay shows, a server
-    /// whose loss needs a person, any other warning, any other failure that needs a person.
-    pub(super) fn choose(
+    /// Chooses the most urgent action. In order of priority, it addresses an error, a missing fact that
+    /// decides the verdict, a warning whose harm a replay shows, a server whose loss needs a person, any
+    /// other warning, or any other failure that needs a person.
+    pub(super) fn choose_most_urgent(
         estate: &Estate,
         findings: &FindingGroupsV1,
         deciding_fact: Option<&String>,
-        parts: &[Part<'_>],
+        parts: &[Component<'_>],
     ) -> Option<FirstActionV1> {
         let finding = |fits: fn(&FindingGroupV1) -> bool| {
             findings
                 .groups
                 .iter()
                 .filter(|group| group.is_urgent && fits(group))
-                .find_map(FirstActionV1::of_finding)
+                .find_map(FirstActionV1::from_finding)
         };
-        let failure = |fits: fn(PartKind) -> bool| {
+        let failure = |fits: fn(ComponentKind) -> bool| {
             parts
                 .iter()
                 .filter(|part| fits(part.kind))
-                .find_map(|part| FirstActionV1::of_failure(estate, part))
+                .find_map(|part| FirstActionV1::from_failure(estate, part))
         };
         finding(|group| group.severity == "error")
-            .or_else(|| deciding_fact.map(|fact| FirstActionV1::of_fact(fact)))
+            .or_else(|| deciding_fact.map(|fact| FirstActionV1::from_missing_fact(fact)))
             .or_else(|| finding(|group| group.related_failure.is_some()))
-            .or_else(|| failure(|kind| kind == PartKind::Server))
+            .or_else(|| failure(|kind| kind == ComponentKind::Server))
             .or_else(|| finding(|_| true))
             .or_else(|| failure(|_| true))
     }
 
-    fn of_finding(group: &FindingGroupV1) -> Option<FirstActionV1> {
+    fn from_finding(group: &FindingGroupV1) -> Option<FirstActionV1> {
         let goal = match &group.related_failure {
             Some(failure) => format!("Fix the setup of {}: it breaks if {}.", failure.victim, failure.fault),
             None if group.severity == "error" => "Fix an error in the setup.".to_owned(),
@@ -61,7 +62,7 @@ impl FirstActionV1 {
         })
     }
 
-    fn of_fact(fact: &str) -> FirstActionV1 {
+    fn from_missing_fact(fact: &str) -> FirstActionV1 {
         FirstActionV1 {
             goal: "Get the missing facts, and make this report again.".to_owned(),
             problem: None,
@@ -69,16 +70,16 @@ impl FirstActionV1 {
         }
     }
 
-    fn of_failure(estate: &Estate, part: &Part<'_>) -> Option<FirstActionV1> {
+    fn from_failure(estate: &Estate, part: &Component<'_>) -> Option<FirstActionV1> {
         Some(FirstActionV1 {
             goal: format!("Agree who acts if {}.", actions::describe_action(estate, part.cases[0].fault)),
             problem: None,
-            action: format!("The cluster does not recover from that by itself. {}", part.to_do()?),
+            action: format!("The cluster does not recover from that by itself. {}", part.first_advice()?),
         })
     }
 
-    /// The goal, then the problem and the action.
-    pub(super) fn lines(&self) -> Vec<String> {
+    /// Returns the goal, the problem and the action as lines of text.
+    pub(super) fn to_lines(&self) -> Vec<String> {
         [&self.goal].into_iter().chain(&self.problem).chain([&self.action]).cloned().collect()
     }
 }

@@ -1,7 +1,8 @@
 //! Renders a template as one self-contained HTML file.
 //!
-//! Text from users' files can't become markup or code: the template library escapes every value, hidden characters are
-//! replaced before that, and the page's content security policy allows only its own style and script, and no request.
+//! Text from users' files can't become markup or code: the template library escapes every value, hidden
+//! characters are replaced before that, and the page's content security policy allows only its own style and
+//! script, and no request.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -12,12 +13,12 @@ use minijinja::{Environment, UndefinedBehavior, Value};
 use serde::Serialize;
 use serde_json::Value as Json;
 
-use crate::text::phrases::{duration, list};
-use crate::text::{plural, printable_lines};
+use crate::text::phrases::{display_duration, join_list};
+use crate::text::{count_with_noun, printable_lines};
 
 /// The tag in `base.html` by which callboard recognizes its own pages.
 const GENERATOR_TAG: &[u8] = br#"<meta name="generator" content="callboard "#;
-/// Maximum offset of that tag in a page, in bytes.
+/// Maximum offset of the generator tag in an HTML page, in bytes.
 const MAX_TAG_OFFSET: usize = 512;
 
 const BASE_STYLE: &str = include_str!("assets/base.css");
@@ -36,29 +37,30 @@ const SHARED_TEMPLATES: &[(&str, &str)] = &[
     ("plan.html", include_str!("templates/plan.html")),
 ];
 
-/// The sources of one kind of page.
-pub(crate) struct Page {
-    /// A template that extends `base.html`.
+/// The template, style sheets and scripts of one kind of HTML page.
+pub(crate) struct PageTemplate {
+    /// The source of the page's HTML template, which extends `base.html`.
     pub(crate) template: &'static str,
-    /// Style sheets that follow `base.css`.
+    /// The page's style sheets, which are appended to `base.css`.
     pub(crate) styles: &'static [&'static str],
-    /// JavaScript modules, joined into one in this order. Each imports only from those before it, on one line.
+    /// The page's JavaScript modules, which are joined in this order. Each imports only from earlier ones, on
+    /// one line.
     pub(crate) scripts: &'static [&'static str],
 }
 
-impl Page {
-    /// Renders the page. The fields of `data` are the variables of the template.
+impl PageTemplate {
+    /// Renders the HTML page. The fields of `data` are the variables of the template.
     pub(crate) fn render(&self, data: &impl Serialize) -> String {
         let mut data = serde_json::to_value(data).expect("the data of a page is JSON");
         replace_hidden_characters(&mut data);
-        let style = concatenate(&[&[BASE_STYLE], self.styles].concat());
-        let script = bundle(self.scripts);
+        let style = join_with_lf(&[&[BASE_STYLE], self.styles].concat());
+        let script = bundle_scripts(self.scripts);
         let policy = format!(
             "default-src 'none'; style-src '{}'; script-src '{}'; base-uri 'none'; form-action 'none'",
-            source_hash(&style),
-            source_hash(&script)
+            csp_source_hash(&style),
+            csp_source_hash(&script)
         );
-        let mut environment = environment();
+        let mut environment = template_environment();
         environment.add_global("version", env!("CARGO_PKG_VERSION"));
         for (name, trusted) in [("policy", policy), ("style", style), ("script", script)] {
             environment.add_global(name, Value::from_safe_string(trusted));
@@ -70,20 +72,20 @@ impl Page {
     }
 }
 
-/// Whether callboard wrote this page.
+/// Returns true if callboard generated this HTML page.
 pub(crate) fn is_own_page(bytes: &[u8]) -> bool {
     bytes.windows(GENERATOR_TAG.len()).take(MAX_TAG_OFFSET).any(|window| window == GENERATOR_TAG)
 }
 
-fn environment() -> Environment<'static> {
+fn template_environment() -> Environment<'static> {
     let mut environment = Environment::new();
     let syntax = SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).build();
     environment.set_syntax(syntax.expect("the delimiters are the default ones"));
     environment.set_undefined_behavior(UndefinedBehavior::SemiStrict);
-    environment.add_filter("duration", |ms: u64| duration(Millis(ms)));
-    environment.add_filter("plural", |count: usize, noun: &str| plural(count, noun));
-    environment.add_filter("listed", |items: Vec<String>, glue: &str| list(items, glue));
-    environment.add_filter("json", script_json);
+    environment.add_filter("duration", |ms: u64| display_duration(Millis(ms)));
+    environment.add_filter("plural", |count: usize, noun: &str| count_with_noun(count, noun));
+    environment.add_filter("listed", |items: Vec<String>, glue: &str| join_list(items, glue));
+    environment.add_filter("json", to_script_json);
     for (name, source) in SHARED_TEMPLATES {
         environment.add_template(name, source).expect("the built-in templates are well-formed");
     }
@@ -91,7 +93,7 @@ fn environment() -> Environment<'static> {
 }
 
 /// Serializes a value for a `<script type="application/json">`, so that no string can end the element.
-fn script_json(value: &Value) -> Value {
+fn to_script_json(value: &Value) -> Value {
     let json = serde_json::to_string(value).expect("the data of a page is JSON");
     Value::from_safe_string(json.replace('<', r"\u003c").replace('>', r"\u003e").replace('&', r"\u0026"))
 }
@@ -107,17 +109,18 @@ fn replace_hidden_characters(value: &mut Json) {
 }
 
 /// Joins source files with LF line ends, because a browser converts CRLF before it checks a hash.
-fn concatenate(sources: &[&str]) -> String {
+fn join_with_lf(sources: &[&str]) -> String {
     sources.join("\n").replace("\r\n", "\n")
 }
 
-/// Joins modules into one. They then share one scope, so the lines that import and export are dropped.
-fn bundle(modules: &[&str]) -> String {
-    let joined = concatenate(modules);
+/// Joins JavaScript modules into one. They then share one scope, so their import and export lines are
+/// dropped.
+fn bundle_scripts(modules: &[&str]) -> String {
+    let joined = join_with_lf(modules);
     let is_linkage = |line: &str| line.starts_with("import {") || line.starts_with("export {");
     joined.split_inclusive('\n').filter(|line| !is_linkage(line)).collect()
 }
 
-fn source_hash(source: &str) -> String {
+fn csp_source_hash(source: &str) -> String {
     format!("sha256-{}", STANDARD.encode(hmac_sha256::Hash::hash(source.as_bytes())))
 }

@@ -1,7 +1,8 @@
 //! HTML pages: the report of an estate, the page of a plan, and the replay of a what-if.
 //!
-//! Each file builds one part of `report/1` from the results of `sweep`, `what-if`, `validate`, `hop` and `plan`. The files in
-//! `templates/` show that object and calculate nothing. [`html`] fills them, and is the only way from data into a page.
+//! Each file builds one part of the JSON format `report/1` from the results of `sweep`, `what-if`,
+//! `validate`, `hop` and `plan`. The files in `templates/` show that object and calculate nothing. [`html`]
+//! fills them, and is the only way from data into a page.
 
 mod axis;
 mod basis;
@@ -37,19 +38,19 @@ use serde::Serialize;
 use self::calls::CallsReportV1;
 use self::drawing::DrawingV1;
 use self::estate::EstateReportV1;
-use self::html::Page;
+use self::html::PageTemplate;
 use self::plan::PlanReportV1;
 use self::replay::{ReplayV1, SimulatedRun};
 use crate::answer::wording;
 use crate::json::answer::AnswerV1;
-use crate::text::phrases::list;
+use crate::text::phrases::join_list;
 
-const REPORT: Page = Page {
+const REPORT_PAGE: PageTemplate = PageTemplate {
     template: include_str!("templates/report.html"),
     styles: &[CLUSTER_STYLE, include_str!("assets/report.css")],
     scripts: &[REPLAY_SCRIPT, include_str!("assets/report.js")],
 };
-const WHAT_IF: Page = Page {
+const WHAT_IF_PAGE: PageTemplate = PageTemplate {
     template: include_str!("templates/what-if.html"),
     styles: &[CLUSTER_STYLE],
     scripts: &[REPLAY_SCRIPT],
@@ -58,16 +59,16 @@ const DEFAULT_ESTATE_NAME: &str = "estate";
 const CLUSTER_STYLE: &str = include_str!("assets/cluster.css");
 const REPLAY_SCRIPT: &str = include_str!("assets/replay.js");
 
-/// Everything that the page of `report` shows.
+/// All data that the HTML page of `callboard report` shows.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct ReportV1 {
-    /// `report/1`.
+    /// The name and version of this format: `report/1`.
     schema: &'static str,
     /// One report for each estate with a cluster, in the order of the command line.
     pub(crate) estates: Vec<EstateReportV1>,
-    /// The same for the estates that have only services and calls.
+    /// One report for each estate that has only services and calls, and no cluster.
     pub(crate) without_cluster: Vec<CallsReportV1>,
-    /// The report of a plan; null for estates.
+    /// The report of a change plan; null if the inputs are estates.
     pub(crate) plan: Option<PlanReportV1>,
 }
 
@@ -76,16 +77,18 @@ impl ReportV1 {
         ReportV1 { schema: "report/1", estates: Vec::new(), without_cluster: Vec::new(), plan: None }
     }
 
-    /// The first screens of the page, in short.
-    pub(crate) fn answer(&self) -> AnswerV1 {
+    /// Returns the summaries of all reports on the page as one short answer.
+    pub(crate) fn short_answer(&self) -> AnswerV1 {
         if let Some(plan) = &self.plan {
-            return plan.answer();
+            return plan.short_answer();
         }
-        let of_clusters = self.estates.iter().map(|one| (&one.path, one.answer()));
-        let parts: Vec<_> =
-            of_clusters.chain(self.without_cluster.iter().map(|one| (&one.path, one.answer()))).collect();
+        let cluster_answers = self.estates.iter().map(|report| (&report.path, report.short_answer()));
+        let parts: Vec<_> = cluster_answers
+            .chain(self.without_cluster.iter().map(|report| (&report.path, report.short_answer())))
+            .collect();
         let mut whole = AnswerV1 { sentences: Vec::new(), ..AnswerV1::new(String::new()) };
-        whole.basis = wording::simulated_from(&list(parts.iter().map(|(path, _)| path.to_string()), "and"));
+        whole.basis =
+            wording::simulation_disclaimer(&join_list(parts.iter().map(|(path, _)| path.to_string()), "and"));
         for (path, part) in &parts {
             let with_path =
                 |line: &String| if parts.len() > 1 { format!("{path}: {line}") } else { line.clone() };
@@ -98,18 +101,18 @@ impl ReportV1 {
     }
 
     pub(crate) fn to_html(&self) -> String {
-        REPORT.render(self)
+        REPORT_PAGE.render(self)
     }
 }
 
-/// The name of an estate for a heading. One that has only the default name is called after its file.
-fn display_name(estate: &Estate, path: &str) -> String {
+/// Returns the name of an estate for a heading. An estate with the default name is named after its file.
+fn estate_display_name(estate: &Estate, path: &str) -> String {
     let stem = Path::new(path).file_stem().filter(|_| estate.name == DEFAULT_ESTATE_NAME);
     stem.map_or_else(|| estate.name.clone(), |stem| stem.to_string_lossy().into_owned())
 }
 
-/// Renders the replay of a what-if that was simulated with this seed.
-pub(crate) fn what_if_page(
+/// Renders the HTML replay of a what-if. `seed` must be the seed that it was simulated with.
+pub(crate) fn render_what_if_page(
     path: &str,
     chain: &Chain,
     played: &ChainOutcome,
@@ -118,15 +121,15 @@ pub(crate) fn what_if_page(
     answer: AnswerV1,
 ) -> String {
     #[derive(Serialize)]
-    struct Data {
+    struct WhatIfPageData {
         name: String,
         drawing: DrawingV1,
         replay: ReplayV1,
     }
-    let estate = chain.scenario.in_force(played.before.estate);
-    WHAT_IF.render(&Data {
-        name: display_name(estate, path),
-        drawing: DrawingV1::of(estate, &played.before),
-        replay: ReplayV1::of(&SimulatedRun { chain, played, assessment, seed }, answer),
+    let estate = chain.scenario.estate_version(played.before.estate);
+    WHAT_IF_PAGE.render(&WhatIfPageData {
+        name: estate_display_name(estate, path),
+        drawing: DrawingV1::from_world(estate, &played.before),
+        replay: ReplayV1::from_run(&SimulatedRun { chain, outcome: played, assessment, seed }, answer),
     })
 }

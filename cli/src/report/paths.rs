@@ -1,42 +1,46 @@
-//! The path from a client to a server as boxes and arrows: a chain of calls, or the two hops to a package store.
+//! The path from a client to a server as boxes and arrows: a chain of calls, or the two hops to an SSIS
+//! package store.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::answer::{chains, hops};
-use crate::json::chains::{ChainHopV1, ChainV1, FixV1};
+use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
 use crate::json::hops::HopV1;
 use crate::reference::citations;
-use crate::text::phrases::{host, sentence};
+use crate::text::phrases::{display_host, to_sentence};
 
 const MAX_FIXES: usize = 3;
 
-/// Whether credentials get through, from the worst to the best.
+/// Whether the user's credentials get through a hop or a whole path, from the worst result to the best.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum Passage {
+#[schemars(rename = "Passage")]
+pub(super) enum HopOutcome {
     Refused,
     Unknown,
-    /// An earlier hop has failed.
+    /// The hop is never tried, because an earlier hop has failed.
     NotReached,
     Works,
 }
 
-/// One path, as the macro `path` of `parts.html` draws it.
+/// The connection path from a client to a server, drawn as boxes and arrows.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct PathV1 {
-    pub(super) outcome: Passage,
-    /// Whether the roles are on other nodes than the estate states.
+#[schemars(rename = "PathV1")]
+pub(super) struct ConnectionPathV1 {
+    pub(super) outcome: HopOutcome,
+    /// Whether the result applies only after a failover, when roles are on other nodes than the estate
+    /// states.
     after_failover: bool,
-    /// The result as a sentence.
+    /// The result of the connection, as a sentence.
     pub(super) title: String,
     start: EndpointV1,
     hops: Vec<ArrowV1>,
-    /// The reason for a refusal.
+    /// The reason why the connection is refused.
     pub(super) reason: Option<String>,
-    /// The message that the user sees.
+    /// The error message that the user sees.
     message: Option<String>,
-    /// Changes that make it work, each simulated.
+    /// Changes that make the connection work, each confirmed by a simulation.
     pub(super) fixes: Vec<PathFixV1>,
 }
 
@@ -48,8 +52,8 @@ struct EndpointV1 {
 
 #[derive(Serialize, JsonSchema)]
 struct ArrowV1 {
-    outcome: Passage,
-    /// The identity that arrives, such as `as CONTOSO\dba`.
+    outcome: HopOutcome,
+    /// The identity that arrives at the next server, such as `as CONTOSO\dba`.
     label: String,
     to: EndpointV1,
 }
@@ -57,22 +61,22 @@ struct ArrowV1 {
 #[derive(Serialize, JsonSchema)]
 pub(super) struct PathFixV1 {
     pub(super) change: String,
-    /// The result of the change.
+    /// The effects of the change, with any warnings about it.
     effect: String,
     powershell: Option<String>,
 }
 
-impl PathV1 {
-    /// The sort key: paths that fail today come first.
-    pub(super) fn rank(&self) -> (Passage, bool) {
+impl ConnectionPathV1 {
+    /// Returns a sort key that puts failing paths first, and among them those that fail without a failover.
+    pub(super) fn sort_key(&self) -> (HopOutcome, bool) {
         (self.outcome, self.after_failover)
     }
 
-    pub(super) fn of_chain(chain: &ChainV1) -> PathV1 {
+    pub(super) fn from_call_chain(chain: &ChainV1) -> ConnectionPathV1 {
         let outcome = match chain.arrival {
-            arrival if arrival.works() => Passage::Works,
-            arrival if arrival.is_broken() => Passage::Refused,
-            _ => Passage::Unknown,
+            arrival if arrival.is_success() => HopOutcome::Works,
+            arrival if arrival.is_broken() => HopOutcome::Refused,
+            _ => HopOutcome::Unknown,
         };
         let stop = chain
             .failing_hop
@@ -80,14 +84,14 @@ impl PathV1 {
             .or_else(|| chain.hops.iter().position(|hop| hop.arrives_as.is_none()));
         let arrow = |(index, hop): (usize, &ChainHopV1)| ArrowV1 {
             outcome: match stop {
-                Some(stop) if index > stop => Passage::NotReached,
+                Some(stop) if index > stop => HopOutcome::NotReached,
                 Some(stop) if index == stop => outcome,
-                _ => Passage::Works,
+                _ => HopOutcome::Works,
             },
             label: hop.arrives_as.as_ref().map(|account| format!("as {account}")).unwrap_or_default(),
             to: EndpointV1 { name: hop.to.clone(), note: format!("on {}", hop.to_computer) },
         };
-        let fix = |fix: &FixV1| {
+        let fix = |fix: &ChainFixV1| {
             let warning = fix.weakens_security.then(|| "This weakens security.".to_owned());
             let effects: Vec<String> =
                 warning.into_iter().chain(fix.cautions.iter().chain(&fix.afterwards).cloned()).collect();
@@ -97,49 +101,54 @@ impl PathV1 {
                 powershell: fix.powershell.clone(),
             }
         };
-        PathV1 {
+        ConnectionPathV1 {
             outcome,
             after_failover: chain.after_failover,
-            title: chains::summary(chain),
+            title: chains::chain_summary(chain),
             start: EndpointV1 {
                 name: chain.path[0].clone(),
                 note: format!("on {}", chain.hops[0].from_computer),
             },
             hops: chain.hops.iter().enumerate().map(arrow).collect(),
             reason: (!chain.causes.is_empty()).then(|| chain.causes.join(" ")),
-            message: chain.message.clone().filter(|_| outcome == Passage::Refused),
+            message: chain.message.clone().filter(|_| outcome == HopOutcome::Refused),
             fixes: chain.fixes.iter().take(MAX_FIXES).map(fix).collect(),
         }
     }
 
-    /// Draws the first placement of the roles in which a client can't use a store, or else the stated one.
-    pub(super) fn of_store(placements: &[HopV1]) -> PathV1 {
-        let hop = placements.iter().find(|hop| !hops::works(hop)).unwrap_or(&placements[0]);
-        let (client, store) = (format!("client {}", host(&hop.client)), &hop.target);
-        let (outcome, title) = match (hops::works(hop), hops::works(&placements[0])) {
-            (true, _) => (Passage::Works, format!("{client} can manage packages in {store}")),
-            _ if hop.verdict == "unknown" => {
-                (Passage::Unknown, format!("It is unknown whether {client} can manage packages in {store}"))
-            }
+    /// Builds a client's path to a package store, for the first placement of the roles in which it fails, or
+    /// else for the placement that the estate states.
+    pub(super) fn from_store_access(placements: &[HopV1]) -> ConnectionPathV1 {
+        let hop = placements.iter().find(|hop| !hops::is_access_allowed(hop)).unwrap_or(&placements[0]);
+        let (client, store) = (format!("client {}", display_host(&hop.client)), &hop.target);
+        let (outcome, title) = match (hops::is_access_allowed(hop), hops::is_access_allowed(&placements[0])) {
+            (true, _) => (HopOutcome::Works, format!("{client} can manage packages in {store}")),
+            _ if hop.verdict == "unknown" => (
+                HopOutcome::Unknown,
+                format!("It is unknown whether {client} can manage packages in {store}"),
+            ),
             (_, true) => (
-                Passage::Refused,
+                HopOutcome::Refused,
                 format!(
                     "{client} can manage packages in {store} today, but not with {} ({})",
                     hop.placement,
-                    hops::reason(hop)
+                    hops::denial_reason(hop)
                 ),
             ),
             _ => (
-                Passage::Refused,
-                format!("{client} can't manage packages in {store} ({})", hops::reason(hop)),
+                HopOutcome::Refused,
+                format!("{client} can't manage packages in {store} ({})", hops::denial_reason(hop)),
             ),
         };
         let service = hop.steps.first().filter(|step| step.step == "dcom-permission");
         let reaches_service = service.is_some_and(|step| step.allowed);
-        let identity =
-            hop.steps.last().filter(|_| outcome != Passage::Works).map_or(&hop.user, |step| &step.acting_as);
+        let identity = hop
+            .steps
+            .last()
+            .filter(|_| outcome != HopOutcome::Works)
+            .map_or(&hop.user, |step| &step.acting_as);
         let first = ArrowV1 {
-            outcome: if reaches_service { Passage::Works } else { outcome },
+            outcome: if reaches_service { HopOutcome::Works } else { outcome },
             label: format!("as {}", hop.user),
             to: EndpointV1 {
                 name: service.map_or("SSIS service", |step| &step.to).to_owned(),
@@ -147,23 +156,23 @@ impl PathV1 {
             },
         };
         let second = ArrowV1 {
-            outcome: if reaches_service { outcome } else { Passage::NotReached },
+            outcome: if reaches_service { outcome } else { HopOutcome::NotReached },
             label: if reaches_service { format!("as {identity}") } else { String::new() },
             to: EndpointV1 { name: store.clone(), note: String::new() },
         };
         let fixes = hop.remedies.iter().map(|one| PathFixV1 {
-            change: sentence(&one.change),
-            effect: sentence(&citations::without_ids(&one.effect)),
+            change: to_sentence(&one.change),
+            effect: to_sentence(&citations::strip_source_ids(&one.effect)),
             powershell: None,
         });
-        let fails = outcome != Passage::Works;
-        PathV1 {
+        let fails = outcome != HopOutcome::Works;
+        ConnectionPathV1 {
             outcome,
-            after_failover: outcome != Passage::Works && hops::works(&placements[0]),
-            title: sentence(&title),
+            after_failover: outcome != HopOutcome::Works && hops::is_access_allowed(&placements[0]),
+            title: to_sentence(&title),
             start: EndpointV1 { name: hop.client.clone(), note: format!("on {}", hop.computer) },
             hops: vec![first, second],
-            reason: (fails && hop.verdict != "allowed").then(|| sentence(hop.detail)),
+            reason: (fails && hop.verdict != "allowed").then(|| to_sentence(hop.detail)),
             message: hop.seen.first().filter(|_| fails).map(|seen| seen.text.clone()),
             fixes: fixes.collect(),
         }

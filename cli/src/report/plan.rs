@@ -1,41 +1,41 @@
-//! The report of a plan, for a change board.
+//! The report of a change plan, for the board that approves the change.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::drawing::DrawingV1;
 use super::estate::EstateReportV1;
-use super::statements::StatementV1;
+use super::statements::VerdictStatementV1;
 use crate::answer;
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1, WarningV1};
+use crate::json::plan::{PlanChangeV1, PlanV1, PlanWarningV1, RehearsedStepV1};
 use crate::plan::checklist;
 use crate::plan::planner::Plan;
-use crate::text::phrases::{agree, list};
+use crate::text::phrases::{join_list, singular_or_plural};
 
-/// A rehearsed change.
+/// The report of a change plan whose steps have been simulated.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct PlanReportV1 {
-    /// The plan's file.
+    /// The path of the plan file.
     path: String,
     title: String,
     cluster: String,
-    /// The answer of `plan`.
+    /// The short answer that `callboard plan` gives.
     answer: AnswerV1,
-    /// The hash to approve; null if the gate is closed or nothing changes.
+    /// The hash by which the plan is approved; null if the plan is blocked or changes nothing.
     hash: Option<String>,
-    /// The reasons why the gate is closed; empty if it is open.
+    /// The reasons why the plan's safety gate blocks it; empty if it does not.
     closed_because: Vec<String>,
-    /// Each interruption as a sentence.
+    /// The service interruptions that the plan causes, each as a sentence.
     outage: Vec<String>,
-    /// Accepted harm, and the failures that would cost more during the change than before it.
+    /// The harm that was accepted, and the failures that would cost more during the change than before it.
     risks: Vec<String>,
-    /// Warnings about the cluster after the change, and older errors that stay.
+    /// Warnings about the cluster after the change, and existing errors that the change does not fix.
     warnings: Vec<String>,
     way_back: Vec<String>,
-    /// Work for a person before the first step.
+    /// Manual work that must be done before the first step of the plan.
     preparations: Vec<String>,
-    /// Work that no step does.
+    /// Work that no step of the plan does.
     not_included: Vec<String>,
     steps: Vec<PlanStepV1>,
     before: ClusterStateV1,
@@ -46,23 +46,24 @@ pub(crate) struct PlanReportV1 {
 struct PlanStepV1 {
     id: usize,
     title: String,
-    /// `script` or `person`.
+    /// The one who carries out the step: `script` or `person`.
     who: &'static str,
-    /// Whether its effect is known.
+    /// Whether the effect of the step was simulated.
     simulated: bool,
     /// The resources that are offline during the step, with their times; null if none is.
     interruption: Option<String>,
     undo: String,
-    /// The reason why the undo does not lead back, if it doesn't.
+    /// The reason why undoing the step does not restore the earlier state; null if it does.
     no_way_back: Option<String>,
-    /// The result of each failure that was simulated, and of the undo.
+    /// The result of each failure that was simulated during the step, and of undoing the step.
     failures: Vec<String>,
-    /// The errors, broken promises and refusals that the cluster has after it, and had not before the plan.
+    /// The errors, broken promises and refused clients that the cluster has after this step, but not before
+    /// the plan.
     checks: Vec<String>,
     changes: Vec<SettingChangeV1>,
 }
 
-/// One setting. Values that may hold a password are left out.
+/// The change of one setting. Values that may hold a password are left out.
 #[derive(Serialize, JsonSchema)]
 struct SettingChangeV1 {
     what: String,
@@ -73,75 +74,77 @@ struct SettingChangeV1 {
 #[derive(Serialize, JsonSchema)]
 struct ClusterStateV1 {
     drawing: DrawingV1,
-    /// The answer to "Would we survive?"; empty if the plan changes no setting.
-    verdict: Vec<StatementV1>,
+    /// The statements that answer "Would we survive?"; empty if the plan changes no setting.
+    verdict: Vec<VerdictStatementV1>,
 }
 
 impl PlanReportV1 {
-    /// Builds the report from a stored plan and its new rehearsal. `estates` are the reports of the cluster before and after it.
-    pub(crate) fn of(
+    /// Builds the report from a stored plan and a new simulation of its steps. `estates` holds the reports of
+    /// the cluster before and after the plan.
+    pub(crate) fn new(
         path: &str,
         plan: &Plan,
-        made: &PlanV1,
+        document: &PlanV1,
         estates: [Option<EstateReportV1>; 2],
     ) -> PlanReportV1 {
         let [before, after] = estates.map(|report| report.map(|report| report.verdict).unwrap_or_default());
-        let is_open = made.gate.open;
-        let older_errors = made.older_errors.iter().map(|one| format!("Older error {}", one.line()));
+        let is_open = document.gate.open;
+        let older_errors =
+            document.older_errors.iter().map(|error| format!("Older error {}", error.to_line()));
         PlanReportV1 {
             path: path.to_owned(),
-            title: made.title.clone(),
-            cluster: made.lineage.cluster.clone(),
-            answer: answer::plan::of(plan, made, &answer::plan::hand_over(path)),
-            hash: (is_open && !made.steps.is_empty()).then(|| made.hash.clone()),
-            closed_because: made.gate.texts().filter(|_| !is_open).cloned().collect(),
-            outage: made.interruption_lines(),
-            risks: risks(plan, made),
-            warnings: made.warnings.iter().map(WarningV1::line).chain(older_errors).collect(),
-            way_back: checklist::undo_notes(made),
-            preparations: made.preparations.clone(),
-            not_included: made.not_included.clone(),
-            steps: made.steps.iter().map(PlanStepV1::of).collect(),
+            title: document.title.clone(),
+            cluster: document.lineage.cluster.clone(),
+            answer: answer::plan::plan_answer(plan, document, &answer::plan::apply_advice(path)),
+            hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
+            closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
+            outage: document.interruption_lines(),
+            risks: describe_risks(plan, document),
+            warnings: document.warnings.iter().map(PlanWarningV1::to_line).chain(older_errors).collect(),
+            way_back: checklist::undo_notes(document),
+            preparations: document.preparations.clone(),
+            not_included: document.not_included.clone(),
+            steps: document.steps.iter().map(PlanStepV1::from_rehearsed_step).collect(),
             before: ClusterStateV1 {
-                drawing: DrawingV1::of(plan.start.estate(), plan.start.simulation().world()),
+                drawing: DrawingV1::from_world(plan.start.estate(), plan.start.simulation().world()),
                 verdict: before,
             },
             after: ClusterStateV1 {
-                drawing: DrawingV1::of(plan.end.estate(), plan.end.simulation().world()),
+                drawing: DrawingV1::from_world(plan.end.estate(), plan.end.simulation().world()),
                 verdict: after,
             },
         }
     }
 
-    /// The answer of `plan` without its table of steps.
-    pub(super) fn answer(&self) -> AnswerV1 {
+    /// Returns the short answer of `callboard plan` without its table of steps.
+    pub(super) fn short_answer(&self) -> AnswerV1 {
         AnswerV1 { table: TableV1::default(), ..self.answer.clone() }
     }
 }
 
-fn risks(plan: &Plan, made: &PlanV1) -> Vec<String> {
-    let accepted = made
+fn describe_risks(plan: &Plan, document: &PlanV1) -> Vec<String> {
+    let accepted = document
         .override_line()
         .into_iter()
-        .chain(made.gate.objections.iter().filter(|_| made.gate.open).cloned());
+        .chain(document.gate.objections.iter().filter(|_| document.gate.open).cloned());
     let mut risks: Vec<String> = accepted.chain(answer::plan::risk_sentences(plan)).collect();
-    let before_last = made.steps.split_last().map_or(&[][..], |(_, earlier)| earlier);
+    let before_last = document.steps.split_last().map_or(&[][..], |(_, earlier)| earlier);
     let unfinished: Vec<String> =
         before_last.iter().filter(|step| !step.checks.is_empty()).map(|step| step.id.to_string()).collect();
     if !unfinished.is_empty() {
         risks.push(format!(
             "After {} {} the setup is worse than before the change. Do not stop there: go on, or undo.",
-            agree(unfinished.len(), "step", "steps"),
-            list(unfinished, "and")
+            singular_or_plural(unfinished.len(), "step", "steps"),
+            join_list(unfinished, "and")
         ));
     }
-    risks.extend(made.not_simulated_line());
+    risks.extend(document.not_simulated_line());
     risks.push("A command or a node can fail during a step. Each step below says what follows.".to_owned());
     risks
 }
 
 impl PlanStepV1 {
-    fn of(step: &RehearsedStepV1) -> PlanStepV1 {
+    fn from_rehearsed_step(step: &RehearsedStepV1) -> PlanStepV1 {
         let change = |change: &PlanChangeV1| {
             let value =
                 |value: &String| if change.sensitive { "not shown".to_owned() } else { value.clone() };

@@ -1,4 +1,5 @@
-//! The list of roles: where each runs, which node takes over, and which parts it can't do without.
+//! The report's list of roles: where each runs, which node takes over, and which components it can't do
+//! without.
 
 use callboard_sim::eligibility::possible_owners_now;
 use callboard_sim::impact;
@@ -10,66 +11,68 @@ use callboard_sim::world::World;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{Damage, Part, PartKind};
-use super::survival::{Doubts, Survival};
-use super::table::CellV1;
-use crate::text::phrases::{agree, host, list, name};
+use super::failures::{Component, ComponentKind, Damage};
+use super::survival::{Survival, SweepGaps};
+use super::table::FailureCellV1;
+use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 
 /// One role, and what happens to it when its owner node loses power.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct RoleSummaryV1 {
     name: String,
-    /// Its purpose, such as `file server`.
+    /// The purpose of the role, such as `file server`.
     kind: String,
-    /// Its owner node.
+    /// The owner node of the role.
     node: String,
-    /// The node that takes over in the replay; null if none does, or if there is no replay.
+    /// The node that takes over the role when its owner loses power; null if none does, or if that was not
+    /// replayed.
     takes_over: Option<String>,
-    /// The effect of that loss; null if the sweep found none.
-    effect: Option<CellV1>,
-    /// Whether the verdict on that node is unknown.
+    /// The effect on the role when its owner node loses power; null if the sweep found none.
+    effect: Option<FailureCellV1>,
+    /// Whether it is unknown if the cluster survives the loss of the role's owner node.
     is_uncertain: bool,
-    /// The reason why other nodes can't take over.
+    /// The reason why some other nodes can't take over the role.
     excluded: Option<String>,
-    /// The parts whose failure leaves it offline, as one phrase; null if there are none.
+    /// The components whose failure leaves the role offline, as one phrase; null if there are none.
     needs: Option<String>,
 }
 
-/// The roles that clients use. The cluster's own groups are left out while they serve nobody.
-pub(super) fn listed(estate: &Estate) -> Vec<GroupId> {
+/// Returns the roles that a report lists. The core group and Available Storage are left out unless they hold
+/// a service.
+pub(super) fn reported_roles(estate: &Estate) -> Vec<GroupId> {
     let is_listed = |role: &GroupId| {
         let group = &estate.groups[*role];
-        !(group.core || group.available_storage) || !impact::services(estate, *role).is_empty()
+        !(group.core || group.is_available_storage) || !impact::services(estate, *role).is_empty()
     };
     estate.groups.ids().filter(is_listed).collect()
 }
 
 /// Describes the purpose of a role by the types of its services.
-pub(super) fn kind(estate: &Estate, role: GroupId) -> String {
-    let of_service = |id: ResourceId| {
+pub(super) fn describe_role_purpose(estate: &Estate, role: GroupId) -> String {
+    let describe_service = |id: ResourceId| {
         let service = &estate.resources[id];
         match service.kind {
             ResourceKind::SqlServer { .. } => "SQL Server".to_owned(),
             _ if service.is_availability_group() => "availability group".to_owned(),
-            _ if estate.intended(id).is_some() && service.name == "SSIS" => "SSIS".to_owned(),
-            _ if estate.intended(id).is_some() => format!("SSIS {}", name(&service.name)),
+            _ if estate.intended_config(id).is_some() && service.name == "SSIS" => "SSIS".to_owned(),
+            _ if estate.intended_config(id).is_some() => format!("SSIS {}", quoted_name(&service.name)),
             ResourceKind::GenericService { .. } => "service".to_owned(),
             _ => service.type_name.to_lowercase(),
         }
     };
-    let mut kinds: Vec<String> = impact::services(estate, role).into_iter().map(of_service).collect();
+    let mut kinds: Vec<String> = impact::services(estate, role).into_iter().map(describe_service).collect();
     kinds.sort();
     kinds.dedup();
-    list(kinds, "and")
+    join_list(kinds, "and")
 }
 
 impl RoleSummaryV1 {
-    pub(super) fn of(
+    pub(super) fn new(
         estate: &Estate,
         world: &World,
         role: GroupId,
-        parts: &[Part<'_>],
-        doubts: &Doubts,
+        parts: &[Component<'_>],
+        doubts: &SweepGaps,
     ) -> Self {
         let (role_name, owner) = (&estate.groups[role].name, world.groups[role].owner);
         let loss = Action::NodePowerOff(owner);
@@ -77,43 +80,49 @@ impl RoleSummaryV1 {
             parts.iter().find_map(|part| Some((part, part.cases.iter().find(|case| *case.fault == loss)?)));
         let answer = found.and_then(|(_, case)| case.replay.as_ref()).map(|one| &one.replay.answer);
         let moved = answer.and_then(|answer| answer.roles.iter().find(|one| one.role == *role_name));
-        let needed =
-            parts.iter().filter(|part| part.hits.get(&role).is_some_and(|hit| hit.damage == Damage::Offline));
-        let needed: Vec<String> =
-            needed.filter(|part| part.kind != PartKind::Program).flat_map(part_names).collect();
+        let needed = parts
+            .iter()
+            .filter(|part| part.role_damage.get(&role).is_some_and(|hit| hit.damage == Damage::Offline));
+        let needed: Vec<String> = needed
+            .filter(|part| part.kind != ComponentKind::Program)
+            .flat_map(format_component_names)
+            .collect();
         RoleSummaryV1 {
             name: role_name.clone(),
-            kind: kind(estate, role),
+            kind: describe_role_purpose(estate, role),
             node: estate.cluster.nodes[owner].name.clone(),
             takes_over: moved.filter(|one| one.offline_ms.is_some()).map(|one| one.node.clone()),
-            effect: found.and_then(|(_, case)| CellV1::of(estate, role, &case.hits, case)),
-            is_uncertain: doubts.is_general
-                || found.is_none_or(|(part, _)| doubts.survival(part) == Survival::Unknown),
-            excluded: excluded(estate, world, role),
-            needs: (!needed.is_empty()).then(|| list(needed, "and")),
+            effect: found
+                .and_then(|(_, case)| FailureCellV1::for_role(estate, role, &case.role_damage, case)),
+            is_uncertain: doubts.affects_all_roles
+                || found.is_none_or(|(part, _)| doubts.judge_survival(part) == Survival::Unknown),
+            excluded: describe_excluded_nodes(estate, world, role),
+            needs: (!needed.is_empty()).then(|| join_list(needed, "and")),
         }
     }
 }
 
-fn part_names<'a>(part: &'a Part<'_>) -> impl Iterator<Item = String> + 'a {
+fn format_component_names<'a>(part: &'a Component<'_>) -> impl Iterator<Item = String> + 'a {
     part.names.iter().map(|one| match part.kind {
-        PartKind::Server => format!("server {}", host(one)),
-        PartKind::Site => format!("site {}", name(one)),
-        _ => name(one),
+        ComponentKind::Server => format!("server {}", display_host(one)),
+        ComponentKind::Site => format!("site {}", quoted_name(one)),
+        _ => quoted_name(one),
     })
 }
 
 /// Explains why the cluster never fails a role over to some nodes.
-fn excluded(estate: &Estate, world: &World, role: GroupId) -> Option<String> {
+fn describe_excluded_nodes(estate: &Estate, world: &World, role: GroupId) -> Option<String> {
     let mut nodes: NodeSet = estate.cluster.all_nodes().difference(possible_owners_now(estate, world, role));
     nodes = nodes.difference(NodeSet::of(world.groups[role].owner));
-    let names = list(nodes.iter().map(|node| host(&estate.cluster.nodes[node].name)), "and");
-    let reason = match (estate.availability_group_in(role), nodes.iter().count()) {
+    let names = join_list(nodes.iter().map(|node| display_host(&estate.cluster.nodes[node].name)), "and");
+    let reason = match (estate.availability_group_in_role(role), nodes.iter().count()) {
         (_, 0) => return None,
-        (Some(_), count) => {
-            agree(count, "has no replica with automatic failover", "have no replica with automatic failover")
-        }
-        (None, count) => agree(count, "is not a possible owner", "are not possible owners"),
+        (Some(_), count) => singular_or_plural(
+            count,
+            "has no replica with automatic failover",
+            "have no replica with automatic failover",
+        ),
+        (None, count) => singular_or_plural(count, "is not a possible owner", "are not possible owners"),
     };
     Some(format!("{names} {reason}"))
 }

@@ -1,4 +1,5 @@
-//! The table of failures: one row for each part, one cell for each role that it interrupts.
+//! The report's table of failures: one row for each component, and one cell for each role that its failure
+//! interrupts.
 
 use std::cmp::Reverse;
 
@@ -10,168 +11,204 @@ use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{Case, Damage, Hit, Hits, Part, PartKind, is_lasting, worst};
+use super::failures::{
+    Component, ComponentKind, Damage, DamageByRole, FaultCase, RoleDamage, has_lasting_damage,
+    worst_damage_and_outage,
+};
 use super::replay::ReplayV1;
 use super::roles;
-use super::survival::{Doubts, Survival};
+use super::survival::{Survival, SweepGaps};
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, actions};
-use crate::text::phrases::sentence;
+use crate::text::phrases::to_sentence;
 
-/// Up to this many roles each get a column. Otherwise a row lists this many of its roles.
+/// Maximum roles that each get a column in the failure table. With more roles, each row lists this many.
 const MAX_COLUMNS: usize = 6;
-/// Rows of one kind beyond this number are shown only on request.
-const MAX_OPEN_ROWS: usize = 8;
-/// Rows of one kind beyond this number are left out. No cluster has more nodes.
+/// Maximum rows per kind of component that the failure table shows at first. Further rows are shown on
+/// request.
+const MAX_EXPANDED_ROWS: usize = 8;
+/// Maximum rows per kind of component in the failure table. No cluster has more nodes than this.
 const MAX_ROWS: usize = 64;
 const MAX_NAMES: usize = 5;
 const MAX_CASES: usize = 3;
 
 /// The effects of all single faults, as `sweep` finds them.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct FailuresV1 {
-    /// The number of single faults.
+#[schemars(rename = "FailuresV1")]
+pub(super) struct FailureTableV1 {
+    /// The total number of single faults.
     faults: usize,
-    /// The number of those that interrupt a role.
+    /// The number of single faults that interrupt a role.
     interrupting: usize,
-    /// The number of those that interrupt none.
+    /// The number of single faults that interrupt no role.
     harmless: usize,
-    /// The number of interrupting faults that are in no row.
+    /// The number of interrupting faults that appear in no row of the table.
     left_out: usize,
     /// Whether missing facts or an incomplete search make every figure uncertain.
     is_uncertain: bool,
-    /// The roles that head the columns; empty if there are too many.
+    /// The names of the roles that head the table's columns; empty if there are too many roles.
     columns: Vec<String>,
-    rows: Vec<RowV1>,
+    rows: Vec<FailureRowV1>,
 }
 
-/// One part, or several that do the same at worst.
+/// A row of the failure table: one component, or several whose failures have the same worst effect.
 #[derive(Serialize, JsonSchema)]
-struct RowV1 {
-    kind: PartKind,
-    /// The names of the first few parts.
+#[schemars(rename = "RowV1")]
+struct FailureRowV1 {
+    kind: ComponentKind,
+    /// The names of the first few components in the row.
     names: Vec<String>,
     more_names: usize,
-    /// Their faults that interrupt a role, as `sweep/1` writes them.
+    /// The components' faults that interrupt a role, in the notation of `sweep/1`.
     faults: Vec<String>,
-    /// The number of those, with the interchangeable faults that they stand for.
+    /// The number of the components' faults that interrupt a role, including interchangeable faults.
     fault_count: usize,
     survives: Survival,
-    /// Whether the page shows it only on request, because other rows matter more.
+    /// Whether the page shows the row only on request, because other rows matter more.
     is_minor: bool,
     /// The worst effect on each role that is interrupted, the worst first.
-    cells: Vec<CellV1>,
-    /// The number of interrupted roles that are not listed.
+    cells: Vec<FailureCellV1>,
+    /// The number of interrupted roles that the row does not list.
     more_cells: usize,
-    /// The first thing that a person does, where the cluster does not get through by itself.
+    /// The first thing that a person must do, if the cluster does not recover by itself.
     to_do: Option<String>,
-    /// The faults of the first part that differ in their effect, the worst first.
-    cases: Vec<CaseV1>,
+    /// The faults of the row's first component that differ in their effect, the worst first.
+    cases: Vec<FaultCaseV1>,
 }
 
-/// The effect on one role, in the worst random outcome.
+/// The effect of a failure on one role, in the worst random outcome.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct CellV1 {
+#[schemars(rename = "CellV1")]
+pub(super) struct FailureCellV1 {
     role: String,
     damage: Damage,
-    /// The longest interruption of one of its services; null if it stays offline.
+    /// The longest outage of any of the role's services, in milliseconds; null if the role stays offline.
     offline_ms: Option<u64>,
-    /// The resources with that damage, if other services of the role are better off.
+    /// The resources that suffer the damage, if the role's other services are less affected.
     only: Vec<String>,
     /// Whether the replay ends with the role shown as Online, although it does not answer.
     is_shown_online: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
-struct CaseV1 {
-    /// The fault, as `sweep/1` writes it.
+#[schemars(rename = "CaseV1")]
+struct FaultCaseV1 {
+    /// The fault in the notation of `sweep/1`.
     fault: String,
-    /// The fault in words.
+    /// A description of the fault in words.
     title: String,
-    /// The command that simulates it.
+    /// The `callboard what-if` command that simulates the fault.
     command: String,
-    /// The number by which other parts of the report refer to the replay.
+    /// The number by which other sections of the report refer to the fault's replay.
     number: Option<usize>,
-    /// Its run with typical times and choices; null if it was left out.
+    /// The timeline of the fault with typical times and choices; null if it was not replayed.
     replay: Option<ReplayV1>,
 }
 
-impl FailuresV1 {
-    pub(super) fn of(swept: &SweepResult, parts: Vec<Part<'_>>, doubts: &Doubts) -> FailuresV1 {
+impl FailureTableV1 {
+    pub(super) fn from_components(
+        swept: &SweepResult,
+        parts: Vec<Component<'_>>,
+        doubts: &SweepGaps,
+    ) -> FailureTableV1 {
         let estate = &swept.vocabulary.estate;
-        let servers = parts.iter().filter(|part| part.kind == PartKind::Server);
-        let server_outage = servers.map(|part| worst(&part.hits).1).max().unwrap_or(Millis::ZERO);
-        let faults = swept.vocabulary.script.len() + swept.idle_paths;
-        let interrupting = parts.iter().map(Part::fault_count).sum();
-        let mut rows: Vec<RowV1> = Vec::new();
+        let servers = parts.iter().filter(|part| part.kind == ComponentKind::Server);
+        let server_outage =
+            servers.map(|part| worst_damage_and_outage(&part.role_damage).1).max().unwrap_or(Millis::ZERO);
+        let faults = swept.vocabulary.script.len() + swept.skipped_path_faults;
+        let interrupting = parts.iter().map(Component::fault_count).sum();
+        let mut rows: Vec<FailureRowV1> = Vec::new();
         let mut left_out = 0;
         for part in parts {
             let rank = rows.iter().rev().take_while(|row| row.kind == part.kind).count();
-            let is_small =
-                !part.kind.has_nodes() && !is_lasting(&part.hits) && worst(&part.hits).1 <= server_outage;
+            let is_small = !part.kind.is_server_or_site()
+                && !has_lasting_damage(&part.role_damage)
+                && worst_damage_and_outage(&part.role_damage).1 <= server_outage;
             match rank {
                 MAX_ROWS.. => left_out += part.fault_count(),
-                _ => rows.push(RowV1::of(swept, part, doubts, is_small || rank >= MAX_OPEN_ROWS)),
+                _ => rows.push(FailureRowV1::from_component(
+                    swept,
+                    part,
+                    doubts,
+                    is_small || rank >= MAX_EXPANDED_ROWS,
+                )),
             }
         }
-        let roles = roles::listed(estate);
+        let roles = roles::reported_roles(estate);
         let columns =
             roles.iter().filter(|_| roles.len() <= MAX_COLUMNS).map(|role| estate.groups[*role].name.clone());
-        FailuresV1 {
+        FailureTableV1 {
             faults,
             interrupting,
             harmless: faults.saturating_sub(interrupting),
             left_out,
-            is_uncertain: doubts.is_general,
+            is_uncertain: doubts.affects_all_roles,
             columns: columns.collect(),
             rows,
         }
     }
 }
 
-impl RowV1 {
-    fn of(swept: &SweepResult, part: Part<'_>, doubts: &Doubts, is_minor: bool) -> RowV1 {
-        let survives = doubts.survival(&part);
-        let (to_do, cells) =
-            (part.to_do().filter(|_| survives != Survival::Yes), cells(&swept.vocabulary.estate, &part));
+impl FailureRowV1 {
+    fn from_component(
+        swept: &SweepResult,
+        part: Component<'_>,
+        doubts: &SweepGaps,
+        is_minor: bool,
+    ) -> FailureRowV1 {
+        let survives = doubts.judge_survival(&part);
+        let (to_do, cells) = (
+            part.first_advice().filter(|_| survives != Survival::Yes),
+            build_cells(&swept.vocabulary.estate, &part),
+        );
         let fault_count = part.fault_count();
-        let Part { kind, mut names, faults, hits, cases } = part;
+        let Component { kind, mut names, faults, role_damage: hits, cases } = part;
         let shown =
             cases.into_iter().enumerate().filter(|(rank, case)| *rank < MAX_CASES || case.replay.is_some());
-        RowV1 {
+        FailureRowV1 {
             kind,
             more_names: names.split_off(names.len().min(MAX_NAMES)).len(),
             names,
-            faults: faults.iter().map(|(fault, _)| written::line(&swept.vocabulary.estate, fault)).collect(),
+            faults: faults
+                .iter()
+                .map(|(fault, _)| written::describe_fault(&swept.vocabulary.estate, fault))
+                .collect(),
             fault_count,
             survives,
             is_minor,
             more_cells: hits.len() - cells.len(),
             cells,
             to_do,
-            cases: shown.map(|(_, case)| CaseV1::of(swept, case)).collect(),
+            cases: shown.map(|(_, case)| FaultCaseV1::from_case(swept, case)).collect(),
         }
     }
 }
 
-fn cells(estate: &Estate, part: &Part<'_>) -> Vec<CellV1> {
-    let mut hits: Vec<(&GroupId, &Hit)> = part.hits.iter().collect();
-    hits.sort_by_key(|(_, hit)| Reverse((hit.damage, hit.longest)));
-    let cell = |(role, _): (&GroupId, &Hit)| CellV1::of(estate, *role, &part.hits, &part.cases[0]);
+fn build_cells(estate: &Estate, part: &Component<'_>) -> Vec<FailureCellV1> {
+    let mut hits: Vec<(&GroupId, &RoleDamage)> = part.role_damage.iter().collect();
+    hits.sort_by_key(|(_, hit)| Reverse((hit.damage, hit.longest_outage)));
+    let cell = |(role, _): (&GroupId, &RoleDamage)| {
+        FailureCellV1::for_role(estate, *role, &part.role_damage, &part.cases[0])
+    };
     hits.into_iter().take(MAX_COLUMNS).filter_map(cell).collect()
 }
 
-impl CellV1 {
-    /// The cell of a role; `None` if it is not interrupted.
-    pub(super) fn of(estate: &Estate, role: GroupId, hits: &Hits, case: &Case<'_>) -> Option<CellV1> {
+impl FailureCellV1 {
+    /// Builds the table cell for one role; `None` if the failure does not interrupt it.
+    pub(super) fn for_role(
+        estate: &Estate,
+        role: GroupId,
+        hits: &DamageByRole,
+        case: &FaultCase<'_>,
+    ) -> Option<FailureCellV1> {
         let (hit, name) = (hits.get(&role)?, &estate.groups[role].name);
         let is_whole = impact::services(estate, role).iter().all(|one| hit.resources.contains(one));
         let only = hit.resources.iter().filter(|_| !is_whole).take(MAX_NAMES);
         let stays_offline = hit.damage == Damage::Offline;
-        Some(CellV1 {
+        Some(FailureCellV1 {
             role: name.clone(),
             damage: hit.damage,
-            offline_ms: (!stays_offline).then_some(hit.longest.0),
+            offline_ms: (!stays_offline).then_some(hit.longest_outage.0),
             only: only.map(|one| estate.resources[*one].name.clone()).collect(),
             is_shown_online: stays_offline
                 && case.replay.as_ref().is_some_and(|one| one.replay.ends_unresponsive(name)),
@@ -179,12 +216,14 @@ impl CellV1 {
     }
 }
 
-impl CaseV1 {
-    fn of(swept: &SweepResult, case: Case<'_>) -> CaseV1 {
+impl FaultCaseV1 {
+    fn from_case(swept: &SweepResult, case: FaultCase<'_>) -> FaultCaseV1 {
         let estate = &swept.vocabulary.estate;
-        CaseV1 {
-            fault: written::line(estate, case.fault),
-            title: sentence(&actions::describe_action(estate, case.fault)).trim_end_matches('.').to_owned(),
+        FaultCaseV1 {
+            fault: written::describe_fault(estate, case.fault),
+            title: to_sentence(&actions::describe_action(estate, case.fault))
+                .trim_end_matches('.')
+                .to_owned(),
             command: answer::sweep::what_if_command(swept, case.fault),
             number: case.replay.as_ref().map(|one| one.number),
             replay: case.replay.map(|one| one.replay),

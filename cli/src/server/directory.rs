@@ -5,12 +5,13 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::domain::directory;
 use serde_json::{Value as Json, json};
 
-/// Returns the accounts that the estate states, and those that `hop` assumes.
-pub(super) fn accounts(estate: &Estate) -> Json {
-    directory(estate).accounts.iter().map(attributes).collect()
+/// Returns the Active Directory accounts as JSON: those that the estate states, and those that `callboard
+/// hop` assumes for it.
+pub(super) fn accounts_to_json(estate: &Estate) -> Json {
+    directory(estate).accounts.iter().map(account_attributes).collect()
 }
 
-fn attributes(account: &Account) -> Json {
+fn account_attributes(account: &Account) -> Json {
     let classes: &[&str] = match account.kind {
         AccountKind::User => &["user"],
         AccountKind::Computer | AccountKind::VirtualComputerObject => &["user", "computer"],

@@ -19,7 +19,7 @@ use crate::text::sha256;
 pub(super) struct Journal {
     file: File,
     name: String,
-    read_to: u64,
+    replayed_length: u64,
 }
 
 impl Journal {
@@ -46,7 +46,7 @@ impl Journal {
             Ok(file)
         };
         let file = open().map_err(|why| Error::Unreadable { name: name_of(path), why: why.to_string() })?;
-        Ok(Journal { file, name: name_of(path), read_to: heading.len() as u64 })
+        Ok(Journal { file, name: name_of(path), replayed_length: heading.len() as u64 })
     }
 
     /// Appends a request, and returns the unseen requests of other processes that precede it. With `None`,
@@ -55,7 +55,7 @@ impl Journal {
         // The leading line break ends any partial line that a killed process has left.
         let line = request.map(|request| format!("\n{request}\n")).unwrap_or_default();
         let earlier = self
-            .append(&line)
+            .append_line(&line)
             .map_err(|why| Error::Unwritable { name: self.name.clone(), why: why.to_string() })?;
         Ok(earlier
             .split(|byte| *byte == b'\n')
@@ -63,21 +63,21 @@ impl Journal {
             .collect())
     }
 
-    fn append(&mut self, line: &str) -> io::Result<Vec<u8>> {
+    fn append_line(&mut self, line: &str) -> io::Result<Vec<u8>> {
         self.file.seek(SeekFrom::End(0))?;
         self.file.write_all(line.as_bytes())?;
         let length = self
             .file
             .stream_position()?
-            .checked_sub(self.read_to + line.len() as u64)
+            .checked_sub(self.replayed_length + line.len() as u64)
             .ok_or_else(|| io::Error::other("somebody has emptied it"))?;
         let mut earlier = Vec::new();
-        self.file.seek(SeekFrom::Start(self.read_to))?;
+        self.file.seek(SeekFrom::Start(self.replayed_length))?;
         (&self.file).take(length).read_to_end(&mut earlier)?;
         if line.is_empty() {
             earlier.truncate(earlier.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1));
         }
-        self.read_to += (earlier.len() + line.len()) as u64;
+        self.replayed_length += (earlier.len() + line.len()) as u64;
         Ok(earlier)
     }
 }

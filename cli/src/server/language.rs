@@ -7,16 +7,16 @@ use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
 /// The role and account names in one installation language of Windows.
-pub(super) struct Language {
+pub(super) struct WindowsLanguage {
     core_role: &'static str,
     available_storage: &'static str,
     /// The name of the resource that `Set-ClusterQuorum` creates for a file share witness.
     pub(super) share_witness: &'static str,
-    /// The names of the built-in accounts, in the order of `SIDS`.
-    accounts: [&'static str; SIDS.len()],
+    /// The localized names of the built-in accounts, in the order of `BUILT_IN_SIDS`.
+    accounts: [&'static str; BUILT_IN_SIDS.len()],
 }
 
-const SIDS: [&str; 8] = [
+const BUILT_IN_SIDS: [&str; 8] = [
     "S-1-1-0",
     "S-1-5-11",
     "S-1-5-18",
@@ -27,15 +27,15 @@ const SIDS: [&str; 8] = [
     "S-1-5-32-562",
 ];
 
-/// The supported languages. The first is the default.
+/// The installation languages of Windows that the simulated cluster supports. The first is the default.
 #[rustfmt::skip]
-static LANGUAGES: [Language; 2] = [
-    Language {
+static LANGUAGES: [WindowsLanguage; 2] = [
+    WindowsLanguage {
         core_role: CORE_ROLE, available_storage: AVAILABLE_STORAGE, share_witness: "File Share Witness",
         accounts: ["Everyone", r"NT AUTHORITY\Authenticated Users", r"NT AUTHORITY\SYSTEM", r"NT AUTHORITY\LOCAL SERVICE",
             r"NT AUTHORITY\NETWORK SERVICE", r"BUILTIN\Administrators", r"BUILTIN\Users", r"BUILTIN\Distributed COM Users"],
     },
-    Language {
+    WindowsLanguage {
         core_role: "Clustergruppe", available_storage: "Verfügbarer Speicher", share_witness: "Dateifreigabenzeuge",
         accounts: ["Jeder", r"NT-AUTORITÄT\Authentifizierte Benutzer", r"NT-AUTORITÄT\SYSTEM", r"NT-AUTORITÄT\Lokaler Dienst",
             r"NT-AUTORITÄT\Netzwerkdienst", r"VORDEFINIERT\Administratoren", r"VORDEFINIERT\Benutzer",
@@ -43,31 +43,32 @@ static LANGUAGES: [Language; 2] = [
     },
 ];
 
-fn real_name<'a>(cluster: &'a LiveCluster, role: &str) -> Option<&'a str> {
-    cluster.description().text(role, Key::RealName)
+fn stated_role_name<'a>(cluster: &'a LiveCluster, role: &str) -> Option<&'a str> {
+    cluster.description().text_value(role, Key::RealName)
 }
 
-impl Language {
-    pub(super) fn of(cluster: &LiveCluster) -> &'static Language {
-        let core = real_name(cluster, CORE_ROLE).unwrap_or(CORE_ROLE);
+impl WindowsLanguage {
+    pub(super) fn detect(cluster: &LiveCluster) -> &'static WindowsLanguage {
+        let core = stated_role_name(cluster, CORE_ROLE).unwrap_or(CORE_ROLE);
         LANGUAGES.iter().find(|language| same_name(language.core_role, core)).unwrap_or(&LANGUAGES[0])
     }
 
     /// Returns a JSON object that maps each built-in SID to its localized account name.
     pub(super) fn built_in_accounts(&self) -> Json {
-        SIDS.into_iter().zip(self.accounts).collect()
+        BUILT_IN_SIDS.into_iter().zip(self.accounts).collect()
     }
 
     /// Returns an account's name as an access control list shows it in this language.
-    pub(super) fn account<'a>(&self, account: &'a str) -> &'a str {
-        let position = built_in_sid(account).and_then(|sid| SIDS.iter().position(|known| *known == sid));
+    pub(super) fn localized_account<'a>(&self, account: &'a str) -> &'a str {
+        let position =
+            built_in_sid(account).and_then(|sid| BUILT_IN_SIDS.iter().position(|known| *known == sid));
         position.map_or(account, |at| self.accounts[at])
     }
 }
 
 /// Spells an account as the StartName of a service, which is the same in every language
 /// (learn.microsoft.com/windows/win32/services/networkservice-account).
-pub(super) fn start_name(account: &str) -> &str {
+pub(super) fn service_start_name(account: &str) -> &str {
     match built_in_sid(account) {
         Some("S-1-5-19") => r"NT AUTHORITY\LocalService",
         Some("S-1-5-20") => r"NT AUTHORITY\NetworkService",
@@ -76,13 +77,14 @@ pub(super) fn start_name(account: &str) -> &str {
 }
 
 /// Returns the localized name that Windows shows for a role.
-pub(super) fn shown_role<'a>(cluster: &'a LiveCluster, role: &'a str) -> &'a str {
-    let translated = || (role == AVAILABLE_STORAGE).then(|| Language::of(cluster).available_storage);
-    real_name(cluster, role).or_else(translated).unwrap_or(role)
+pub(super) fn localized_role<'a>(cluster: &'a LiveCluster, role: &'a str) -> &'a str {
+    let translated =
+        || (role == AVAILABLE_STORAGE).then(|| WindowsLanguage::detect(cluster).available_storage);
+    stated_role_name(cluster, role).or_else(translated).unwrap_or(role)
 }
 
 /// Translates the localized role name in a request to the estate's English name.
-pub(super) fn in_english(cluster: &LiveCluster, request: &Json) -> Json {
+pub(super) fn translate_request(cluster: &LiveCluster, request: &Json) -> Json {
     let verb = request["do"].as_str().unwrap_or_default();
     let is_about_role = verb.ends_with("-role")
         || ["move", "preferred-owners"].contains(&verb)
@@ -91,7 +93,7 @@ pub(super) fn in_english(cluster: &LiveCluster, request: &Json) -> Json {
     if let Some(shown) = request[field].as_str().filter(|shown| cluster.role(shown).is_err())
         && let Some(role) = [CORE_ROLE, AVAILABLE_STORAGE]
             .into_iter()
-            .find(|role| same_name(shown_role(cluster, role), shown))
+            .find(|role| same_name(localized_role(cluster, role), shown))
     {
         translated[field] = json!(role);
     }

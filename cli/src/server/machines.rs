@@ -7,20 +7,20 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::world::{ClusterService, ResourceState};
 use callboard_validator::change::{
-    Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, rights_in_letters,
+    Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, format_icacls_rights,
 };
-use callboard_validator::words::accounts::plain_spelling;
+use callboard_validator::words::accounts::normalize_account;
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
 use super::instances;
-use super::language::{Language, start_name};
+use super::language::{WindowsLanguage, service_start_name};
 use super::requests::CmdletRequest;
 
 pub(super) fn machine_object(cluster: &LiveCluster, id: NodeId) -> Json {
     let (estate, world, described) = (cluster.estate(), cluster.simulation().world(), cluster.description());
     let name = &estate.cluster.nodes[id].name;
-    let (registry, extras) = (described.registry(name), described.extras(Kind::Node, name));
+    let (registry, extras) = (described.registry(name), described.unsimulated_state(Kind::Node, name));
     let running = || {
         world.resources_on(estate, id).into_iter().filter(|one| {
             world.resources[*one].state == ResourceState::Online && !world.resources[*one].broken
@@ -46,20 +46,20 @@ pub(super) fn machine_object(cluster: &LiveCluster, id: NodeId) -> Json {
     );
     json!({
         "Name": name,
-        "IsOn": cluster.reach(name).is_ok(),
-        "Restarted": extras.restarted,
+        "IsOn": cluster.require_powered_on(name).is_ok(),
+        "Restarted": extras.last_restart_time,
         "RestartPending": extras.is_restart_pending,
-        "Updates": extras.updates,
-        "Services": services(cluster, id),
+        "Updates": extras.installed_updates,
+        "Services": node_services(cluster, id),
         "Processes": processes.map(process).collect::<Json>(),
         "Keys": registry.into_iter().flat_map(|all| all.keys()).collect::<Json>(),
         "Entries": entries.collect::<Json>(),
         "Drives": drives.collect::<String>(),
-        "Contents": contents.flat_map(|setting| content(cluster, &setting)).collect::<Json>(),
+        "Contents": contents.flat_map(|setting| file_system_entries(cluster, &setting)).collect::<Json>(),
     })
 }
 
-fn content(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
+fn file_system_entries(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
     match (setting, cluster.read(setting)) {
         (Setting::File(_, path), Value::File(file)) if file.is_utf16 => {
             vec![json!({ "Path": path, "Text": file.text, "Utf16": true })]
@@ -68,7 +68,7 @@ fn content(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
         (Setting::Rights { path, account, .. }, letters) => {
             vec![json!({
                 "Path": path,
-                "Account": Language::of(cluster).account(account),
+                "Account": WindowsLanguage::detect(cluster).localized_account(account),
                 "Rights": letters.to_string(),
             })]
         }
@@ -83,73 +83,77 @@ fn content(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
     }
 }
 
-fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
+fn node_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let host = &estate.cluster.nodes[node].name;
-    let mut all = vec![json!({
+    let mut entries = vec![json!({
         "Name": CLUSTER_SERVICE,
         "Runs": world.nodes[node].cluster != ClusterService::Stopped,
         "StartType": "Automatic",
         "Account": "LocalSystem",
     })];
-    all.extend(instances::services(cluster, node));
+    entries.extend(instances::instance_services(cluster, node));
     for (id, service) in estate.services_on(node).map(|id| (id, &estate.services[id])) {
-        let at = all
+        let at = entries
             .iter()
             .position(|known| known["Name"].as_str().is_some_and(|name| same_name(name, &service.name)))
-            .unwrap_or(all.len());
-        if at == all.len() {
-            all.push(json!({ "Name": service.name, "Runs": world.services[id].is_some() }));
+            .unwrap_or(entries.len());
+        if at == entries.len() {
+            entries.push(json!({ "Name": service.name, "Runs": world.services[id].is_some() }));
         }
-        all[at]["StartType"] = json!(
+        entries[at]["StartType"] = json!(
             cluster
                 .read(&Setting::StartType { node: host.clone(), service: service.name.clone() })
                 .to_string()
         );
         if !cluster
             .read(&Setting::ServiceAccount { node: host.clone(), service: service.name.clone() })
-            .means(&Value::None)
-            || all[at]["Account"].is_null()
+            .is_equivalent_to(&Value::None)
+            || entries[at]["Account"].is_null()
         {
-            all[at]["Account"] = json!(start_name(&service.account));
+            entries[at]["Account"] = json!(service_start_name(&service.account));
         }
     }
-    all
+    entries
 }
 
 /// Returns a node's event log entries, newest first.
-pub(super) fn events(all: &[LoggedEvent], node: &str) -> Json {
-    let of_node = all.iter().rev().filter(|event| same_name(&event.node, node));
+pub(super) fn node_events(log: &[LoggedEvent], node: &str) -> Json {
+    let of_node = log.iter().rev().filter(|event| same_name(&event.node, node));
     of_node
         .map(|one| json!({ "At": one.at.0, "Source": one.source, "Id": one.id, "Message": one.text }))
         .collect()
 }
 
 /// Records the restart of a node, which completes its pending updates.
-pub(super) fn note_restart(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
-    let extras = cluster.extras_mut(Kind::Node, request.text("name"))?;
-    (extras.restarted, extras.is_restart_pending) = (request.0["text"].as_str().map(str::to_owned), false);
+pub(super) fn record_restart(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
+    let extras = cluster.unsimulated_state_mut(Kind::Node, request.str_field("name"))?;
+    (extras.last_restart_time, extras.is_restart_pending) =
+        (request.0["text"].as_str().map(str::to_owned), false);
     Ok(())
 }
 
-pub(super) fn execute(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
+pub(super) fn execute_machine_request(
+    cluster: &mut LiveCluster,
+    request: CmdletRequest<'_>,
+) -> Result<(), Refusal> {
     let [node, name, key, path, text] =
-        ["on", "name", "key", "path", "text"].map(|field| request.owned(field));
+        ["on", "name", "key", "path", "text"].map(|field| request.string_field(field));
     let volume = cluster.volume_of(&node, &path);
-    let (setting, to) = match request.text("do") {
+    let (setting, to) = match request.str_field("do") {
         "start-service" => (Setting::Service { node, service: name }, Value::RUNNING),
         "stop-service" => (Setting::Service { node, service: name }, Value::STOPPED),
         "start-type" => (Setting::StartType { node, service: name }, Value::Text(text)),
         "remove-service" => (Setting::StartType { node, service: name }, Value::None),
-        "service-account" if !request.text("resource").is_empty() => {
+        "service-account" if !request.str_field("resource").is_empty() => {
             if cluster.service(&node, &name).is_ok() {
                 cluster
                     .write(&Setting::ServiceAccount { node, service: name }, &Value::Text(text.clone()))?;
             }
-            (instances::account_of(request.text("resource")), Value::Other(json!(text)))
+            (instances::service_account_setting(request.str_field("resource")), Value::Other(json!(text)))
         }
         "service-account" => (Setting::ServiceAccount { node, service: name }, Value::Text(text)),
-        "sql-setup" => return instances::run_setup(cluster, request),
+        "sql-setup" => return instances::simulate_sql_setup(cluster, request),
         "drive-letter" => return cluster.change_drive_letter(&node, &path, &text),
         "create-key" => return cluster.create_key(&node, &key),
         "delete-key" => return cluster.delete_key(&node, &key),
@@ -169,18 +173,19 @@ pub(super) fn execute(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> 
         ),
         "delete-file" => (Setting::File(volume?, path), Value::None),
         "rights" => (
-            Setting::Rights { volume: volume?, path, account: plain_spelling(&name) },
-            Value::Text(rights_in_letters(&request.texts("rights"))),
+            Setting::Rights { volume: volume?, path, account: normalize_account(&name) },
+            Value::Text(format_icacls_rights(&request.string_list_field("rights"))),
         ),
         "updates" => {
-            cluster.reach(&node)?;
-            let extras = cluster.extras_mut(Kind::Node, &node)?;
-            (extras.updates, extras.is_restart_pending) = (Some(request.texts("updates")), true);
+            cluster.require_powered_on(&node)?;
+            let extras = cluster.unsimulated_state_mut(Kind::Node, &node)?;
+            (extras.installed_updates, extras.is_restart_pending) =
+                (Some(request.string_list_field("updates")), true);
             return Ok(());
         }
         "restart" => {
-            cluster.order(&Action::NodeReboot(cluster.reach(&name)?))?;
-            return note_restart(cluster, request);
+            cluster.order(&Action::NodeReboot(cluster.require_powered_on(&name)?))?;
+            return record_restart(cluster, request);
         }
         other => return Err(Refusal(format!("there is no request `{other}`"))),
     };

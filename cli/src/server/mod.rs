@@ -32,23 +32,23 @@ pub(crate) struct Server {
     cluster: LiveCluster,
     journal: Option<Journal>,
     events: Vec<LoggedEvent>,
-    /// The objects as they were last sent to the module.
-    sent: Map<String, Json>,
-    is_sent: bool,
+    /// The cluster objects as they were last sent to the PowerShell module.
+    sent_objects: Map<String, Json>,
+    is_client_up_to_date: bool,
 }
 
 impl Server {
     pub(crate) fn new(mut cluster: LiveCluster, state: Option<&Path>) -> Result<Server, Error> {
         let journal = state.map(|path| Journal::open(path, &cluster)).transpose()?;
-        instances::install_on_owners(&mut cluster);
+        instances::install_on_possible_owners(&mut cluster);
         let mut server = Server {
             events: cluster.simulate(Simulation::take_events),
             cluster,
             journal,
-            sent: Map::new(),
-            is_sent: false,
+            sent_objects: Map::new(),
+            is_client_up_to_date: false,
         };
-        server.catch_up(None)?;
+        server.sync_journal(None)?;
         Ok(server)
     }
 
@@ -57,24 +57,24 @@ impl Server {
     }
 
     /// Handles one request. If the cluster refuses it, the response has an `error` field.
-    pub(crate) fn answer(&mut self, request: &Json) -> Result<Json, Error> {
+    pub(crate) fn handle_request(&mut self, request: &Json) -> Result<Json, Error> {
         // A `sync` cannot change anything while no event is pending, so it is not written to the journal.
         let is_idle = self.journal.is_some()
             && request["do"] == "sync"
             && self.cluster.simulation().world().queue.is_empty();
-        self.catch_up((!is_idle).then_some(request))?;
-        let result = if is_idle { Ok(Json::Null) } else { self.execute(request) };
+        self.sync_journal((!is_idle).then_some(request))?;
+        let result = if is_idle { Ok(Json::Null) } else { self.execute_request(request) };
         let mut answer =
             json!({ "clock": self.cluster.simulation().world().now.0, "changed": self.changed_objects() });
         match result {
             Ok(result) => answer["result"] = result,
-            Err(why) => answer["error"] = json!(crate::text::phrases::sentence(&why.0)),
+            Err(why) => answer["error"] = json!(crate::text::phrases::to_sentence(&why.0)),
         }
         Ok(answer)
     }
 
     /// Appends the request to the journal, and replays the earlier requests of other processes.
-    fn catch_up(&mut self, request: Option<&Json>) -> Result<(), Error> {
+    fn sync_journal(&mut self, request: Option<&Json>) -> Result<(), Error> {
         for earlier in self
             .journal
             .as_mut()
@@ -83,37 +83,40 @@ impl Server {
             .unwrap_or_default()
         {
             // The process that made the request has already received its result.
-            let _ = self.execute(&earlier);
+            let _ = self.execute_request(&earlier);
         }
         Ok(())
     }
 
-    fn execute(&mut self, request: &Json) -> Result<Json, Refusal> {
-        let request = language::in_english(&self.cluster, request);
+    fn execute_request(&mut self, request: &Json) -> Result<Json, Refusal> {
+        let request = language::translate_request(&self.cluster, request);
         let (request, before) = (CmdletRequest(&request), self.cluster.simulation().transitions());
-        self.cluster.simulate(|simulation| simulation.wait(request.time("elapsed").unwrap_or(Millis::ZERO)));
-        let only_reads = matches!(request.text("do"), "sync" | "sleep" | "events" | "accounts");
-        let done = if only_reads { Ok(()) } else { requests::execute(&mut self.cluster, request) };
+        self.cluster
+            .simulate(|simulation| simulation.wait(request.millis_field("elapsed").unwrap_or(Millis::ZERO)));
+        let only_reads = matches!(request.str_field("do"), "sync" | "sleep" | "events" | "accounts");
+        let done = if only_reads { Ok(()) } else { requests::execute_cmdlet(&mut self.cluster, request) };
         self.events.extend(self.cluster.simulate(Simulation::take_events));
         self.events.drain(..self.events.len().saturating_sub(MAX_EVENTS));
-        self.is_sent &= only_reads && self.cluster.simulation().transitions() == before;
-        done.map(|()| match request.text("do") {
-            "events" => machines::events(&self.events, request.text("on")),
-            "accounts" => directory::accounts(self.cluster.estate()),
+        self.is_client_up_to_date &= only_reads && self.cluster.simulation().transitions() == before;
+        done.map(|()| match request.str_field("do") {
+            "events" => machines::node_events(&self.events, request.str_field("on")),
+            "accounts" => directory::accounts_to_json(self.cluster.estate()),
             _ => Json::Null,
         })
     }
 
     /// Returns the objects that changed since the last response. A removed object maps to null.
     fn changed_objects(&mut self) -> Map<String, Json> {
-        if std::mem::replace(&mut self.is_sent, true) {
+        if std::mem::replace(&mut self.is_client_up_to_date, true) {
             return Map::new();
         }
-        let before = std::mem::replace(&mut self.sent, objects::all(&self.cluster));
-        let gone =
-            before.keys().filter(|key| !self.sent.contains_key(*key)).map(|key| (key.clone(), Json::Null));
+        let before = std::mem::replace(&mut self.sent_objects, objects::cluster_objects(&self.cluster));
+        let gone = before
+            .keys()
+            .filter(|key| !self.sent_objects.contains_key(*key))
+            .map(|key| (key.clone(), Json::Null));
         gone.chain(
-            self.sent
+            self.sent_objects
                 .iter()
                 .filter(|(key, object)| before.get(*key) != Some(object))
                 .map(|(key, object)| (key.clone(), object.clone())),

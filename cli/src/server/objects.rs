@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
+use callboard_sim::model::ids::{GroupId, NetworkId, NodeId, ResourceId};
 use callboard_sim::model::resource::{MaintenanceMode, ResourceKind};
 use callboard_sim::model::states::NodeStatus;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting};
@@ -11,12 +11,12 @@ use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
 use serde_json::{Map, Value as Json, json};
 
-use super::language::{Language, shown_role};
+use super::language::{WindowsLanguage, localized_role};
 use super::{machines, properties};
 use crate::text::sha256;
 
 /// Each Windows Server release with its major version, minor version, build and cluster functional level.
-const BUILDS: [(&str, [u32; 4]); 8] = [
+const WINDOWS_BUILDS: [(&str, [u32; 4]); 8] = [
     ("2008", [6, 0, 6002, 5]),
     ("2008 R2", [6, 1, 7601, 6]),
     ("2012", [6, 2, 9200, 7]),
@@ -37,48 +37,48 @@ const ROLE_TYPES: [(&str, &str); 6] = [
     ("Generic Application", "GenericApplication"),
 ];
 
-pub(super) fn guid(text: &str) -> String {
+pub(super) fn guid_from_text(text: &str) -> String {
     let digits = sha256(text.as_bytes());
     [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &digits[part]).join("-")
 }
 
 /// Returns an object's GUID. An estate states only the cluster's, so the others are derived from each
 /// object's original name.
-pub(super) fn id(cluster: &LiveCluster, kind: Kind, name: &str) -> String {
+pub(super) fn object_guid(cluster: &LiveCluster, kind: Kind, name: &str) -> String {
     let described = cluster.description();
-    let stated = || described.text("", Key::ClusterId).filter(|_| kind == Kind::Cluster);
+    let stated = || described.text_value("", Key::ClusterId).filter(|_| kind == Kind::Cluster);
     described
-        .extras(kind, name)
+        .unsimulated_state(kind, name)
         .id
         .as_deref()
         .or_else(stated)
-        .map_or_else(|| guid(&format!("{} {name}", kind.word())), str::to_owned)
+        .map_or_else(|| guid_from_text(&format!("{} {name}", kind.word())), str::to_owned)
 }
 
 fn windows_build(cluster: &LiveCluster) -> [u32; 4] {
-    BUILDS
+    WINDOWS_BUILDS
         .iter()
         .find(|(release, _)| *release == cluster.estate().cluster.windows.name())
         .map_or([0; 4], |(_, build)| *build)
 }
 
 /// Returns every cluster object, keyed by `TYPE/ID`.
-pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
-    let (estate, world, mut all) = (cluster.estate(), cluster.simulation().world(), Map::new());
+pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
+    let (estate, world, mut objects) = (cluster.estate(), cluster.simulation().world(), Map::new());
     let mut add = |of_type: &str, mut object: Json| {
         if object["Id"].is_null() {
             object["Id"] = object["Name"].clone();
         }
-        all.insert(format!("{of_type}/{}", object["Id"].as_str().unwrap_or_default()), object);
+        objects.insert(format!("{of_type}/{}", object["Id"].as_str().unwrap_or_default()), object);
     };
     let named = |kind, name: &str, mut object: Json| {
         if object["Name"].is_null() {
             object["Name"] = json!(name);
         }
         if object["Id"].is_null() {
-            object["Id"] = json!(id(cluster, kind, name));
+            object["Id"] = json!(object_guid(cluster, kind, name));
         }
-        properties::add_to(&mut object, cluster, kind, name, false);
+        properties::add_properties(&mut object, cluster, kind, name, false);
         object
     };
     add("Cluster", named(Kind::Cluster, "", cluster_object(cluster)));
@@ -94,22 +94,7 @@ pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
         add("Machine", machines::machine_object(cluster, id));
     }
     for (id, network) in estate.cluster.networks.pairs() {
-        let stated = cluster.description().get(Kind::Network, &network.name);
-        let extras = cluster.description().extras(Kind::Network, &network.name);
-        add(
-            "ClusterNetwork",
-            named(
-                Kind::Network,
-                &network.name,
-                json!({
-                    "State": world.networks[id].state.name(),
-                    "Address": stated[Key::NetworkAddress],
-                    "AddressMask": stated[Key::NetworkMask],
-                    "Ipv4Addresses": stated[Key::NetworkAddress].as_str().as_slice(),
-                    "AutoMetric": !extras.common.contains_key("Metric"),
-                }),
-            ),
-        );
+        add("ClusterNetwork", named(Kind::Network, &network.name, network_object(cluster, id)));
         for (node, name) in network.nodes.iter().map(|node| (node, &estate.cluster.nodes[node].name)) {
             add(
                 "ClusterNetworkInterface",
@@ -132,10 +117,10 @@ pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
         .iter()
         .map(|(_, name)| *name)
         .chain(["Generic Script", "Virtual Machine"])
-        .chain(estate.resources.iter().map(|one| one.type_name.as_str()))
+        .chain(estate.resources.iter().map(|resource| resource.type_name.as_str()))
         .collect();
     for name in types {
-        add("ClusterResourceType", resource_type(cluster, name));
+        add("ClusterResourceType", resource_type_object(cluster, name));
     }
     let spare = cluster.spare();
     for (number, disk) in
@@ -145,10 +130,23 @@ pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
             add("ClusterDiskInfo", json!({ "Name": disk, "Number": number }));
         }
     }
-    all
+    objects
 }
 
-fn resource_type(cluster: &LiveCluster, name: &str) -> Json {
+fn network_object(cluster: &LiveCluster, id: NetworkId) -> Json {
+    let (network, world) = (&cluster.estate().cluster.networks[id], cluster.simulation().world());
+    let stated = cluster.description().get(Kind::Network, &network.name);
+    let extras = cluster.description().unsimulated_state(Kind::Network, &network.name);
+    json!({
+        "State": world.networks[id].state.name(),
+        "Address": stated[Key::NetworkAddress],
+        "AddressMask": stated[Key::NetworkMask],
+        "Ipv4Addresses": stated[Key::NetworkAddress].as_str().as_slice(),
+        "AutoMetric": !extras.common_properties.contains_key("Metric"),
+    })
+}
+
+fn resource_type_object(cluster: &LiveCluster, name: &str) -> Json {
     let mut types = cluster.description().value("", Key::ResourceTypes).as_array().into_iter().flatten();
     let stated = types.find(|one| one[Key::TypeName].as_str().is_some_and(|own| same_name(own, name)));
     let mut object = json!({
@@ -156,7 +154,11 @@ fn resource_type(cluster: &LiveCluster, name: &str) -> Json {
         "DisplayName": name.replace("Share Witness", "Share Quorum Witness"),
         "PendingTimeout": Key::PendingTimeout.row().default_number(),
     });
-    properties::add_numbers(&mut object, stated.unwrap_or(&Json::Null), TableKind::ResourceType.keys());
+    properties::add_numeric_properties(
+        &mut object,
+        stated.unwrap_or(&Json::Null),
+        TableKind::ResourceType.keys(),
+    );
     object
 }
 
@@ -167,8 +169,8 @@ fn cluster_object(cluster: &LiveCluster) -> Json {
         "Domain": cluster.description().get(Kind::Estate, "")[Key::Directory][Key::Domain],
         "ClusterFunctionalLevel": windows_build(cluster)[3],
         "WitnessDynamicWeight": u8::from(world.votes.witness),
-        "AvailableStorage": shown_role(cluster, AVAILABLE_STORAGE),
-        "BuiltInAccounts": Language::of(cluster).built_in_accounts(),
+        "AvailableStorage": localized_role(cluster, AVAILABLE_STORAGE),
+        "BuiltInAccounts": WindowsLanguage::detect(cluster).built_in_accounts(),
         "Runs": !world.working_members().is_empty(),
     })
 }
@@ -198,16 +200,15 @@ fn node_object(cluster: &LiveCluster, id: NodeId) -> Json {
 fn role_object(cluster: &LiveCluster, id: GroupId) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let (role, state) = (&estate.groups[id], &world.groups[id]);
-    let of_type = match ROLE_TYPES
-        .iter()
-        .find(|(kind, _)| role.resources.iter().any(|one| estate.resources[*one].type_name == *kind))
-    {
+    let of_type = match ROLE_TYPES.iter().find(|(kind, _)| {
+        role.resources.iter().any(|resource_id| estate.resources[*resource_id].type_name == *kind)
+    }) {
         _ if role.core => "Cluster",
         _ if role.name == AVAILABLE_STORAGE => "AvailableStorage",
         found => found.map_or("Unknown", |(_, of_type)| of_type),
     };
     json!({
-        "Name": shown_role(cluster, &role.name),
+        "Name": localized_role(cluster, &role.name),
         "OwnerNode": estate.cluster.nodes[state.owner].name,
         "State": world.group_state(estate, id).name(),
         "GroupType": of_type,
@@ -224,9 +225,10 @@ fn resource_object(cluster: &LiveCluster, id: ResourceId) -> Json {
     let is_witness = estate.cluster.witness.is_some_and(|witness| witness.resource == id);
     let is_cluster_name =
         estate.groups[resource.group].core && matches!(resource.kind, ResourceKind::NetworkName { .. });
-    let checkpoints: Vec<_> = resource.checkpoints.iter().map(|one| &estate.checkpoints[*one].key).collect();
+    let checkpoints: Vec<_> =
+        resource.checkpoints.iter().map(|checkpoint_id| &estate.checkpoints[*checkpoint_id].key).collect();
     json!({
-        "OwnerGroup": shown_role(cluster, &estate.groups[resource.group].name),
+        "OwnerGroup": localized_role(cluster, &estate.groups[resource.group].name),
         "OwnerNode": estate.cluster.nodes[world.owner_of(estate, id)].name,
         "ResourceType": resource.type_name,
         "State": world.resources[id].state.name(),
@@ -238,13 +240,13 @@ fn resource_object(cluster: &LiveCluster, id: ResourceId) -> Json {
         "Owners": cluster.read(&Setting::PossibleOwners(resource.name.clone())).names(),
         "Dependencies": cluster.description().dependencies(&resource.name),
         "Checkpoints": checkpoints,
-        "Parameters": parameters(cluster, id),
-        "Partitions": partitions(cluster, &resource.name),
+        "Parameters": resource_parameters(cluster, id),
+        "Partitions": disk_partitions(cluster, &resource.name),
     })
 }
 
 /// Returns one partition object for each drive letter or mount point of a disk.
-fn partitions(cluster: &LiveCluster, disk: &str) -> Json {
+fn disk_partitions(cluster: &LiveCluster, disk: &str) -> Json {
     let stated = cluster.description().get(Kind::Resource, disk);
     let partition = |root: &String| {
         let mut root = root.clone();
@@ -254,11 +256,11 @@ fn partitions(cluster: &LiveCluster, disk: &str) -> Json {
     cluster.description().mount_points(disk).iter().map(partition).collect()
 }
 
-fn parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
+fn resource_parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
     let (estate, described) = (cluster.estate(), cluster.description());
     let resource = &estate.resources[id];
     let stated = described.get(Kind::Resource, &resource.name);
-    let mut all = match (&resource.kind, resource.type_name.as_str()) {
+    let mut values = match (&resource.kind, resource.type_name.as_str()) {
         (ResourceKind::IpAddress { network }, _) => {
             let network = network
                 .map(|network| &estate.cluster.networks[network].name)
@@ -291,7 +293,7 @@ fn parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
             })
         }
         (ResourceKind::PhysicalDisk, _) => {
-            json!({ "DiskIdGuid": format!("{{{}}}", self::id(cluster, Kind::Resource, &resource.name)) })
+            json!({ "DiskIdGuid": format!("{{{}}}", object_guid(cluster, Kind::Resource, &resource.name)) })
         }
         (_, "File Share Witness") => {
             json!({
@@ -304,6 +306,6 @@ fn parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
         (_, "Generic Script") => json!({ "ScriptFilepath": "" }),
         _ => json!({}),
     };
-    properties::add_to(&mut all, cluster, Kind::Resource, &resource.name, true);
-    all
+    properties::add_properties(&mut values, cluster, Kind::Resource, &resource.name, true);
+    values
 }

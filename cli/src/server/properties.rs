@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 use super::objects;
 use super::requests::CmdletRequest;
 
-const READ_ONLY: [&str; 10] = [
+const READ_ONLY_PROPERTIES: [&str; 10] = [
     "Id",
     "State",
     "OwnerNode",
@@ -26,20 +26,26 @@ const READ_ONLY: [&str; 10] = [
 /// Returns the common properties of the cluster or a role that a plan changes only by a manual step.
 fn manual_properties(kind: Kind) -> impl Iterator<Item = Key> {
     let rows = kind.keys().filter(move |_| matches!(kind, Kind::Cluster | Kind::Role));
-    rows.filter(|key| key.row().changed_by == ChangedBy::Person && key.row().not_served.is_none())
+    rows.filter(|key| key.row().changed_by == ChangedBy::Person && key.row().not_served_reason.is_none())
 }
 
 /// Copies the numeric values of `keys` from an estate table to an object, under their Windows property names.
-pub(super) fn add_numbers(object: &mut Json, table: &Json, keys: impl Iterator<Item = Key>) {
+pub(super) fn add_numeric_properties(object: &mut Json, table: &Json, keys: impl Iterator<Item = Key>) {
     for key in keys {
-        if let Some(name) = key.row().windows {
+        if let Some(name) = key.row().windows_name {
             object[name] = json!(key.stored_number(&table[key]));
         }
     }
 }
 
 /// Adds a cluster object's common or private properties to its JSON form.
-pub(super) fn add_to(object: &mut Json, cluster: &LiveCluster, kind: Kind, name: &str, is_private: bool) {
+pub(super) fn add_properties(
+    object: &mut Json,
+    cluster: &LiveCluster,
+    kind: Kind,
+    name: &str,
+    is_private: bool,
+) {
     for property in cluster.properties_of(kind, name).filter(|property| property.is_private() == is_private) {
         object[property.name] = match cluster.read(&Setting::Property(name.to_owned(), property)) {
             Value::Number(number) => json!(number),
@@ -48,18 +54,18 @@ pub(super) fn add_to(object: &mut Json, cluster: &LiveCluster, kind: Kind, name:
             _ => json!(object[property.name].as_str().unwrap_or_default()),
         };
     }
-    let (described, extras) = (cluster.description(), cluster.description().extras(kind, name));
-    add_numbers(object, described.get(kind, name), manual_properties(kind));
-    let others = if is_private { &extras.private } else { &extras.common };
+    let (described, extras) = (cluster.description(), cluster.description().unsimulated_state(kind, name));
+    add_numeric_properties(object, described.get(kind, name), manual_properties(kind));
+    let others = if is_private { &extras.private_properties } else { &extras.common_properties };
     for (property, value) in others.iter().filter(|(_, value)| !value.is_null()) {
         object[property] = value.clone();
     }
 }
 
-pub(super) fn set(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
+pub(super) fn set_property(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let (property, value, is_private) =
-        (request.text("property"), &request.0["value"], request.0["private"] == true);
-    let (kind, name) = match (request.text("of"), request.text("name")) {
+        (request.str_field("property"), &request.0["value"], request.0["private"] == true);
+    let (kind, name) = match (request.str_field("of"), request.str_field("name")) {
         ("Cluster", _) => (Kind::Cluster, ""),
         ("ClusterNode", name) => (Kind::Node, name),
         ("ClusterNetwork", name) => (Kind::Network, name),
@@ -76,30 +82,30 @@ pub(super) fn set(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Resu
     {
         let to = match value.as_i64().or(value.as_bool().map(i64::from)) {
             Some(number) if known.is_number() => Value::Number(number),
-            _ if known.is_list() => Value::Set(request.texts("value")),
-            _ => Value::Text(request.texts("value").concat()),
+            _ if known.is_list() => Value::Set(request.string_list_field("value")),
+            _ => Value::Text(request.string_list_field("value").concat()),
         };
-        if known.id() == Key::Network {
-            keep_mask(cluster, name)?;
+        if known.estate_key() == Key::Network {
+            pin_subnet_mask(cluster, name)?;
         }
         return cluster.write(&Setting::Property(name.to_owned(), known), &to);
     }
     if let Some(key) =
-        manual_properties(kind).find(|key| key.row().windows.is_some_and(|own| same_name(own, property)))
+        manual_properties(kind).find(|key| key.row().windows_name.is_some_and(|own| same_name(own, property)))
     {
-        return cluster.write(&Setting::of_key(name, key), &Value::Other(value.clone()));
+        return cluster.write(&Setting::from_key(name, key), &Value::Other(value.clone()));
     }
     match (property, is_private) {
-        (_, false) if READ_ONLY.contains(&property) => {
+        (_, false) if READ_ONLY_PROPERTIES.contains(&property) => {
             return Err(Refusal(format!("the property {property} is read-only")));
         }
         ("Name", false) => {
-            let id = objects::id(cluster, kind, name);
-            cluster.rename(kind, name, request.text("value"))?;
-            cluster.extras_mut(kind, request.text("value"))?.id = Some(id);
+            let id = objects::object_guid(cluster, kind, name);
+            cluster.rename(kind, name, request.str_field("value"))?;
+            cluster.unsimulated_state_mut(kind, request.str_field("value"))?.id = Some(id);
         }
         ("MaintenanceMode", false) if kind == Kind::Resource => cluster.write(
-            &Setting::of_key(name, Key::MaintenanceMode),
+            &Setting::from_key(name, Key::MaintenanceMode),
             &Value::Other(json!((*value == true).then_some(1))),
         )?,
         ("SharePath", true)
@@ -111,12 +117,13 @@ pub(super) fn set(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Resu
         {
             cluster.write(
                 &Setting::Witness,
-                &Value::Witness(Witness::Share(Some(request.owned("value"))), name.to_owned()),
+                &Value::Witness(Witness::Share(Some(request.string_field("value"))), name.to_owned()),
             )?;
         }
         _ => {
-            let extras = cluster.extras_mut(kind, name)?;
-            let others = if is_private { &mut extras.private } else { &mut extras.common };
+            let extras = cluster.unsimulated_state_mut(kind, name)?;
+            let others =
+                if is_private { &mut extras.private_properties } else { &mut extras.common_properties };
             others.insert(property.to_owned(), value.clone());
         }
     }
@@ -124,16 +131,17 @@ pub(super) fn set(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Resu
 }
 
 /// Stores an address's derived subnet mask before its network changes, because Windows keeps the old mask.
-fn keep_mask(cluster: &mut LiveCluster, address: &str) -> Result<(), Refusal> {
+fn pin_subnet_mask(cluster: &mut LiveCluster, address: &str) -> Result<(), Refusal> {
     let (described, estate) = (cluster.description(), cluster.estate());
     let ResourceKind::IpAddress { network: Some(network) } =
         estate.resources[cluster.resource(address)?].kind
     else {
         return Ok(());
     };
-    let is_implied = described.states(address, Key::Address) && !described.states(address, Key::SubnetMask);
+    let is_implied = described.has_explicit_value(address, Key::Address)
+        && !described.has_explicit_value(address, Key::SubnetMask);
     let mask =
-        described.text(&estate.cluster.networks[network].name, Key::NetworkMask).filter(|_| is_implied);
+        described.text_value(&estate.cluster.networks[network].name, Key::NetworkMask).filter(|_| is_implied);
     let Some(mask) = mask.map(str::to_owned) else { return Ok(()) };
-    cluster.write(&Setting::of_key(address, Key::SubnetMask), &Value::Text(mask))
+    cluster.write(&Setting::from_key(address, Key::SubnetMask), &Value::Text(mask))
 }

@@ -8,58 +8,59 @@ use callboard_validator::change::{
 };
 use serde_json::Value as Json;
 
-use super::language::Language;
+use super::language::WindowsLanguage;
 use super::{machines, objects, properties};
 
 #[derive(Clone, Copy)]
 pub(super) struct CmdletRequest<'a>(pub(super) &'a Json);
 
 impl<'a> CmdletRequest<'a> {
-    pub(super) fn text(self, key: &str) -> &'a str {
+    pub(super) fn str_field(self, key: &str) -> &'a str {
         self.0[key].as_str().unwrap_or_default()
     }
 
-    pub(super) fn owned(self, key: &str) -> String {
-        self.text(key).to_owned()
+    pub(super) fn string_field(self, key: &str) -> String {
+        self.str_field(key).to_owned()
     }
 
-    pub(super) fn texts(self, key: &str) -> Vec<String> {
+    pub(super) fn string_list_field(self, key: &str) -> Vec<String> {
         let items = self.0[key].as_array().map_or(std::slice::from_ref(&self.0[key]), Vec::as_slice);
         items.iter().filter_map(Json::as_str).filter(|text| !text.is_empty()).map(str::to_owned).collect()
     }
 
-    pub(super) fn time(self, key: &str) -> Option<Millis> {
+    pub(super) fn millis_field(self, key: &str) -> Option<Millis> {
         self.0[key].as_u64().map(Millis)
     }
 }
 
-pub(super) fn execute(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
-    let name = request.text("name");
+pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
+    let name = request.str_field("name");
     if let Some(action) = to_action(cluster, request)? {
         cluster.order(&action)?;
-        if matches!(request.text("do"), "shut-down" | "power-off") {
-            machines::note_restart(cluster, request)?;
+        if matches!(request.str_field("do"), "shut-down" | "power-off") {
+            machines::record_restart(cluster, request)?;
         }
     } else if let Some((setting, to)) = to_setting_change(cluster, request)? {
         cluster.write(&setting, &to)?;
     } else {
-        match request.text("do") {
-            "set" => properties::set(cluster, request)?,
+        match request.str_field("do") {
+            "set" => properties::set_property(cluster, request)?,
             "add-role" | "add-resource" => add_role_or_resource(cluster, request, name)?,
-            _ => machines::execute(cluster, request)?,
+            _ => machines::execute_machine_request(cluster, request)?,
         }
     }
     // Without `wait` the response is immediate. A cmdlet that waits for completion sends -1.
     if !request.0["wait"].is_null() {
-        cluster.simulate(|simulation| simulation.settle(request.time("wait").unwrap_or(SETTLE_TIMEOUT)));
+        cluster
+            .simulate(|simulation| simulation.settle(request.millis_field("wait").unwrap_or(SETTLE_TIMEOUT)));
     }
     Ok(())
 }
 
 fn to_action(cluster: &LiveCluster, request: CmdletRequest<'_>) -> Result<Option<Action>, Refusal> {
-    let (name, how) = (request.text("name"), request.text("how"));
+    let (name, how) = (request.str_field("name"), request.str_field("how"));
     let to = || request.0["to"].as_str().map(|node| cluster.node(node)).transpose();
-    Ok(Some(match request.text("do") {
+    Ok(Some(match request.str_field("do") {
         "move" => Action::Move { group: cluster.role(name)?, to: to()? },
         "start-role" => Action::OnlineGroup(cluster.role(name)?),
         "stop-role" => Action::OfflineGroup(cluster.role(name)?),
@@ -87,8 +88,8 @@ fn to_action(cluster: &LiveCluster, request: CmdletRequest<'_>) -> Result<Option
             },
         },
         "stop-node" => Action::NodeStop { node: cluster.node(name)?, how: StopKind::ClusterService },
-        "shut-down" => Action::NodeStop { node: cluster.reach(name)?, how: StopKind::Shutdown },
-        "power-off" => Action::NodePowerOff(cluster.reach(name)?),
+        "shut-down" => Action::NodeStop { node: cluster.require_powered_on(name)?, how: StopKind::Shutdown },
+        "power-off" => Action::NodePowerOff(cluster.require_powered_on(name)?),
         _ => return Ok(None),
     }))
 }
@@ -97,8 +98,8 @@ fn to_setting_change(
     cluster: &LiveCluster,
     request: CmdletRequest<'_>,
 ) -> Result<Option<(Setting, Value)>, Refusal> {
-    let name = request.owned("name");
-    Ok(Some(match request.text("do") {
+    let name = request.string_field("name");
+    Ok(Some(match request.str_field("do") {
         "add-node" if cluster.node(&name).is_ok() => {
             return Err(Refusal(format!("the computer {name} is already a node of the cluster")));
         }
@@ -108,33 +109,36 @@ fn to_setting_change(
         "remove-resource" => (Setting::Resource(name), Value::None),
         "move-resource" => {
             let kind = cluster.estate().resources[cluster.resource(&name)?].type_name.clone();
-            (Setting::Resource(name), Value::Resource { kind, role: request.owned("role") })
+            (Setting::Resource(name), Value::Resource { kind, role: request.string_field("role") })
         }
-        "preferred-owners" => (Setting::PreferredOwners(name), Value::Sequence(request.texts("nodes"))),
-        "possible-owners" if request.texts("nodes").is_empty() => {
+        "preferred-owners" => {
+            (Setting::PreferredOwners(name), Value::Sequence(request.string_list_field("nodes")))
+        }
+        "possible-owners" if request.string_list_field("nodes").is_empty() => {
             return Err(Refusal("a resource needs at least one possible owner".to_owned()));
         }
-        "possible-owners" => (Setting::PossibleOwners(name), Value::Set(request.texts("nodes"))),
+        "possible-owners" => (Setting::PossibleOwners(name), Value::Set(request.string_list_field("nodes"))),
         "dependencies" => {
-            (Setting::Dependencies(name), parse_dependencies(cluster, request.text("expression"))?)
+            (Setting::Dependencies(name), parse_dependencies(cluster, request.str_field("expression"))?)
         }
         "add-checkpoint" => {
-            (Setting::Checkpoint { resource: name, key: request.owned("key") }, Value::PRESENT)
+            (Setting::Checkpoint { resource: name, key: request.string_field("key") }, Value::PRESENT)
         }
         "remove-checkpoint" => {
-            (Setting::Checkpoint { resource: name, key: request.owned("key") }, Value::None)
+            (Setting::Checkpoint { resource: name, key: request.string_field("key") }, Value::None)
         }
         "witness" => (
             Setting::Witness,
-            match (request.text("how"), cluster.read(&Setting::Witness)) {
+            match (request.str_field("how"), cluster.read(&Setting::Witness)) {
                 ("disk", _) => Value::Witness(Witness::Disk, name),
                 ("disk-only", _) => Value::Witness(Witness::DiskOnly, name),
                 ("share", Value::Witness(Witness::Share(_), resource)) => {
                     Value::Witness(Witness::Share(Some(name)), resource)
                 }
-                ("share", _) => {
-                    Value::Witness(Witness::Share(Some(name)), Language::of(cluster).share_witness.to_owned())
-                }
+                ("share", _) => Value::Witness(
+                    Witness::Share(Some(name)),
+                    WindowsLanguage::detect(cluster).share_witness.to_owned(),
+                ),
                 ("cloud", _) => Value::Witness(Witness::Cloud, "Cloud Witness".to_owned()),
                 _ => Value::None,
             },
@@ -151,7 +155,10 @@ fn parse_dependencies(cluster: &LiveCluster, expression: &str) -> Result<Value, 
     for provider in parts.iter_mut().flatten() {
         let by_id = |why| {
             resources
-                .find(|one| objects::id(cluster, Kind::Resource, &one.name).eq_ignore_ascii_case(provider))
+                .find(|resource| {
+                    objects::object_guid(cluster, Kind::Resource, &resource.name)
+                        .eq_ignore_ascii_case(provider)
+                })
                 .ok_or(why)
         };
         *provider = resources[cluster.resource(provider).or_else(by_id)?].name.clone();
@@ -164,24 +171,27 @@ fn add_role_or_resource(
     request: CmdletRequest<'_>,
     name: &str,
 ) -> Result<(), Refusal> {
-    let kind = if request.text("do") == "add-role" { Kind::Role } else { Kind::Resource };
+    let kind = if request.str_field("do") == "add-role" { Kind::Role } else { Kind::Resource };
     if cluster.description().has(kind, name) {
         return Err(Refusal(format!("the {} {name} already exists", kind.word())));
     }
     if kind == Kind::Role {
         cluster.write(&Setting::Role(name.to_owned()), &Value::PRESENT)?;
-        cluster.extras_mut(kind, name)?.common.insert("GroupType".to_owned(), request.0["type"].clone());
+        cluster
+            .unsimulated_state_mut(kind, name)?
+            .common_properties
+            .insert("GroupType".to_owned(), request.0["type"].clone());
         // A new role starts on the requesting node, if that node can own it.
-        let _ = cluster.write(&Setting::Owner(name.to_owned()), &Value::Text(request.owned("on")));
+        let _ = cluster.write(&Setting::Owner(name.to_owned()), &Value::Text(request.string_field("on")));
         cluster.simulate(|simulation| simulation.wait(Millis::ZERO));
     } else {
         cluster.write(
             &Setting::Resource(name.to_owned()),
-            &Value::Resource { kind: request.owned("type"), role: request.owned("role") },
+            &Value::Resource { kind: request.string_field("type"), role: request.string_field("role") },
         )?;
     }
     // The id must be new, because a removed or renamed object may have had the same name.
-    let id = objects::guid(&format!("{name} {}", cluster.simulation().transitions()));
-    cluster.extras_mut(kind, name)?.id = Some(id);
+    let id = objects::guid_from_text(&format!("{name} {}", cluster.simulation().transitions()));
+    cluster.unsimulated_state_mut(kind, name)?.id = Some(id);
     Ok(())
 }

@@ -9,7 +9,7 @@ mod quoted;
 pub(crate) mod tsql;
 
 pub(crate) use fingerprint::{fingerprint, sha256};
-pub(crate) use printable::{begins_command, is_hidden, plural, without_commands};
+pub(crate) use printable::{count_with_noun, escape_build_commands, is_build_command_at, is_unprintable};
 pub use printable::{printable, printable_lines};
-pub(crate) use quoted::Quoted;
+pub(crate) use quoted::QuotedIfNeeded;
 pub use quoted::quoted_words;

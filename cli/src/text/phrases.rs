@@ -6,30 +6,30 @@ use super::printable;
 
 /// Quotes, escapes and truncates a name from a user's file, so that it cannot be mistaken for callboard's own
 /// text.
-pub(crate) fn name(name: &str) -> String {
-    format!("\"{}\"", cut(&printable(name).replace('"', "'"), 60))
+pub(crate) fn quoted_name(name: &str) -> String {
+    format!("\"{}\"", truncate_chars(&printable(name).replace('"', "'"), 60))
 }
 
 /// Formats a computer name, with quotes only if it is not a single plain word.
-pub(crate) fn host(host: &str) -> String {
+pub(crate) fn display_host(host: &str) -> String {
     let is_word = host.len() < 32 && host.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c));
-    if is_word { host.to_owned() } else { name(host) }
+    if is_word { host.to_owned() } else { quoted_name(host) }
 }
 
-/// Truncates text to `most` characters, including a trailing `...`.
-pub(crate) fn cut(text: &str, most: usize) -> String {
-    if text.chars().nth(most).is_none() {
+/// Truncates text to `max_chars` characters, including a trailing `...`.
+pub(crate) fn truncate_chars(text: &str, max_chars: usize) -> String {
+    if text.chars().nth(max_chars).is_none() {
         return text.to_owned();
     }
-    text.chars().take(most - 3).chain("...".chars()).collect()
+    text.chars().take(max_chars - 3).chain("...".chars()).collect()
 }
 
 /// Joins items as `a`, `a and b` or `a, b and c`. A long list ends with a count, such as `and 3 more`.
-pub(crate) fn list(items: impl IntoIterator<Item = String>, conjunction: &str) -> String {
-    joined(items.into_iter().collect(), conjunction)
+pub(crate) fn join_list(items: impl IntoIterator<Item = String>, conjunction: &str) -> String {
+    join_with_conjunction(items.into_iter().collect(), conjunction)
 }
 
-fn joined(mut items: Vec<String>, conjunction: &str) -> String {
+fn join_with_conjunction(mut items: Vec<String>, conjunction: &str) -> String {
     const MAX_ITEMS: usize = 6;
     if items.len() > MAX_ITEMS {
         let more = items.split_off(MAX_ITEMS - 1).len();
@@ -42,13 +42,13 @@ fn joined(mut items: Vec<String>, conjunction: &str) -> String {
 }
 
 /// Chooses the singular or plural form of a word for a count.
-pub(crate) fn agree<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
+pub(crate) fn singular_or_plural<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
     if count == 1 { one } else { several }
 }
 
 /// Formats a duration in suitable units: `32.6 s`, `6 min 9 s`, `9 h 23 min`.
-pub(crate) fn duration(Millis(ms): Millis) -> String {
-    let two = |small: u64, per_large: u64, [large_unit, small_unit]: [&str; 2]| {
+pub(crate) fn display_duration(Millis(ms): Millis) -> String {
+    let in_two_units = |small: u64, per_large: u64, [large_unit, small_unit]: [&str; 2]| {
         let count = ms.saturating_add(small / 2) / small;
         match count % per_large {
             0 => format!("{} {large_unit}", count / per_large),
@@ -58,14 +58,14 @@ pub(crate) fn duration(Millis(ms): Millis) -> String {
     match ms {
         1..100 => format!("{ms} ms"),
         0 | 100..120_000 => format!("{} s", ((ms + 50) / 100) as f64 / 10.0),
-        120_000..3_600_000 => two(1_000, 60, ["min", "s"]),
-        3_600_000..172_800_000 => two(60_000, 60, ["h", "min"]),
-        _ => two(3_600_000, 24, ["days", "h"]),
+        120_000..3_600_000 => in_two_units(1_000, 60, ["min", "s"]),
+        3_600_000..172_800_000 => in_two_units(60_000, 60, ["h", "min"]),
+        _ => in_two_units(3_600_000, 24, ["days", "h"]),
     }
 }
 
 /// Capitalizes the first letter, and ends the text with a period unless it is a question.
-pub(crate) fn sentence(text: &str) -> String {
+pub(crate) fn to_sentence(text: &str) -> String {
     let mut letters = text.trim_end_matches('.').chars();
     letters
         .next()
@@ -77,7 +77,7 @@ pub(crate) fn sentence(text: &str) -> String {
 }
 
 /// Quotes a command-line argument for PowerShell, if it needs quotes.
-pub(crate) fn argument(word: &str) -> String {
+pub(crate) fn quote_argument(word: &str) -> String {
     const APOSTROPHES: [char; 5] = ['\'', '\u{2018}', '\u{2019}', '\u{201a}', '\u{201b}'];
     if word.chars().all(|c| c.is_alphanumeric() || "-_./:=".contains(c)) {
         return word.to_owned();
@@ -98,16 +98,21 @@ mod tests {
     fn durations_lists_and_names_are_formatted_and_truncated() {
         assert_eq!(
             [0, 52, 32_649, 119_950, 369_400, 3_600_000, 33_790_000, 180_000_000]
-                .map(|ms| duration(Millis(ms))),
+                .map(|ms| display_duration(Millis(ms))),
             ["0 s", "52 ms", "32.6 s", "120 s", "6 min 9 s", "1 h", "9 h 23 min", "2 days 2 h"]
         );
         assert_eq!(
-            [1, 2, 6, 7].map(|count| list((1..=count).map(|n| n.to_string()), "or")),
+            [1, 2, 6, 7].map(|count| join_list((1..=count).map(|n| n.to_string()), "or")),
             ["1", "1 or 2", "1, 2, 3, 4, 5 or 6", "1, 2, 3, 4, 5 or 2 more"]
         );
-        assert_eq!([60, 61].map(|count| name(&"ä".repeat(count)).matches('ä').count()), [60, 57]);
+        assert_eq!([60, 61].map(|count| quoted_name(&"ä".repeat(count)).matches('ä').count()), [60, 57]);
         assert_eq!(
-            [host("N-1"), host("say \"yes\""), argument("a/b.toml"), argument("Tonight's $x")],
+            [
+                display_host("N-1"),
+                display_host("say \"yes\""),
+                quote_argument("a/b.toml"),
+                quote_argument("Tonight's $x")
+            ],
             ["N-1", "\"say 'yes'\"", "a/b.toml", "'Tonight''s $x'"]
         );
     }

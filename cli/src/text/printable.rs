@@ -6,29 +6,29 @@ use callboard_validator::words::names::is_invisible;
 
 /// Escapes invisible characters, and sequences that a terminal or a build server would execute.
 pub fn printable(text: &str) -> Cow<'_, str> {
-    escape_where(text, is_hidden)
+    escape_where(text, is_unprintable)
 }
 
-/// Like [`printable`], but keeps line feeds and tabs.
+/// Escapes invisible characters and terminal or build server commands, but keeps line feeds and tabs.
 pub fn printable_lines(text: &str) -> String {
-    escape_where(text, |c| is_hidden(c) && !matches!(c, '\n' | '\t')).into_owned()
+    escape_where(text, |c| is_unprintable(c) && !matches!(c, '\n' | '\t')).into_owned()
 }
 
 /// Escapes only build server commands, for text that contains callboard's own color codes and is otherwise
 /// safe.
-pub(crate) fn without_commands(text: &str) -> Cow<'_, str> {
+pub(crate) fn escape_build_commands(text: &str) -> Cow<'_, str> {
     escape_where(text, |_| false)
 }
 
 /// Returns true for control characters, invisible characters, and the noncharacters that XML forbids.
-pub(crate) fn is_hidden(c: char) -> bool {
+pub(crate) fn is_unprintable(c: char) -> bool {
     c.is_control() || !c.is_ascii() && (is_invisible(c) || matches!(c, '\u{fffe}' | '\u{ffff}'))
 }
 
 /// Returns true if a build server command starts at byte `at`. `##[error]`, `##vso[...]` and
 /// `##teamcity[...]` work anywhere in a line. `::error::` of GitHub Actions works only at its start, but
 /// wrapping can put any word there.
-pub(crate) fn begins_command(text: &str, at: usize) -> bool {
+pub(crate) fn is_build_command_at(text: &str, at: usize) -> bool {
     match &text.as_bytes()[at..] {
         [b'#', b'#', rest @ ..] => rest.iter().find(|byte| !byte.is_ascii_alphabetic()) == Some(&b'['),
         [b':', b':', next, ..] => {
@@ -43,7 +43,7 @@ fn escape_where(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
     let (mut shown, mut done) = (String::new(), 0);
-    for (at, c) in text.char_indices().filter(|(at, c)| hidden(*c) || begins_command(text, *at)) {
+    for (at, c) in text.char_indices().filter(|(at, c)| hidden(*c) || is_build_command_at(text, *at)) {
         shown.push_str(&text[done..at]);
         shown.extend(c.escape_unicode());
         done = at + c.len_utf8();
@@ -52,7 +52,7 @@ fn escape_where(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
 }
 
 /// Formats a count with its noun, and adds an `s` unless the count is 1.
-pub(crate) fn plural(count: usize, word: &str) -> String {
+pub(crate) fn count_with_noun(count: usize, word: &str) -> String {
     format!("{count} {word}{}", if count == 1 { "" } else { "s" })
 }
 

@@ -2,16 +2,16 @@
 
 use std::fmt;
 
-use super::{begins_command, is_hidden};
+use super::{is_build_command_at, is_unprintable};
 
 /// Displays a value, in quotes if it is empty or contains special characters.
-pub(crate) struct Quoted<'a>(pub(crate) &'a str);
+pub(crate) struct QuotedIfNeeded<'a>(pub(crate) &'a str);
 
-impl fmt::Display for Quoted<'_> {
+impl fmt::Display for QuotedIfNeeded<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let is_plain = |c: char| !c.is_whitespace() && !matches!(c, '"' | '\\' | '=') && !is_hidden(c);
+        let is_plain = |c: char| !c.is_whitespace() && !matches!(c, '"' | '\\' | '=') && !is_unprintable(c);
         if !self.0.is_empty()
-            && self.0.char_indices().all(|(at, c)| is_plain(c) && !begins_command(self.0, at))
+            && self.0.char_indices().all(|(at, c)| is_plain(c) && !is_build_command_at(self.0, at))
         {
             return f.write_str(self.0);
         }
@@ -20,7 +20,10 @@ impl fmt::Display for Quoted<'_> {
             match c {
                 '"' | '\\' => write!(f, "\\{c}")?,
                 // Whitespace other than a space is escaped, because some tools treat it as a line break.
-                c if is_hidden(c) || begins_command(self.0, at) || (c.is_whitespace() && c != ' ') => {
+                c if is_unprintable(c)
+                    || is_build_command_at(self.0, at)
+                    || (c.is_whitespace() && c != ' ') =>
+                {
                     write!(f, "{}", c.escape_unicode())?;
                 }
                 c => write!(f, "{c}")?,
@@ -33,8 +36,8 @@ impl fmt::Display for Quoted<'_> {
 /// Joins command-line words, quoted where needed. In `key=value`, only the value is quoted.
 pub fn quoted_words(words: &[String]) -> String {
     let quoted = words.iter().map(|word| match word.split_once('=') {
-        Some((key, value)) => format!("{key}={}", Quoted(value)),
-        None => Quoted(word).to_string(),
+        Some((key, value)) => format!("{key}={}", QuotedIfNeeded(value)),
+        None => QuotedIfNeeded(word).to_string(),
     });
     quoted.collect::<Vec<_>>().join(" ")
 }
@@ -45,7 +48,7 @@ mod tests {
 
     #[test]
     fn values_are_quoted_only_where_they_must_be() {
-        let shown = |text| Quoted(text).to_string();
+        let shown = |text| QuotedIfNeeded(text).to_string();
         assert_eq!(shown("SSIS"), "SSIS");
         assert_eq!(shown("SQL Server 1"), "\"SQL Server 1\"");
         assert_eq!(shown(""), "\"\"");

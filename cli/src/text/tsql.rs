@@ -5,64 +5,68 @@ use callboard_sim::model::availability_group::SystemPermission;
 use super::printable;
 
 /// Quotes a name as a bracket-delimited identifier.
-fn identifier(name: &str) -> String {
+fn quote_identifier(name: &str) -> String {
     format!("[{}]", printable(name).replace(']', "]]"))
 }
 
 /// Returns the statement for a planned failover, to be run on the target replica.
-pub(crate) fn failover(group: &str) -> String {
-    format!("ALTER AVAILABILITY GROUP {} FAILOVER", identifier(group))
+pub(crate) fn failover_statement(group: &str) -> String {
+    format!("ALTER AVAILABILITY GROUP {} FAILOVER", quote_identifier(group))
 }
 
 /// Returns the statement for a forced failover, to be run on the target replica.
-pub(crate) fn forced_failover(group: &str) -> String {
-    format!("ALTER AVAILABILITY GROUP {} FORCE_FAILOVER_ALLOW_DATA_LOSS", identifier(group))
+pub(crate) fn forced_failover_statement(group: &str) -> String {
+    format!("ALTER AVAILABILITY GROUP {} FORCE_FAILOVER_ALLOW_DATA_LOSS", quote_identifier(group))
 }
 
 /// Returns the statement that lets the primary commit without any secondary.
-pub(crate) fn require_no_secondary(group: &str) -> String {
+pub(crate) fn require_no_secondary_statement(group: &str) -> String {
     format!(
         "ALTER AVAILABILITY GROUP {} SET (REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT = 0)",
-        identifier(group)
+        quote_identifier(group)
     )
 }
 
 /// Returns the statement that resumes data movement for one database, to be run on the secondary.
-pub(crate) fn resume(database: &str) -> String {
-    format!("ALTER DATABASE {} SET HADR RESUME", identifier(database))
+pub(crate) fn resume_statement(database: &str) -> String {
+    format!("ALTER DATABASE {} SET HADR RESUME", quote_identifier(database))
 }
 
 /// Returns the statement that grants permissions to `NT AUTHORITY\SYSTEM`, the account of the cluster.
-pub(crate) fn grant_to_system(permissions: impl Iterator<Item = SystemPermission>) -> String {
+pub(crate) fn grant_to_system_statement(permissions: impl Iterator<Item = SystemPermission>) -> String {
     let names: Vec<&str> = permissions.map(SystemPermission::name).collect();
     format!("GRANT {} TO [NT AUTHORITY\\SYSTEM]", names.join(", "))
 }
 
 /// Quotes text as a Unicode string literal.
-fn literal(text: &str) -> String {
+fn quote_literal(text: &str) -> String {
     format!("N'{}'", printable(text).replace('\'', "''"))
 }
 
 /// Returns the statement that sets a replica option, given its estate key. To be run on the primary.
-pub(crate) fn modify_replica(group: &str, replica: &str, key: &str, value: &str) -> String {
+pub(crate) fn modify_replica_statement(group: &str, replica: &str, key: &str, value: &str) -> String {
     let (group, replica, option) =
-        (identifier(group), literal(replica), key.replace('-', "_").to_uppercase());
+        (quote_identifier(group), quote_literal(replica), key.replace('-', "_").to_uppercase());
     format!("ALTER AVAILABILITY GROUP {group} MODIFY REPLICA ON {replica} WITH ({option} = {value})")
 }
 
 /// Returns the statement that removes a secondary replica, to be run on the primary.
-pub(crate) fn remove_replica(group: &str, replica: &str) -> String {
-    format!("ALTER AVAILABILITY GROUP {} REMOVE REPLICA ON {}", identifier(group), literal(replica))
+pub(crate) fn remove_replica_statement(group: &str, replica: &str) -> String {
+    format!(
+        "ALTER AVAILABILITY GROUP {} REMOVE REPLICA ON {}",
+        quote_identifier(group),
+        quote_literal(replica)
+    )
 }
 
 /// Returns a query for the synchronization state of each database of a replica, to be run on the primary.
-pub(crate) fn synchronization_states(group: &str, replica: &str) -> String {
+pub(crate) fn synchronization_states_query(group: &str, replica: &str) -> String {
     format!(
         "SELECT DB_NAME(d.database_id), d.synchronization_state_desc FROM \
          sys.dm_hadr_database_replica_states d JOIN sys.availability_replicas r ON r.replica_id = \
          d.replica_id JOIN sys.availability_groups g ON g.group_id = r.group_id WHERE g.name = {} AND \
          r.replica_server_name = {}",
-        literal(group),
-        literal(replica)
+        quote_literal(group),
+        quote_literal(replica)
     )
 }

@@ -3,99 +3,107 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::endpoint::Endpoint;
-use super::route::Leg;
+use super::route::RouteLeg;
 use crate::delegation::account::{Account, AccountKind};
 use crate::delegation::directory::Directory;
 use crate::delegation::spn;
-use crate::model::call::{ActsAs, Call, CalledService, Caller, Identity, computer_account, short_name};
+use crate::model::call::{
+    Call, CallAccount, CalledService, Caller, ProcessIdentity, computer_account, short_host_name,
+};
 use crate::model::estate::Estate;
 use crate::second_hop::{domain, names};
 
-/// The accounts that the estate states, and the default ones of its cluster, clients and services.
-pub fn directory(estate: &Estate) -> Directory {
-    Directory { accounts: Accounts::of(estate).list }
+/// Returns the accounts that an estate states, plus default ones for its cluster, clients and services.
+pub fn directory_with_defaults(estate: &Estate) -> Directory {
+    Directory { accounts: AccountIndex::from_estate(estate).list }
 }
 
-/// A directory with indexes. All keys are in lower case.
-pub(super) struct Accounts {
+/// The accounts of a domain, indexed by lowercase account name and by host name.
+pub(super) struct AccountIndex {
     list: Vec<Account>,
     by_name: BTreeMap<String, usize>,
-    /// The accounts that have an SPN with this short host name.
+    /// For each short host name, the indexes of the accounts that have an SPN with it.
     by_host: BTreeMap<String, Vec<usize>>,
 }
 
-impl Accounts {
-    pub(super) fn of(estate: &Estate) -> Accounts {
+impl AccountIndex {
+    pub(super) fn from_estate(estate: &Estate) -> AccountIndex {
         let list = domain::directory(estate).accounts.clone();
         let by_name = list.iter().zip(0..).map(|(account, at)| (account.name.to_lowercase(), at)).collect();
-        let mut accounts = Accounts { list, by_name, by_host: BTreeMap::new() };
-        let graph = &estate.calls;
+        let mut accounts = AccountIndex { list, by_name, by_host: BTreeMap::new() };
+        let graph = &estate.call_graph;
         for service in &graph.services {
             accounts.add_service(service, estate);
         }
         for client in &graph.clients {
             accounts.add_user(client);
         }
-        for login in graph.calls.iter().filter_map(stored_account) {
-            accounts.entry(login);
+        for login in graph.calls.iter().filter_map(stored_login_account) {
+            accounts.get_or_insert(login);
         }
         accounts.prefer_stated_facts(estate);
         for (account, at) in accounts.list.iter().zip(0..) {
-            for host in account.spns.iter().filter_map(|spn| host_of(spn)).collect::<BTreeSet<_>>() {
+            for host in account.spns.iter().filter_map(|spn| spn_short_host(spn)).collect::<BTreeSet<_>>() {
                 accounts.by_host.entry(host).or_default().push(at);
             }
         }
         accounts
     }
 
-    /// The part of the directory that can affect a chain. Lookups are linear, so a small directory keeps them
-    /// fast.
-    pub(super) fn about(&self, client: &Caller, legs: &[Leg], nodes: &[String]) -> Directory {
-        let mut names = Vec::from_iter(client.user.account_on(&client.computer));
+    /// Returns only the accounts that can affect one call chain. Lookups are linear, so a small directory
+    /// keeps them fast.
+    pub(super) fn directory_for_chain(
+        &self,
+        client: &Caller,
+        legs: &[RouteLeg],
+        nodes: &[String],
+    ) -> Directory {
+        let mut names = Vec::from_iter(client.user.directory_account_on(&client.computer));
         let mut hosts: Vec<&str> = Vec::new();
-        for Leg { call, service } in legs {
-            names.extend(service.identities.iter().filter_map(|one| one.account_on(&service.host)));
-            names.extend(stored_account(call).map(str::to_owned));
+        for RouteLeg { call, service } in legs {
+            names.extend(service.identities.iter().filter_map(|one| one.directory_account_on(&service.host)));
+            names.extend(stored_login_account(call).map(str::to_owned));
             hosts.push(&service.host);
             hosts.extend(call.host.iter().chain(&call.cname_of).map(String::as_str));
             hosts.extend(nodes.iter().filter(|_| service.role.is_some()).map(String::as_str));
         }
         names.extend(hosts.iter().map(|host| computer_account(host)));
         let named = names.iter().filter_map(|name| self.by_name.get(&name.to_lowercase()));
-        let owners = hosts.iter().filter_map(|host| self.by_host.get(&short_name(host).to_lowercase()));
+        let owners = hosts.iter().filter_map(|host| self.by_host.get(&short_host_name(host).to_lowercase()));
         let wanted: BTreeSet<&usize> = named.chain(owners.flatten()).collect();
         Directory { accounts: wanted.into_iter().map(|at| self.list[*at].clone()).collect() }
     }
 
     fn add_service(&mut self, service: &CalledService, estate: &Estate) {
         let dns_name = estate.domain.dns_name.as_deref();
-        let computer = self.entry(&computer_account(&service.host));
+        let computer = self.get_or_insert(&computer_account(&service.host));
         if service.role.is_none() {
             computer.kind = AccountKind::Computer;
         }
-        add_spns(computer, names::of_host(short_name(&service.host), dns_name));
-        add_spns(computer, names::of_host(&service.host, dns_name));
+        add_spns(computer, names::host_spns(short_host_name(&service.host), dns_name));
+        add_spns(computer, names::host_spns(&service.host, dns_name));
         for identity in &service.identities {
             let endpoint = Endpoint { service, computer: &service.host, identity, dns_name };
-            if let Some(account) = identity.account_on(&service.host) {
-                self.entry(&account);
+            if let Some(account) = identity.directory_account_on(&service.host) {
+                self.get_or_insert(&account);
             }
             // In a cluster, only one domain account can have the SPNs of the network name.
-            let registers =
-                service.role.is_none() || endpoint.has_domain_account() && !self.has(&endpoint.spn_by_name());
-            if let Some(account) = endpoint.key_account().filter(|_| registers) {
-                add_spns(self.entry(&account), endpoint.default_spns());
+            let registers = service.role.is_none()
+                || endpoint.has_domain_account() && !self.has_spn(&endpoint.canonical_spn());
+            if let Some(account) = endpoint.decrypting_account().filter(|_| registers) {
+                add_spns(self.get_or_insert(&account), endpoint.default_spns());
             }
         }
     }
 
     fn add_user(&mut self, client: &Caller) {
-        if let Some(user) = client.user.account_on(&client.computer) {
-            self.entry(&user).protected |= client.is_protected;
+        if let Some(user) = client.user.directory_account_on(&client.computer) {
+            self.get_or_insert(&user).protected |= client.is_protected_user;
         }
     }
 
-    /// An account that lists its SPNs has exactly those, and no other account gets one of them by default.
+    /// Overrides the defaults with the stated accounts. An account that lists its SPNs has exactly those, and
+    /// no other account gets one of them by default.
     fn prefer_stated_facts(&mut self, estate: &Estate) {
         let stated = || estate.domain.stated.iter();
         let listed: BTreeSet<String> =
@@ -104,7 +112,7 @@ impl Accounts {
             account.spns.retain(|spn| !listed.contains(&spn.to_lowercase()));
         }
         for one in stated() {
-            let account = self.entry(&one.name);
+            let account = self.get_or_insert(&one.name);
             account.kind = one.kind.unwrap_or(account.kind);
             if let Some(spns) = &one.spns {
                 account.spns.clone_from(spns);
@@ -112,11 +120,11 @@ impl Accounts {
         }
     }
 
-    fn has(&self, wanted: &str) -> bool {
+    fn has_spn(&self, wanted: &str) -> bool {
         self.list.iter().flat_map(|account| &account.spns).any(|known| spn::same(known, wanted))
     }
 
-    fn entry(&mut self, name: &str) -> &mut Account {
+    fn get_or_insert(&mut self, name: &str) -> &mut Account {
         let at = *self.by_name.entry(name.to_lowercase()).or_insert_with(|| {
             self.list.push(default_account(name));
             self.list.len() - 1
@@ -125,7 +133,7 @@ impl Accounts {
     }
 }
 
-/// An account about which nothing is known but its name.
+/// Creates an account with default settings, guessing its kind from its name.
 pub(super) fn default_account(name: &str) -> Account {
     Account::new(
         name,
@@ -141,15 +149,15 @@ pub(super) fn add_spns(account: &mut Account, spns: impl IntoIterator<Item = Str
     }
 }
 
-/// The short host name in an SPN, in lower case.
-pub(super) fn host_of(spn: &str) -> Option<String> {
+/// Returns the short host name in an SPN, in lowercase.
+pub(super) fn spn_short_host(spn: &str) -> Option<String> {
     let (_, rest) = spn.split_once('/')?;
     rest.split(['.', ':', '/']).next().map(str::to_lowercase)
 }
 
-fn stored_account(call: &Call) -> Option<&str> {
+fn stored_login_account(call: &Call) -> Option<&str> {
     match &call.acts_as {
-        Some(ActsAs::WindowsLogin(Identity::Domain { name, .. })) => Some(name),
+        Some(CallAccount::WindowsLogin(ProcessIdentity::Domain { name, .. })) => Some(name),
         _ => None,
     }
 }

@@ -1,25 +1,25 @@
 //! The defaults that can decide the result of a chain.
 
-/// A fact that the estate does not state. Clients and services are given by name, accounts by
-/// `sAMAccountName`.
+/// A default that is assumed for a call chain, because the estate does not state the fact. Clients and
+/// services are given by name, accounts by `sAMAccountName`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the comment of each variant names its fields")]
 pub enum ChainAssumption {
-    /// The service makes its calls as its caller.
+    /// The service impersonates its caller when it makes calls.
     Impersonates(String),
     /// The service makes its calls under its own account.
     DoesNotImpersonate(String),
     /// The service runs under the identity of its computer.
     RunsAsComputer(String),
-    /// The service accepts only NTLM, as setup leaves it.
+    /// The service accepts only NTLM, which is its default after setup.
     AcceptsOnlyNtlm(String),
-    /// The service uses kernel mode without `useAppPoolCredentials`.
+    /// The IIS service uses kernel-mode authentication without `useAppPoolCredentials`.
     KernelMode(String),
     /// `account` has the SPNs of `service`.
     HasSpns { account: String, service: String },
-    /// The account is not listed, so it has no SPNs beyond the default ones.
+    /// The estate does not list the account, so it has only its default SPNs.
     NoFurtherSpns(String),
-    /// The account is not listed, so it may not delegate.
+    /// The estate does not list the account, so it has no delegation rights.
     NoDelegationSettings(String),
     /// Credential Guard is off on the client, and its program forwards the TGT.
     ForwardsTgt(String),
@@ -27,7 +27,7 @@ pub enum ChainAssumption {
     CredSspEnabled(String),
     /// The client trusts this address, or connects with HTTPS (`chains:C-40`).
     TrustedHost(String),
-    /// The loopback check allows this alias (`delegation:D-61`).
+    /// Windows' NTLM loopback check allows this host alias (`delegation:D-61`).
     LoopbackAllowed(String),
     /// The browser service of a named instance can be reached under this SPN (`chains:C-62`).
     BrowserService(String),

@@ -1,20 +1,20 @@
-//! The changes that a fix is made of, and their effect on a route.
+//! The individual changes that make up a fix, and their effect on a call chain.
 
 use super::accounts::{add_spns, default_account};
-use super::route::Route;
+use super::route::CallRoute;
 use crate::delegation::account::{Account, UserAccountControl};
 use crate::delegation::encryption::EncTypes;
-use crate::delegation::forwarded_tgt::Forwarding;
+use crate::delegation::forwarded_tgt::TgtForwarding;
 use crate::delegation::hop::ImpersonationLevel;
 use crate::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use crate::delegation::spn;
-use crate::model::call::{ActsAs, Authentication, Call, CalledService, Identity};
-use crate::model::service_type::Accepts;
+use crate::model::call::{Authentication, Call, CallAccount, CalledService, ProcessIdentity};
+use crate::model::service_type::AcceptedProtocols;
 
 /// One change to an account, a service, a call or a client. A change that names something outside a route
 /// leaves the route as it is, so the same change can be tried on every route of an estate.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Change {
+pub enum RouteChange {
     /// A change to the account with this `sAMAccountName`.
     Account(String, AccountChange),
     /// A change to the service with this name.
@@ -25,20 +25,20 @@ pub enum Change {
     Client(String, ClientChange),
 }
 
-/// A change in the directory.
+/// A change to an Active Directory account.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AccountChange {
-    /// Registers an SPN.
+    /// Registers an SPN for the account.
     AddSpn(String),
-    /// Removes an SPN.
+    /// Removes an SPN from the account.
     RemoveSpn(String),
     /// Adds an SPN to `msDS-AllowedToDelegateTo`.
     AllowDelegationTo(String),
     /// Adds an account to `msDS-AllowedToActOnBehalfOfOtherIdentity`.
     AcceptDelegationFrom(String),
-    /// Allows protocol transition.
+    /// Allows the account to use Kerberos protocol transition.
     AllowAnyProtocol,
-    /// Allows unconstrained delegation.
+    /// Trusts the account for unconstrained delegation.
     TrustForDelegation,
     /// Adds the account to Windows Authorization Access Group.
     JoinAuthorizationAccessGroup,
@@ -59,25 +59,26 @@ pub enum AccountChange {
 /// A change in the configuration of a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ServiceChange {
-    /// Accepts Kerberos as well as NTLM.
+    /// Makes the service accept Kerberos as well as NTLM.
     AcceptNegotiate,
-    /// Sets `useAppPoolCredentials`.
+    /// Sets `useAppPoolCredentials`, so that IIS decrypts tickets with the key of the application pool's
+    /// account.
     UseAppPoolCredentials,
     /// Runs the service under this account, on every node.
-    RunAs(Identity),
+    RunAs(ProcessIdentity),
 }
 
 /// A change in how a call is made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CallChange {
-    /// Connects to this name, which has an A record.
+    /// Makes the caller connect to this host name, which has a DNS A record.
     UseHost(String),
     /// Includes the port in the SPN.
-    IncludePort,
-    /// Offers this protocol.
+    IncludePortInSpn,
+    /// Makes the caller offer this authentication protocol.
     Authenticate(Authentication),
-    /// Connects under this account.
-    ActAs(ActsAs),
+    /// Makes the caller connect under this account.
+    ActAs(CallAccount),
     /// Replaces the CNAME of the host name with an A record (`chains:C-11`).
     UseARecord,
 }
@@ -85,75 +86,83 @@ pub enum CallChange {
 /// A change in the client program.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ClientChange {
-    /// Asks for forwardable tickets.
+    /// Makes the client request forwardable tickets.
     RequestForwardable,
-    /// Decides differently about sending the TGT along.
-    Forward(Forwarding),
-    /// Allows the service this impersonation level.
-    Allow(ImpersonationLevel),
+    /// Changes to which services the client forwards its TGT.
+    SetTgtForwarding(TgtForwarding),
+    /// Makes the client grant this impersonation level to the service.
+    AllowImpersonationLevel(ImpersonationLevel),
 }
 
-impl Change {
-    /// Makes the change in a route.
-    pub fn apply(&self, route: &mut Route) {
+impl RouteChange {
+    /// Applies the change to a call chain.
+    pub fn apply(&self, route: &mut CallRoute) {
         match self {
-            Change::Account(name, change) => change.apply(account_mut(route, name)),
-            Change::Service(name, change) => {
-                if let ServiceChange::RunAs(Identity::Domain { name, .. }) = change {
+            RouteChange::Account(name, change) => change.apply(account_mut(route, name)),
+            RouteChange::Service(name, change) => {
+                if let ServiceChange::RunAs(ProcessIdentity::Domain { name, .. }) = change {
                     account_mut(route, name);
                 }
                 let legs = route.legs.iter_mut().filter(|leg| leg.service.name == *name);
                 legs.for_each(|leg| change.apply(&mut leg.service));
             }
-            Change::Call(position, change) => {
-                if let CallChange::ActAs(ActsAs::WindowsLogin(Identity::Domain { name, .. })) = change {
+            RouteChange::Call(position, change) => {
+                if let CallChange::ActAs(CallAccount::WindowsLogin(ProcessIdentity::Domain {
+                    name, ..
+                })) = change
+                {
                     account_mut(route, name);
                 }
                 let legs = route.legs.iter_mut().filter(|leg| leg.call.position == *position);
                 legs.for_each(|leg| change.apply(&mut leg.call));
             }
-            Change::Client(name, change) if *name == route.client.name => {
+            RouteChange::Client(name, change) if *name == route.client.name => {
                 let client = &mut route.client.credentials;
                 match change {
                     ClientChange::RequestForwardable => client.asks_forwardable = true,
-                    ClientChange::Forward(forwarding) => client.forwarding = *forwarding,
-                    ClientChange::Allow(level) => client.level = *level,
+                    ClientChange::SetTgtForwarding(forwarding) => client.forwarding = *forwarding,
+                    ClientChange::AllowImpersonationLevel(level) => client.level = *level,
                 }
             }
-            Change::Client(..) => {}
+            RouteChange::Client(..) => {}
         }
     }
 
-    /// Whether the change takes back an earlier one.
-    pub(super) fn reverses(&self, earlier: &Change) -> bool {
+    /// Whether this change undoes an earlier one.
+    pub(super) fn reverses(&self, earlier: &RouteChange) -> bool {
         use AccountChange::{AddSpn, ClearUnconstrained, RemoveSpn, TrustForDelegation};
         match (self, earlier) {
-            (Change::Call(call, CallChange::ActAs(new)), Change::Call(other, CallChange::ActAs(old))) => {
-                call == other && new != old
-            }
-            (Change::Account(name, AddSpn(new)), Change::Account(other, RemoveSpn(old)))
-            | (Change::Account(name, RemoveSpn(new)), Change::Account(other, AddSpn(old))) => {
+            (
+                RouteChange::Call(call, CallChange::ActAs(new)),
+                RouteChange::Call(other, CallChange::ActAs(old)),
+            ) => call == other && new != old,
+            (RouteChange::Account(name, AddSpn(new)), RouteChange::Account(other, RemoveSpn(old)))
+            | (RouteChange::Account(name, RemoveSpn(new)), RouteChange::Account(other, AddSpn(old))) => {
                 name.eq_ignore_ascii_case(other) && spn::same(new, old)
             }
-            (Change::Account(name, ClearUnconstrained), Change::Account(other, TrustForDelegation))
-            | (Change::Account(name, TrustForDelegation), Change::Account(other, ClearUnconstrained)) => {
-                name.eq_ignore_ascii_case(other)
-            }
+            (
+                RouteChange::Account(name, ClearUnconstrained),
+                RouteChange::Account(other, TrustForDelegation),
+            )
+            | (
+                RouteChange::Account(name, TrustForDelegation),
+                RouteChange::Account(other, ClearUnconstrained),
+            ) => name.eq_ignore_ascii_case(other),
             _ => false,
         }
     }
 
     /// Whether the change can alter the result of a route.
-    pub(super) fn affects(&self, route: &Route) -> bool {
+    pub(super) fn affects(&self, route: &CallRoute) -> bool {
         match self {
-            Change::Account(name, change) => {
-                let takes_over = |spn| !route.owners_of(spn).1.is_empty();
+            RouteChange::Account(name, change) => {
+                let takes_over = |spn| !route.spn_owners(spn).1.is_empty();
                 route.directory.account(name).is_some()
                     || matches!(change, AccountChange::AddSpn(spn) if takes_over(spn))
             }
-            Change::Service(name, _) => route.legs.iter().any(|leg| leg.service.name == *name),
-            Change::Call(position, _) => route.legs.iter().any(|leg| leg.call.position == *position),
-            Change::Client(name, _) => *name == route.client.name,
+            RouteChange::Service(name, _) => route.legs.iter().any(|leg| leg.service.name == *name),
+            RouteChange::Call(position, _) => route.legs.iter().any(|leg| leg.call.position == *position),
+            RouteChange::Client(name, _) => *name == route.client.name,
         }
     }
 }
@@ -200,7 +209,7 @@ impl AccountChange {
 impl ServiceChange {
     fn apply(&self, service: &mut CalledService) {
         match self {
-            ServiceChange::AcceptNegotiate => service.accepts = Some(Accepts::Negotiate),
+            ServiceChange::AcceptNegotiate => service.accepted_protocols = Some(AcceptedProtocols::Negotiate),
             ServiceChange::UseAppPoolCredentials => service.use_app_pool_credentials = Some(true),
             ServiceChange::RunAs(identity) => {
                 (service.identities, service.identity_is_assumed) = (vec![identity.clone()], false);
@@ -214,15 +223,15 @@ impl CallChange {
         match self {
             CallChange::UseHost(host) => (call.host, call.cname_of) = (Some(host.clone()), None),
             CallChange::UseARecord => call.cname_of = None,
-            CallChange::IncludePort => call.include_port_in_spn = true,
+            CallChange::IncludePortInSpn => call.include_port_in_spn = true,
             CallChange::Authenticate(protocol) => call.authentication = Some(*protocol),
             CallChange::ActAs(acts_as) => call.acts_as = Some(acts_as.clone()),
         }
     }
 }
 
-/// The account of that name, which is added to the route's directory if it is not there.
-fn account_mut<'a>(route: &'a mut Route, name: &str) -> &'a mut Account {
+/// Returns the account with this name, adding it to the route's directory if it is missing.
+fn account_mut<'a>(route: &'a mut CallRoute, name: &str) -> &'a mut Account {
     let accounts = &mut route.directory.accounts;
     let at =
         accounts.iter().position(|account| account.name.eq_ignore_ascii_case(name)).unwrap_or_else(|| {

@@ -1,182 +1,212 @@
-//! A call that a service makes as its caller, without the caller's password.
+//! Simulates a call that a service makes on behalf of its caller, without the caller's password.
 
 use super::assumption::ChainAssumption;
-use super::connect::{Connection, Failure};
+use super::connect::{CallFailure, Connection};
 use super::endpoint::Endpoint;
-use super::fault::{Cause, Fault, MissingTicket, Uncertainty};
+use super::fault::{ChainFault, FailureCause, MissingTicketReason, Uncertainty};
 use super::logon::Credential;
 use super::outcome::{ChainVerdict, HopProtocol};
-use crate::delegation::exchanges::Exchanges;
+use crate::delegation::exchanges::ExchangeRecorder;
 use crate::delegation::hop::{self, Mechanism};
 use crate::delegation::ntlm::ANONYMOUS_LOGON;
 use crate::delegation::refusal::{KrbError, Refusal};
 use crate::delegation::s4u2proxy::S4u2Proxy;
 use crate::delegation::step::StepKind;
 use crate::delegation::ticket::Ticket;
-use crate::model::call::{Identity, computer_account};
+use crate::model::call::{ProcessIdentity, computer_account};
 use crate::model::service_type::DelegationLimit;
 
 /// An attempt at constrained delegation.
-pub(super) struct Attempt<'a> {
-    pub(super) from: Endpoint<'a>,
+pub(super) struct DelegationAttempt<'a> {
+    pub(super) caller: Endpoint<'a>,
     /// The account that requests the ticket.
     pub(super) requester: String,
     pub(super) user: &'a str,
     pub(super) credential: &'a Credential,
-    /// The user's ticket for the requester, or the reason why it has none.
-    pub(super) evidence: Result<&'a Ticket, MissingTicket>,
+    /// The user's ticket to the requesting account, or the reason why there is none.
+    pub(super) user_ticket: Result<&'a Ticket, MissingTicketReason>,
 }
 
 impl Connection<'_> {
     /// Gets a ticket for the target in the name of `user`, and presents it.
-    pub(super) fn delegate(
+    pub(super) fn delegate_to_target(
         &mut self,
         from: Endpoint<'_>,
         user: &str,
         credential: &Credential,
-    ) -> Result<Credential, Failure> {
-        let target = self.to.service.service_type;
-        let limit = from.row().limits.iter().find(|(to, _)| *to == target).map(|(_, limit)| *limit);
+    ) -> Result<Credential, CallFailure> {
+        let target = self.target.service.service_type;
+        let limit =
+            from.type_info().delegation_limits.iter().find(|(to, _)| *to == target).map(|(_, limit)| *limit);
         if limit == Some(DelegationLimit::Unsupported) {
-            return Err(self.fall_back(vec![self.here(Fault::DelegationUnsupported)]));
+            return Err(
+                self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::DelegationUnsupported)])
+            );
         }
-        let came_by_kerberos = !matches!(credential, Credential::Nothing(_));
+        let came_by_kerberos = !matches!(credential, Credential::Unusable(_));
         if came_by_kerberos && from.decrypts_in_kernel() && from.has_domain_account() {
-            return Err(self.uncertain(Uncertainty::KernelModeWithDomainAccount));
+            return Err(self.uncertain_failure(Uncertainty::KernelModeWithDomainAccount));
         }
         let passed_on = match credential {
-            Credential::ForwardedTgt(tgt) => self.with_forwarded_tgt(from, tgt)?,
+            Credential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
             _ => {
-                let result = self.with_constrained_delegation(from, user, credential);
+                let result = self.delegate_constrained(from, user, credential);
                 match (result, limit == Some(DelegationLimit::ConstrainedUndocumented)) {
-                    (Ok(_), true) => return Err(self.uncertain(Uncertainty::UndocumentedDelegation)),
+                    (Ok(_), true) => return Err(self.uncertain_failure(Uncertainty::UndocumentedDelegation)),
                     (Err(mut failure), true) if failure.verdict == ChainVerdict::Anonymous => {
-                        failure.causes.push(self.here(Fault::Uncertain(Uncertainty::UndocumentedDelegation)));
+                        failure.causes.push(
+                            self.cause_at_this_hop(ChainFault::Uncertain(
+                                Uncertainty::UndocumentedDelegation,
+                            )),
+                        );
                         return Err(failure);
                     }
                     (result, _) => Credential::ServiceTicket(result?, None),
                 }
             }
         };
-        self.assumptions.extend(self.to.browser_spn(self.call).map(ChainAssumption::BrowserService));
+        self.assumptions.extend(self.target.browser_spn(self.call).map(ChainAssumption::BrowserService));
         Ok(passed_on)
     }
 
-    fn with_forwarded_tgt(&mut self, from: Endpoint<'_>, tgt: &Ticket) -> Result<Credential, Failure> {
+    fn delegate_with_forwarded_tgt(
+        &mut self,
+        from: Endpoint<'_>,
+        tgt: &Ticket,
+    ) -> Result<Credential, CallFailure> {
         self.outcome.mechanism = Some(Mechanism::ForwardedTgt);
         let holder = from.network_account().unwrap_or_else(|| from.service.name.clone());
         let spn = self.kerberos_spn();
-        let spn = spn.map_err(|reason| self.fall_back(vec![self.here(Fault::NoKerberos(reason))]))?;
-        let reply = self.exchanges.service_ticket(StepKind::ForwardedTgs, &holder, tgt, &spn);
-        let ticket = reply.map_err(|refusal| match self.spn_problem(&spn) {
-            Some(reason) => self.fall_back(vec![self.here(Fault::NoKerberos(reason))]),
-            None => self.refused_by_kdc(refusal, &[]),
+        let spn = spn.map_err(|reason| {
+            self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoKerberos(reason))])
         })?;
-        self.present(&holder, &ticket)?;
-        Ok(self.send_tgt(tgt, ticket, &hop::Client::new(&tgt.client)))
+        let reply = self.exchanges.request_service_ticket(StepKind::ForwardedTgs, &holder, tgt, &spn);
+        let ticket = reply.map_err(|refusal| match self.spn_problem(&spn) {
+            Some(reason) => {
+                self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoKerberos(reason))])
+            }
+            None => self.kdc_refusal_failure(refusal, &[]),
+        })?;
+        self.present_ticket(&holder, &ticket)?;
+        Ok(self.forward_tgt_if_allowed(tgt, ticket, &hop::ClientSettings::new(&tgt.client)))
     }
 
-    fn with_constrained_delegation(
+    fn delegate_constrained(
         &mut self,
         from: Endpoint<'_>,
         user: &str,
         credential: &Credential,
-    ) -> Result<Ticket, Failure> {
-        let attempt = self.attempt(from, user, credential)?;
+    ) -> Result<Ticket, CallFailure> {
+        let attempt = self.prepare_delegation(from, user, credential)?;
         let mechanism =
-            if attempt.evidence.is_ok() { Mechanism::S4u2Proxy } else { Mechanism::S4u2SelfS4u2Proxy };
+            if attempt.user_ticket.is_ok() { Mechanism::S4u2Proxy } else { Mechanism::S4u2SelfS4u2Proxy };
         self.outcome.mechanism = Some(mechanism);
         let spn = match self.kerberos_spn() {
             Ok(spn) => spn,
-            Err(reason) => return Err(self.fall_back(self.diagnose(&attempt, Some(reason), None))),
-        };
-        let evidence = attempt.evidence.as_ref().ok().copied();
-        match request_ticket(&mut self.exchanges, &attempt.requester, user, evidence, &spn) {
-            Ok(ticket) => self.present(&attempt.requester, &ticket).map(|()| ticket),
-            Err(refusal) if refusal.krb_error() == Some(KrbError::KDC_ERR_ETYPE_NOSUPP) => {
-                Err(self.refused_by_kdc(refusal, &[&attempt.requester]))
+            Err(reason) => {
+                return Err(self.fall_back_to_anonymous(self.diagnose_delegation(
+                    &attempt,
+                    Some(reason),
+                    None,
+                )));
             }
-            Err(_) if self.sources_differ(&attempt, &spn) => {
-                Err(self.uncertain(Uncertainty::SourcesDifferOnShare))
+        };
+        let evidence = attempt.user_ticket.as_ref().ok().copied();
+        match request_delegated_ticket(&mut self.exchanges, &attempt.requester, user, evidence, &spn) {
+            Ok(ticket) => self.present_ticket(&attempt.requester, &ticket).map(|()| ticket),
+            Err(refusal) if refusal.krb_error() == Some(KrbError::KDC_ERR_ETYPE_NOSUPP) => {
+                Err(self.kdc_refusal_failure(refusal, &[&attempt.requester]))
+            }
+            Err(_) if self.is_disputed_share_case(&attempt, &spn) => {
+                Err(self.uncertain_failure(Uncertainty::DisputedShareDelegation))
             }
             Err(refusal) => {
                 self.assume_if_unlisted(&attempt.requester, ChainAssumption::NoDelegationSettings);
-                Err(self.fall_back(self.diagnose(&attempt, self.spn_problem(&spn), Some(refusal))))
+                Err(self.fall_back_to_anonymous(self.diagnose_delegation(
+                    &attempt,
+                    self.spn_problem(&spn),
+                    Some(refusal),
+                )))
             }
         }
     }
 
-    /// Determines the account that requests the ticket, and the proof of the user's logon that it has.
-    fn attempt<'a>(
+    /// Determines which account requests the delegated ticket, and whether it holds a ticket of the user.
+    fn prepare_delegation<'a>(
         &mut self,
         from: Endpoint<'a>,
         user: &'a str,
         credential: &'a Credential,
-    ) -> Result<Attempt<'a>, Failure> {
-        self.assume_identity(from);
-        let by_system = self.to.row().is_called_by_system;
+    ) -> Result<DelegationAttempt<'a>, CallFailure> {
+        self.note_identity_assumption(from);
+        let by_system = self.target.type_info().is_called_by_system;
         self.outcome.rules.extend(by_system.then_some("chains:C-20"));
-        if matches!(from.identity, Identity::NotStated(_)) && !by_system {
-            return Err(self.uncertain(Uncertainty::AccountNotStated(from.service.name.clone())));
+        if matches!(from.identity, ProcessIdentity::NotStated(_)) && !by_system {
+            return Err(self.uncertain_failure(Uncertainty::AccountNotStated(from.service.name.clone())));
         }
         let requester =
             if by_system { Some(computer_account(from.computer)) } else { from.network_account() };
         let Some(requester) = requester else {
-            return Err(self.fall_back(vec![self.here(Fault::NoDomainIdentity)]));
+            return Err(
+                self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoDomainIdentity)])
+            );
         };
-        self.require_read(Some(requester.clone()))?;
+        self.require_account_was_read(Some(requester.clone()))?;
         let evidence = match credential {
-            Credential::ServiceTicket(ticket, _) if ticket.is_made_out_to(&requester) || !by_system => {
+            Credential::ServiceTicket(ticket, _) if ticket.is_issued_for(&requester) || !by_system => {
                 Ok(ticket)
             }
-            Credential::Nothing(reason) => Err(reason.clone()),
-            _ => Err(MissingTicket::OtherAccount),
+            Credential::Unusable(reason) => Err(reason.clone()),
+            _ => Err(MissingTicketReason::OtherAccount),
         };
-        Ok(Attempt { from, requester, user, credential, evidence })
+        Ok(DelegationAttempt { caller: from, requester, user, credential, user_ticket: evidence })
     }
 
-    /// Whether only the service's own account may delegate to a share, with any protocol. Microsoft's page on
-    /// SQL Server says that this is enough, and KB2602377 says that it is not.
-    fn sources_differ(&self, attempt: &Attempt<'_>, spn: &str) -> bool {
-        let own = attempt.from.network_account().filter(|own| *own != attempt.requester);
-        let Some(own) = own.and_then(|own| self.account(&own)) else { return false };
-        let mut trial = Exchanges::new(self.exchanges.kdc);
+    /// Whether only the service's own account, not the computer's, may delegate to a share with protocol
+    /// transition. Microsoft's page on SQL Server says that this is enough, and KB2602377 says that it is
+    /// not.
+    fn is_disputed_share_case(&self, attempt: &DelegationAttempt<'_>, spn: &str) -> bool {
+        let own = attempt.caller.network_account().filter(|own| *own != attempt.requester);
+        let Some(own) = own.and_then(|own| self.find_account(&own)) else { return false };
+        let mut trial = ExchangeRecorder::new(self.exchanges.kdc);
         own.is_trusted_to_auth()
-            && self.account(&attempt.requester).is_none_or(|one| one.allowed_to_delegate_to.is_empty())
-            && request_ticket(&mut trial, &own.name, attempt.user, None, spn).is_ok()
+            && self.find_account(&attempt.requester).is_none_or(|one| one.allowed_to_delegate_to.is_empty())
+            && request_delegated_ticket(&mut trial, &own.name, attempt.user, None, spn).is_ok()
     }
 
-    /// Ends a call for which the service has no credentials (`delegation:D-41`).
-    pub(super) fn fall_back(&mut self, mut causes: Vec<Cause>) -> Failure {
+    /// Ends a call for which the service has no credentials, with an anonymous logon or a refusal
+    /// (`delegation:D-41`).
+    pub(super) fn fall_back_to_anonymous(&mut self, mut causes: Vec<FailureCause>) -> CallFailure {
         self.outcome.protocol = HopProtocol::Kerberos;
-        if self.from.is_some_and(|from| !from.row().falls_back_to_ntlm) {
+        if self.caller.is_some_and(|from| !from.type_info().falls_back_to_ntlm) {
             self.outcome.rules.push("chains:C-73");
-            return Failure { verdict: ChainVerdict::Refused, causes };
+            return CallFailure { verdict: ChainVerdict::Refused, causes };
         }
-        if let Some(bar) = self.ntlm_bar().filter(|_| !self.outcome.is_local) {
-            causes.push(self.here(Fault::NtlmBarred(bar)));
-            return Failure { verdict: ChainVerdict::Refused, causes };
+        if let Some(bar) = self.ntlm_blocker().filter(|_| !self.outcome.is_local) {
+            causes.push(self.cause_at_this_hop(ChainFault::NtlmBarred(bar)));
+            return CallFailure { verdict: ChainVerdict::Refused, causes };
         }
-        let (origin, host) = (self.route.origin_name(self.index), self.to.typed_host(self.call));
-        self.exchanges.anonymous_logon(origin, &host, self.to.row().has_sql_logins);
+        let (origin, host) = (self.route.caller_name(self.hop_index), self.target.called_host(self.call));
+        self.exchanges.record_anonymous_logon(origin, &host, self.target.type_info().has_sql_logins);
         self.outcome.protocol = HopProtocol::Ntlm;
         self.outcome.arrives_as = Some(ANONYMOUS_LOGON.to_owned());
-        Failure { verdict: ChainVerdict::Anonymous, causes }
+        CallFailure { verdict: ChainVerdict::Anonymous, causes }
     }
 }
 
-/// S4U2Proxy, after S4U2Self if the requester has no ticket of the user.
-fn request_ticket(
-    exchanges: &mut Exchanges<'_>,
+/// Requests a ticket in the user's name by S4U2Proxy, preceded by S4U2Self if the requester has no ticket of
+/// the user.
+fn request_delegated_ticket(
+    exchanges: &mut ExchangeRecorder<'_>,
     requester: &str,
     user: &str,
     evidence: Option<&Ticket>,
     spn: &str,
 ) -> Result<Ticket, Refusal> {
-    let own = exchanges.tgt(StepKind::FrontAs, requester, true)?;
+    let own = exchanges.request_tgt(StepKind::FrontAs, requester, true)?;
     let evidence = match evidence {
         Some(ticket) => ticket.clone(),
-        None => exchanges.s4u2self(&own, requester, user)?,
+        None => exchanges.request_s4u2self(&own, requester, user)?,
     };
-    exchanges.s4u2proxy(S4u2Proxy { own: &own, evidence: &evidence, spn, resource_based: true })
+    exchanges.request_s4u2proxy(S4u2Proxy { own: &own, evidence: &evidence, spn, resource_based: true })
 }

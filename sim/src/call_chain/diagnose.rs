@@ -2,89 +2,102 @@
 //! gives most of them the same error code.
 
 use super::connect::Connection;
-use super::delegate::Attempt;
-use super::fault::{Cause, Fault, MissingTicket, NoKerberos};
+use super::delegate::DelegationAttempt;
+use super::fault::{ChainFault, FailureCause, MissingTicketReason, NoKerberosReason};
 use super::logon::Credential;
 use crate::delegation::account::Account;
-use crate::delegation::forwarded_tgt::Withheld;
+use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::refusal::Refusal;
-use crate::delegation::s4u2proxy::{Policy, policy};
-use crate::delegation::s4u2self::{self, AUTHORIZATION_ACCESS_GROUP, Forwardable};
+use crate::delegation::s4u2proxy::{DelegationPermission, delegation_permission};
+use crate::delegation::s4u2self::{self, AUTHORIZATION_ACCESS_GROUP, S4u2SelfForwardability};
 
 impl Connection<'_> {
-    /// The causes in the order in which to repair them. Never empty if one of the last two arguments is
-    /// given.
-    pub(super) fn diagnose(
+    /// Lists the causes of failed constrained delegation, in the order in which to repair them. The list is
+    /// not empty if `no_kerberos` or `refusal` is given.
+    pub(super) fn diagnose_delegation(
         &self,
-        attempt: &Attempt<'_>,
-        no_kerberos: Option<NoKerberos>,
+        attempt: &DelegationAttempt<'_>,
+        no_kerberos: Option<NoKerberosReason>,
         refusal: Option<Refusal>,
-    ) -> Vec<Cause> {
+    ) -> Vec<FailureCause> {
         let mut causes = Vec::new();
-        let no_kerberos = no_kerberos.map(|reason| self.here(Fault::NoKerberos(reason)));
-        if let (Some(requester), Some(user)) = (self.account(&attempt.requester), self.account(attempt.user))
+        let no_kerberos = no_kerberos.map(|reason| self.cause_at_this_hop(ChainFault::NoKerberos(reason)));
+        if let (Some(requester), Some(user)) =
+            (self.find_account(&attempt.requester), self.find_account(attempt.user))
         {
-            causes.extend(self.protection_of(user));
-            causes.extend(self.earlier_hop(attempt, requester, causes.is_empty()));
+            causes.extend(self.diagnose_user_protection(user));
+            causes.extend(self.diagnose_earlier_hop(attempt, requester, causes.is_empty()));
             causes.extend(no_kerberos);
-            causes.extend(self.missing_permission(attempt, requester, causes.is_empty()));
-            causes.extend(self.protocol_transition(attempt, requester, user));
+            causes.extend(self.diagnose_missing_permission(attempt, requester, causes.is_empty()));
+            causes.extend(self.diagnose_protocol_transition(attempt, requester, user));
         } else {
             causes.extend(no_kerberos);
         }
         if causes.is_empty() {
-            causes.extend(refusal.map(|refusal| self.here(Fault::Other(refusal))));
+            causes.extend(refusal.map(|refusal| self.cause_at_this_hop(ChainFault::Other(refusal))));
         }
         causes
     }
 
-    fn protection_of(&self, user: &Account) -> Option<Cause> {
+    fn diagnose_user_protection(&self, user: &Account) -> Option<FailureCause> {
         let account = user.name.clone();
         match (user.protected, user.is_sensitive()) {
-            (true, _) => Some(self.here(Fault::Protected { account })),
-            (false, true) => Some(self.here(Fault::Sensitive { account })),
+            (true, _) => Some(self.cause_at_this_hop(ChainFault::Protected { account })),
+            (false, true) => Some(self.cause_at_this_hop(ChainFault::Sensitive { account })),
             (false, false) => None,
         }
     }
 
-    /// A fault of the call that reached the service, which shows only at this one (`chains:C-04`).
-    fn earlier_hop(
+    /// Finds a fault in an earlier call that only takes effect at this one (`chains:C-04`).
+    fn diagnose_earlier_hop(
         &self,
-        attempt: &Attempt<'_>,
+        attempt: &DelegationAttempt<'_>,
         requester: &Account,
         user_is_delegable: bool,
-    ) -> Option<Cause> {
-        let hop = self.index - 1;
+    ) -> Option<FailureCause> {
+        let hop = self.hop_index - 1;
         match attempt.credential {
-            Credential::Nothing(MissingTicket::Ntlm(reason)) => {
+            Credential::Unusable(MissingTicketReason::Ntlm(reason)) => {
                 let makes_up_for_it = requester.is_trusted_to_auth()
-                    || requester.allowed_to_delegate_to.is_empty() && self.is_allowed(requester);
-                (!makes_up_for_it).then(|| Cause { hop, fault: Fault::NoKerberos(reason.clone()) })
+                    || requester.allowed_to_delegate_to.is_empty() && self.is_delegation_allowed(requester);
+                (!makes_up_for_it)
+                    .then(|| FailureCause { hop, fault: ChainFault::NoKerberos(reason.clone()) })
             }
             Credential::ServiceTicket(_, withheld) if user_is_delegable => {
-                let is_useless = attempt.evidence.as_ref().is_ok_and(|ticket| !ticket.flags.forwardable);
+                let is_useless = attempt.user_ticket.as_ref().is_ok_and(|ticket| !ticket.flags.forwardable);
                 (!self.route.client.credentials.asks_forwardable
-                    && (is_useless || *withheld == Some(Withheld::NotForwardable)))
-                .then_some(Cause { hop: 0, fault: Fault::NotForwardable })
+                    && (is_useless || *withheld == Some(TgtWithheldReason::NotForwardable)))
+                .then_some(FailureCause { hop: 0, fault: ChainFault::NotForwardable })
             }
             _ => None,
         }
     }
 
-    /// The requester's list and the target's account both lack the permission.
-    fn missing_permission(&self, attempt: &Attempt<'_>, requester: &Account, is_first: bool) -> Vec<Cause> {
-        let own = attempt.from.network_account().and_then(|own| self.account(&own)).unwrap_or(requester);
-        let is_allowed = self.is_allowed(requester);
+    /// Lists the causes if neither the requesting account nor the target's account permits the delegation.
+    fn diagnose_missing_permission(
+        &self,
+        attempt: &DelegationAttempt<'_>,
+        requester: &Account,
+        is_first: bool,
+    ) -> Vec<FailureCause> {
+        let own =
+            attempt.caller.network_account().and_then(|own| self.find_account(&own)).unwrap_or(requester);
+        let is_allowed = self.is_delegation_allowed(requester);
         let mut causes = Vec::new();
         if own.is_trusted_for_delegation() && !is_allowed {
             match attempt.credential {
-                Credential::ServiceTicket(_, reason) if *reason != Some(Withheld::NotForwardable) => {
-                    let is_callers_choice =
-                        matches!(reason, Some(Withheld::NeverForwards | Withheld::LevelBelowDelegate));
-                    let fault = Fault::TgtWithheld { account: own.name.clone(), reason: *reason };
-                    causes.push(Cause { hop: self.index - usize::from(is_callers_choice), fault });
+                Credential::ServiceTicket(_, reason)
+                    if *reason != Some(TgtWithheldReason::NotForwardable) =>
+                {
+                    let is_callers_choice = matches!(
+                        reason,
+                        Some(TgtWithheldReason::NeverForwards | TgtWithheldReason::LevelBelowDelegate)
+                    );
+                    let fault = ChainFault::TgtWithheld { account: own.name.clone(), reason: *reason };
+                    causes.push(FailureCause { hop: self.hop_index - usize::from(is_callers_choice), fault });
                 }
-                // With the earlier causes repaired, the TGT arrives and no list is needed.
+                // Once the earlier causes are repaired, the TGT arrives, so constrained delegation is not
+                // needed.
                 _ if !is_first => return causes,
                 _ => {}
             }
@@ -92,53 +105,59 @@ impl Connection<'_> {
         if own.name != requester.name && !(is_allowed && requester.allowed_to_delegate_to.is_empty()) {
             let (account, computer) = (own.name.clone(), requester.name.clone());
             if !requester.is_trusted_to_auth() {
-                causes.push(self.here(Fault::SystemAsksAsComputer { account, computer }));
+                causes.push(self.cause_at_this_hop(ChainFault::SystemAsksAsComputer { account, computer }));
             }
         }
         if !is_allowed {
             let has_list = !requester.allowed_to_delegate_to.is_empty();
-            causes.push(self.here(Fault::NotAllowedToDelegate { account: requester.name.clone(), has_list }));
+            causes.push(self.cause_at_this_hop(ChainFault::NotAllowedToDelegate {
+                account: requester.name.clone(),
+                has_list,
+            }));
         }
         causes
     }
 
-    /// The reason why S4U2Self gives the requester no forwardable ticket.
-    fn protocol_transition(
+    /// Finds the reason why S4U2Self gives the requesting account no forwardable ticket.
+    fn diagnose_protocol_transition(
         &self,
-        attempt: &Attempt<'_>,
+        attempt: &DelegationAttempt<'_>,
         requester: &Account,
         user: &Account,
-    ) -> Option<Cause> {
-        let reason = attempt.evidence.as_ref().err()?.clone();
+    ) -> Option<FailureCause> {
+        let reason = attempt.user_ticket.as_ref().err()?.clone();
         let (account, mode) = (requester.name.clone(), self.exchanges.kdc.mode);
         let is_kerberos_only = matches!(
             s4u2self::forwardable(mode, requester, user),
-            Forwardable::KerberosOnly | Forwardable::NotTrusted
+            S4u2SelfForwardability::KerberosOnly | S4u2SelfForwardability::NotTrusted
         );
         let fault = if is_kerberos_only {
-            Fault::KerberosOnly { account, reason }
-        } else if matches!(reason, MissingTicket::Ntlm(_))
+            ChainFault::KerberosOnly { account, reason }
+        } else if matches!(reason, MissingTicketReason::Ntlm(_))
             && !requester.is_trusted_to_auth()
-            && !self.is_allowed(requester)
+            && !self.is_delegation_allowed(requester)
         {
-            // Nobody has set up protocol transition here: the earlier hop is the thing to repair.
+            // Protocol transition was never set up here, so the earlier hop is the one to repair.
             return None;
         } else if !requester.is_service(mode) {
-            Fault::AccountWithoutSpn { account }
-        } else if !user.token_groups_readable && !requester.answers_to(AUTHORIZATION_ACCESS_GROUP) {
-            Fault::GroupsUnreadable { account, user: user.name.clone() }
+            ChainFault::AccountWithoutSpn { account }
+        } else if !user.token_groups_readable && !requester.matches_trustee(AUTHORIZATION_ACCESS_GROUP) {
+            ChainFault::GroupsUnreadable { account, user: user.name.clone() }
         } else {
             return None;
         };
-        Some(self.here(fault))
+        Some(self.cause_at_this_hop(fault))
     }
 
-    /// Whether the list of the requester or the account of the target allows this delegation.
-    fn is_allowed(&self, requester: &Account) -> bool {
+    /// Whether the requester's `msDS-AllowedToDelegateTo` or the target's account allows this delegation.
+    fn is_delegation_allowed(&self, requester: &Account) -> bool {
         let kdc = self.exchanges.kdc;
-        let spn = self.outcome.spn.clone().unwrap_or_else(|| self.to.spn_by_name());
-        let intended = || self.account(&self.to.key_account()?);
+        let spn = self.outcome.spn.clone().unwrap_or_else(|| self.target.canonical_spn());
+        let intended = || self.find_account(&self.target.decrypting_account()?);
         let Some(target) = kdc.service(&spn).ok().or_else(intended) else { return false };
-        matches!(policy(kdc.mode, requester, target, &spn, true), Policy::Listed | Policy::ResourceBased)
+        matches!(
+            delegation_permission(kdc.mode, requester, target, &spn, true),
+            DelegationPermission::Listed | DelegationPermission::ResourceBased
+        )
     }
 }

@@ -2,142 +2,150 @@
 
 use std::net::IpAddr;
 
-use crate::model::call::{Call, CalledService, Identity, computer_account, short_name};
-use crate::model::service_type::{Accepts, ServiceTypeRow, SpnHost, SpnSuffix, TicketKey};
+use crate::model::call::{Call, CalledService, ProcessIdentity, computer_account, short_host_name};
+use crate::model::service_type::{AcceptedProtocols, ServiceTypeRow, SpnHost, SpnSuffix, TicketKey};
 use crate::second_hop::names::full_name;
 
-/// A service at the place where it runs.
+/// A service of a call chain, with the computer that it runs on and its account there.
 #[derive(Debug, Clone, Copy)]
 pub struct Endpoint<'a> {
-    /// The service.
+    /// The service that is called.
     pub service: &'a CalledService,
-    /// Its computer, or the owner node of its role.
+    /// The computer that runs the service; for a clustered service, the owner node of its role.
     pub computer: &'a str,
-    /// Its account there.
-    pub identity: &'a Identity,
+    /// The account that the service runs as on this computer.
+    pub identity: &'a ProcessIdentity,
     /// The DNS name of the domain.
     pub dns_name: Option<&'a str>,
 }
 
 impl Endpoint<'_> {
-    /// The facts about its type.
-    pub fn row(&self) -> &'static ServiceTypeRow {
+    /// Returns the properties that all services of this type share.
+    pub fn type_info(&self) -> &'static ServiceTypeRow {
         self.service.service_type.row()
     }
 
-    /// The full name of its computer or network name.
+    /// Returns the fully qualified name of the service's computer or network name.
     pub fn full_name(&self) -> String {
         full_name(&self.service.host, self.dns_name)
     }
 
-    /// Whether its process runs under a domain account rather than under an identity of the computer.
+    /// Whether the service runs under a domain account rather than a built-in account of its computer.
     pub fn has_domain_account(&self) -> bool {
-        self.row().key != TicketKey::Computer
-            && matches!(self.identity, Identity::Domain { .. } | Identity::NotStated(_))
+        self.type_info().ticket_key != TicketKey::Computer
+            && matches!(self.identity, ProcessIdentity::Domain { .. } | ProcessIdentity::NotStated(_))
     }
 
-    /// The protocols that it accepts.
-    pub fn accepts(&self) -> Accepts {
-        let by_account = self.row().accepts_under_domain_account.filter(|_| self.has_domain_account());
-        self.service.accepts.or(by_account).unwrap_or(self.row().accepts)
+    /// Returns the authentication protocols that the service accepts.
+    pub fn accepted_protocols(&self) -> AcceptedProtocols {
+        let by_account =
+            self.type_info().protocols_under_domain_account.filter(|_| self.has_domain_account());
+        self.service.accepted_protocols.or(by_account).unwrap_or(self.type_info().accepted_protocols)
     }
 
-    /// Whether the kernel decrypts its tickets with the computer's key (`chains:C-12`).
+    /// Whether IIS kernel mode decrypts the service's tickets with the computer's key (`chains:C-12`).
     pub fn decrypts_in_kernel(&self) -> bool {
-        self.row().key == TicketKey::KernelMode
+        self.type_info().ticket_key == TicketKey::KernelMode
             && self.service.use_kernel_mode.unwrap_or(true)
             && !self.service.use_app_pool_credentials.unwrap_or(false)
     }
 
-    /// The account that must have its SPNs; `None` if it has no key. In a cluster, the computer object of the
-    /// network name takes the place of the computer (`delegation:D-36`).
-    pub fn key_account(&self) -> Option<String> {
-        if self.row().key == TicketKey::Computer || self.decrypts_in_kernel() {
+    /// Returns the account whose key decrypts the service's tickets, and which must therefore have its SPNs;
+    /// `None` if there is none. In a cluster, the network name's account replaces the computer's
+    /// (`delegation:D-36`).
+    pub fn decrypting_account(&self) -> Option<String> {
+        if self.type_info().ticket_key == TicketKey::Computer || self.decrypts_in_kernel() {
             return Some(computer_account(&self.service.host));
         }
-        self.identity.account_on(&self.service.host)
+        self.identity.directory_account_on(&self.service.host)
     }
 
-    /// The accounts whose tickets it can decrypt, [`Self::key_account`] first.
-    pub(super) fn keys(&self) -> Vec<String> {
-        let mut keys = Vec::from_iter(self.key_account());
+    /// Lists the accounts whose tickets the service can decrypt, [`Self::decrypting_account`] first.
+    pub(super) fn decrypting_accounts(&self) -> Vec<String> {
+        let mut keys = Vec::from_iter(self.decrypting_account());
         if self.service.role.is_some() && keys.contains(&computer_account(&self.service.host)) {
             keys.push(computer_account(self.computer));
         }
         keys
     }
 
-    /// The account under which it talks to the domain controller; `None` if it has none (`chains:C-02`).
+    /// Returns the account that the service uses toward the domain controller; `None` if it has none
+    /// (`chains:C-02`).
     pub fn network_account(&self) -> Option<String> {
-        match self.row().key {
+        match self.type_info().ticket_key {
             TicketKey::Computer => Some(computer_account(self.computer)),
-            _ => self.identity.account_on(self.computer),
+            _ => self.identity.directory_account_on(self.computer),
         }
     }
 
-    /// The name or address that a call uses.
-    pub fn typed_host(&self, call: &Call) -> String {
+    /// Returns the host name or IP address to which a call connects.
+    pub fn called_host(&self, call: &Call) -> String {
         call.host.clone().unwrap_or_else(|| self.full_name())
     }
 
-    /// The SPN that a call asks for; `None` for a call to an IP address.
-    pub fn spn(&self, call: &Call) -> Option<String> {
-        Some(self.spn_of_host(&self.spn_host(call)?, call.include_port_in_spn))
+    /// Returns the SPN that a call requests; `None` for a call to an IP address.
+    pub fn requested_spn(&self, call: &Call) -> Option<String> {
+        Some(self.format_spn(&self.spn_host(call)?, call.include_port_in_spn))
     }
 
-    /// The SPN for the full name of its host.
-    pub fn spn_by_name(&self) -> String {
-        self.spn_of_host(&self.full_name(), false)
+    /// Returns the service's SPN for its fully qualified host name.
+    pub fn canonical_spn(&self) -> String {
+        self.format_spn(&self.full_name(), false)
     }
 
     /// The SPN that a call with CredSSP asks for (`chains:C-46`).
     pub(super) fn credssp_spn(&self, call: &Call) -> Option<String> {
-        match self.row().credssp_class {
+        match self.type_info().credssp_spn_class {
             Some(class) => Some(format!("{class}/{}", self.spn_host(call)?)),
-            None => self.spn(call),
+            None => self.requested_spn(call),
         }
     }
 
-    /// The SPN of the browser service, which a call to a named instance without a port needs first
-    /// (`chains:C-62`).
+    /// Returns the SPN of the SQL Server Browser service, which a call to a named instance without a port
+    /// needs first (`chains:C-62`).
     pub(super) fn browser_spn(&self, call: &Call) -> Option<String> {
         let is_needed = self.service.instance.is_some() && self.service.port.is_none();
-        Some(format!("{}/{}", self.row().browser_class.filter(|_| is_needed)?, self.spn_host(call)?))
+        Some(format!(
+            "{}/{}",
+            self.type_info().browser_spn_class.filter(|_| is_needed)?,
+            self.spn_host(call)?
+        ))
     }
 
     /// The SPNs that the service registers by itself.
     pub(super) fn default_spns(&self) -> Vec<String> {
-        let Some(class) = self.row().registers.filter(|_| !self.service.is_listener) else {
+        let Some(class) = self.type_info().self_registered_spn_class.filter(|_| !self.service.is_listener)
+        else {
             return Vec::new();
         };
         let full = self.full_name();
-        let mut spns = match self.row().spn_host {
+        let mut spns = match self.type_info().spn_host {
             SpnHost::FullName => {
                 let instance = self.service.instance.as_ref().map(|name| format!(":{name}"));
-                vec![self.spn_by_name(), format!("{class}/{full}{}", instance.unwrap_or_default())]
+                vec![self.canonical_spn(), format!("{class}/{full}{}", instance.unwrap_or_default())]
             }
-            _ => vec![format!("{class}/{}", short_name(&full)), format!("{class}/{full}")],
+            _ => vec![format!("{class}/{}", short_host_name(&full)), format!("{class}/{full}")],
         };
         spns.dedup();
         spns
     }
 
     fn spn_host(&self, call: &Call) -> Option<String> {
-        let typed = self.typed_host(call);
+        let typed = self.called_host(call);
         if typed.parse::<IpAddr>().is_ok() {
             return None;
         }
-        Some(match (self.row().spn_host, &call.cname_of) {
+        Some(match (self.type_info().spn_host, &call.cname_of) {
             (SpnHost::Canonical | SpnHost::FullName, Some(canonical)) => full_name(canonical, self.dns_name),
             (SpnHost::FullName, None) => full_name(&typed, self.dns_name),
             (SpnHost::AsTyped, _) | (SpnHost::Canonical, None) => typed,
         })
     }
 
-    fn spn_of_host(&self, host: &str, includes_port: bool) -> String {
+    fn format_spn(&self, host: &str, includes_port: bool) -> String {
         let CalledService { port, instance, service_class, .. } = self.service;
         let text = |port: u16| port.to_string();
-        let suffix = match self.row().spn_suffix {
+        let suffix = match self.type_info().spn_suffix {
             SpnSuffix::Never => None,
             SpnSuffix::PortOnRequest(default) => includes_port.then(|| text(port.unwrap_or(default))),
             SpnSuffix::PortOrInstance(default) => {

@@ -1,37 +1,37 @@
-//! The reasons why a user does not arrive at the end of a chain.
+//! The reasons why a user's identity does not reach the last service of a call chain.
 
-use crate::delegation::encryption::Mismatch;
-use crate::delegation::forwarded_tgt::Withheld;
+use crate::delegation::encryption::CipherMismatch;
+use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::refusal::Refusal;
 
-/// A fault, and the hop at which it is repaired.
+/// A fault in a call chain, with the hop at which it must be repaired.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Cause {
+pub struct FailureCause {
     /// The index of the hop, from 0.
     pub hop: usize,
-    /// The fault.
-    pub fault: Fault,
+    /// The problem at that hop.
+    pub fault: ChainFault,
 }
 
-/// One reason why a call does not carry the user. Accounts are given by `sAMAccountName`.
+/// One reason why a call does not pass on the user's identity. Accounts are given by `sAMAccountName`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the comment of each variant names its fields")]
-pub enum Fault {
+pub enum ChainFault {
     /// The call cannot use Kerberos.
-    NoKerberos(NoKerberos),
+    NoKerberos(NoKerberosReason),
     /// The call needs NTLM, which is not allowed.
-    NtlmBarred(NtlmBar),
+    NtlmBarred(NtlmBlocker),
     /// The ticket is encrypted for `owner`, and the service decrypts with the key of `key`.
     WrongKey { owner: String, key: String },
     /// The domain controller has no encryption type in common with `account`.
-    NoEncryptionType { account: String, mismatch: Mismatch },
-    /// Neither the list of `account` nor the target allows the delegation. `has_list`: the list has other
-    /// SPNs.
+    NoEncryptionType { account: String, mismatch: CipherMismatch },
+    /// Neither `msDS-AllowedToDelegateTo` of `account` nor the target allows the delegation. `has_list` says
+    /// whether that attribute has other SPNs.
     NotAllowedToDelegate { account: String, has_list: bool },
     /// `account` is trusted for unconstrained delegation, but gets no TGT from its caller.
-    TgtWithheld { account: String, reason: Option<Withheld> },
+    TgtWithheld { account: String, reason: Option<TgtWithheldReason> },
     /// `account` has no ticket of the user, and is not allowed to get one by protocol transition.
-    KerberosOnly { account: String, reason: MissingTicket },
+    KerberosOnly { account: String, reason: MissingTicketReason },
     /// The service runs as `account`, but the file client requests tickets as `computer`.
     SystemAsksAsComputer { account: String, computer: String },
     /// The client does not ask for a forwardable ticket.
@@ -58,7 +58,7 @@ pub enum Fault {
     NotImpersonating,
     /// A clustered share is called by the name of a node, under which it does not exist.
     CalledByNodeName,
-    /// The result cannot be determined.
+    /// The result of the call cannot be determined.
     Uncertain(Uncertainty),
     /// The domain controller refuses for another reason.
     Other(Refusal),
@@ -66,13 +66,13 @@ pub enum Fault {
 
 /// The reason why a call cannot use Kerberos.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum NoKerberos {
+pub enum NoKerberosReason {
     /// No account has the SPN.
     SpnNotRegistered,
-    /// These accounts all have the SPN.
+    /// The SPN is registered for all of these accounts, so it is ambiguous.
     SpnDuplicate(Vec<String>),
     /// The caller connects to an IP address.
-    ByAddress,
+    CalledByIpAddress,
     /// The caller offers only NTLM.
     CallerOffersNtlm,
     /// The service accepts only NTLM.
@@ -81,9 +81,9 @@ pub enum NoKerberos {
     ServiceHasNoKey,
 }
 
-/// The party that rules NTLM out.
+/// The party whose settings forbid NTLM for a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum NtlmBar {
+pub enum NtlmBlocker {
     /// The caller offers only Kerberos.
     Caller,
     /// The service accepts only Kerberos.
@@ -96,9 +96,9 @@ pub enum NtlmBar {
 
 /// The reason why a service has no Kerberos ticket of its caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum MissingTicket {
+pub enum MissingTicketReason {
     /// The caller logged on with NTLM.
-    Ntlm(NoKerberos),
+    Ntlm(NoKerberosReason),
     /// The call came from the same computer.
     LocalCall,
     /// The caller logged on with a form, a certificate or a token.
@@ -107,15 +107,16 @@ pub enum MissingTicket {
     OtherAccount,
 }
 
-/// The reason why a result cannot be determined.
+/// The reason why the result of a call chain cannot be determined.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Uncertainty {
     /// No source covers constrained delegation between these two types of service.
     UndocumentedDelegation,
     /// The kernel decrypts with the computer's key while the application pool runs as a domain account.
     KernelModeWithDomainAccount,
-    /// Microsoft's pages differ on whether "any protocol" on the service's account is enough for a share.
-    SourcesDifferOnShare,
+    /// Microsoft's pages disagree on whether protocol transition on the service's account is enough to reach
+    /// a file share.
+    DisputedShareDelegation,
     /// This local account works only if the target has one with the same name and password.
     LocalAccount(String),
     /// The estate does not state the account of this clustered service.
@@ -124,38 +125,44 @@ pub enum Uncertainty {
     AccountNotRead(String),
 }
 
-impl Fault {
-    /// The rules that describe the fault.
+impl ChainFault {
+    /// Returns the ids of the rules that describe the fault.
     pub fn rules(&self) -> &'static [&'static str] {
         match self {
-            Fault::NoKerberos(NoKerberos::SpnNotRegistered) => &["chains:C-01", "delegation:D-30"],
-            Fault::NoKerberos(NoKerberos::SpnDuplicate(_)) => &["delegation:D-33"],
-            Fault::NoKerberos(NoKerberos::ByAddress) => &["chains:C-10", "delegation:D-30"],
-            Fault::NoKerberos(NoKerberos::ServiceHasNoKey) | Fault::NoDomainIdentity => &["chains:C-02"],
-            Fault::NoKerberos(_) => &["chains:C-04"],
-            Fault::NtlmBarred(NtlmBar::ProtectedUser) => &["delegation:D-64"],
-            Fault::NtlmBarred(_) => &["delegation:D-40"],
-            Fault::WrongKey { .. } => &["delegation:D-32"],
-            Fault::NoEncryptionType { .. } => &["chains:C-83", "chains:C-86"],
-            Fault::NotAllowedToDelegate { .. } => &["delegation:D-20", "delegation:D-22"],
-            Fault::TgtWithheld { reason, .. } => reason.map_or(&["chains:C-35"], Withheld::rules),
-            Fault::KerberosOnly { .. } => &["chains:C-04", "delegation:D-25"],
-            Fault::SystemAsksAsComputer { .. } => &["chains:C-20", "chains:C-21", "chains:C-22"],
-            Fault::NotForwardable => &["chains:C-51", "delegation:D-05"],
-            Fault::NoImpersonation => &["delegation:D-52"],
-            Fault::Sensitive { .. } | Fault::Protected { .. } => &["chains:C-05"],
-            Fault::Disabled { .. } => &["delegation:D-60"],
-            Fault::GroupsUnreadable { .. } => &["chains:C-72"],
-            Fault::AccountWithoutSpn { .. } => &["chains:C-07", "delegation:D-13"],
-            Fault::DelegationUnsupported => &["chains:C-43"],
-            Fault::NoPasswordForCredSsp => &["chains:C-45"],
-            Fault::CalledByNodeName => &["chains:C-23"],
-            Fault::NotImpersonating => &["chains:C-03", "chains:C-16"],
-            Fault::Uncertain(Uncertainty::UndocumentedDelegation) => &["chains:C-44"],
-            Fault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => &["chains:C-12"],
-            Fault::Uncertain(Uncertainty::SourcesDifferOnShare) => &["chains:C-21"],
-            Fault::Uncertain(_) => &["chains:C-02"],
-            Fault::Other(refusal) => refusal.rules,
+            ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered) => &["chains:C-01", "delegation:D-30"],
+            ChainFault::NoKerberos(NoKerberosReason::SpnDuplicate(_)) => &["delegation:D-33"],
+            ChainFault::NoKerberos(NoKerberosReason::CalledByIpAddress) => {
+                &["chains:C-10", "delegation:D-30"]
+            }
+            ChainFault::NoKerberos(NoKerberosReason::ServiceHasNoKey) | ChainFault::NoDomainIdentity => {
+                &["chains:C-02"]
+            }
+            ChainFault::NoKerberos(_) => &["chains:C-04"],
+            ChainFault::NtlmBarred(NtlmBlocker::ProtectedUser) => &["delegation:D-64"],
+            ChainFault::NtlmBarred(_) => &["delegation:D-40"],
+            ChainFault::WrongKey { .. } => &["delegation:D-32"],
+            ChainFault::NoEncryptionType { .. } => &["chains:C-83", "chains:C-86"],
+            ChainFault::NotAllowedToDelegate { .. } => &["delegation:D-20", "delegation:D-22"],
+            ChainFault::TgtWithheld { reason, .. } => {
+                reason.map_or(&["chains:C-35"], TgtWithheldReason::rules)
+            }
+            ChainFault::KerberosOnly { .. } => &["chains:C-04", "delegation:D-25"],
+            ChainFault::SystemAsksAsComputer { .. } => &["chains:C-20", "chains:C-21", "chains:C-22"],
+            ChainFault::NotForwardable => &["chains:C-51", "delegation:D-05"],
+            ChainFault::NoImpersonation => &["delegation:D-52"],
+            ChainFault::Sensitive { .. } | ChainFault::Protected { .. } => &["chains:C-05"],
+            ChainFault::Disabled { .. } => &["delegation:D-60"],
+            ChainFault::GroupsUnreadable { .. } => &["chains:C-72"],
+            ChainFault::AccountWithoutSpn { .. } => &["chains:C-07", "delegation:D-13"],
+            ChainFault::DelegationUnsupported => &["chains:C-43"],
+            ChainFault::NoPasswordForCredSsp => &["chains:C-45"],
+            ChainFault::CalledByNodeName => &["chains:C-23"],
+            ChainFault::NotImpersonating => &["chains:C-03", "chains:C-16"],
+            ChainFault::Uncertain(Uncertainty::UndocumentedDelegation) => &["chains:C-44"],
+            ChainFault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => &["chains:C-12"],
+            ChainFault::Uncertain(Uncertainty::DisputedShareDelegation) => &["chains:C-21"],
+            ChainFault::Uncertain(_) => &["chains:C-02"],
+            ChainFault::Other(refusal) => refusal.rules,
         }
     }
 }

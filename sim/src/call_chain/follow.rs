@@ -3,19 +3,19 @@
 use std::collections::BTreeSet;
 
 use super::assumption::ChainAssumption;
-use super::connect::{Connection, Failure};
-use super::fault::{Cause, Fault};
+use super::connect::{CallFailure, Connection};
+use super::fault::{ChainFault, FailureCause};
 use super::logon::{Credential, Logon, Principal};
 use super::message;
-use super::outcome::{ChainOutcome, ChainVerdict};
-use super::route::Route;
-use crate::delegation::mode::Mode;
-use crate::model::call::Identity;
-use crate::second_hop::placement::Placement;
+use super::outcome::{CallChainOutcome, ChainVerdict};
+use super::route::CallRoute;
+use crate::delegation::mode::KdcMode;
+use crate::model::call::ProcessIdentity;
+use crate::second_hop::placement::RolePlacement;
 
-/// Simulates a route with its roles on the nodes of `placement`.
-pub fn follow(route: &Route, placement: &Placement, mode: Mode) -> ChainOutcome {
-    let mut state: Result<Logon, (usize, Failure)> = Ok(client_logon(route));
+/// Simulates a call chain with its roles on the nodes of `placement`.
+pub fn simulate_chain(route: &CallRoute, placement: &RolePlacement, mode: KdcMode) -> CallChainOutcome {
+    let mut state: Result<Logon, (usize, CallFailure)> = Ok(client_logon(route));
     let mut hops = Vec::with_capacity(route.legs.len());
     let mut assumptions = domain_assumptions(route);
     for index in 0..route.legs.len() {
@@ -24,7 +24,11 @@ pub fn follow(route: &Route, placement: &Placement, mode: Mode) -> ChainOutcome 
         hops.push(connection.finish(&mut assumptions));
     }
     let (verdict, ends_at, causes) = match state {
-        Ok(logon) => (logon.principal.verdict, None, lost_user(route, logon.principal.verdict)),
+        Ok(logon) => (
+            logon.principal.verdict_on_arrival,
+            None,
+            default_impersonation_causes(route, logon.principal.verdict_on_arrival),
+        ),
         Err((index, failure)) => (failure.verdict, Some(index), failure.causes),
     };
     for cause in &causes {
@@ -34,36 +38,37 @@ pub fn follow(route: &Route, placement: &Placement, mode: Mode) -> ChainOutcome 
         rules.dedup();
     }
     let assumptions = assumptions.into_iter().collect();
-    let mut outcome = ChainOutcome { verdict, hops, ends_at, causes, message: None, assumptions };
-    outcome.message = message::of(route, placement, &outcome);
+    let mut outcome =
+        CallChainOutcome { verdict, hops, stopped_at_hop: ends_at, causes, message: None, assumptions };
+    outcome.message = message::error_message(route, placement, &outcome);
     outcome
 }
 
-fn client_logon(route: &Route) -> Logon {
+fn client_logon(route: &CallRoute) -> Logon {
     let client = &route.client;
     Logon {
-        principal: Principal::of(route, &client.user, &client.computer, ChainVerdict::AsUser),
+        principal: Principal::from_identity(route, &client.user, &client.computer, ChainVerdict::AsUser),
         credential: Credential::Password(client.credentials.clone()),
         may_impersonate: true,
     }
 }
 
-/// A service that drops the user only by default is worth a remark. One that the estate sets up that way is
-/// not.
-fn lost_user(route: &Route, verdict: ChainVerdict) -> Vec<Cause> {
+/// Reports a service that calls under its own account only because it does not impersonate by default. One
+/// that the estate configures that way is not reported.
+fn default_impersonation_causes(route: &CallRoute, verdict: ChainVerdict) -> Vec<FailureCause> {
     let drops_by_default = |hop: &usize| {
         route.legs[*hop].call.acts_as.is_none()
-            && !route.legs[hop - 1].service.service_type.row().impersonates
+            && !route.legs[hop - 1].service.service_type.row().impersonates_caller
     };
     let hop = (1..route.legs.len()).find(drops_by_default).filter(|_| verdict == ChainVerdict::AsService);
-    Vec::from_iter(hop.map(|hop| Cause { hop, fault: Fault::NotImpersonating }))
+    Vec::from_iter(hop.map(|hop| FailureCause { hop, fault: ChainFault::NotImpersonating }))
 }
 
-fn domain_assumptions(route: &Route) -> BTreeSet<ChainAssumption> {
+fn domain_assumptions(route: &CallRoute) -> BTreeSet<ChainAssumption> {
     let identities = route.legs.iter().flat_map(|leg| &leg.service.identities).chain([&route.client.user]);
     let domains: BTreeSet<String> = identities
         .filter_map(|identity| match identity {
-            Identity::Domain { domain, .. } => domain.as_deref().map(str::to_lowercase),
+            ProcessIdentity::Domain { domain, .. } => domain.as_deref().map(str::to_lowercase),
             _ => None,
         })
         .collect();

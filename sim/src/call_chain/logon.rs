@@ -1,46 +1,47 @@
 //! The state that travels along a chain: who is logged on at a service, and which credentials the service
 //! holds.
 
-use super::fault::MissingTicket;
+use super::fault::MissingTicketReason;
 use super::outcome::ChainVerdict;
-use super::route::Route;
-use crate::delegation::forwarded_tgt::Withheld;
+use super::route::CallRoute;
+use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::hop;
 use crate::delegation::ntlm::ANONYMOUS_LOGON;
 use crate::delegation::ticket::Ticket;
-use crate::model::call::{Identity, computer_account};
+use crate::model::call::{ProcessIdentity, computer_account};
 
 /// A logon session on a client or at a service.
 #[derive(Debug, Clone)]
 pub(super) struct Logon {
     pub(super) principal: Principal,
     pub(super) credential: Credential,
-    /// False if the client allows only identification (`delegation:D-52`).
+    /// Whether the service may impersonate the user. It may not if the client allows only identification
+    /// (`delegation:D-52`).
     pub(super) may_impersonate: bool,
 }
 
 /// The account of a logon session.
 #[derive(Debug, Clone)]
 pub(super) struct Principal {
-    /// The verdict if this account arrives at the end.
-    pub(super) verdict: ChainVerdict,
+    /// The verdict of the call chain if this account reaches its last service.
+    pub(super) verdict_on_arrival: ChainVerdict,
     pub(super) account: PrincipalAccount,
-    /// The name that other computers see.
+    /// The account name that other computers see.
     pub(super) name: String,
-    /// The name that services on the same computer see, if it differs.
+    /// The account name that services on the same computer see, if it differs.
     pub(super) local_name: Option<String>,
 }
 
-/// The authority that can authenticate a principal.
+/// The kind of account behind a logon session, which decides who can authenticate it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum PrincipalAccount {
-    /// The domain, under this `sAMAccountName`.
+    /// A domain account with this `sAMAccountName`.
     Domain(String),
-    /// The called service itself.
+    /// A SQL login, which the called SQL Server authenticates itself.
     SqlLogin,
-    /// Only the computer that has the account.
+    /// A local user, which only its own computer can authenticate.
     LocalUser,
-    /// None: LocalService has no credentials for the network.
+    /// The LocalService account, which has no credentials on the network.
     LocalService,
 }
 
@@ -48,31 +49,31 @@ pub(super) enum PrincipalAccount {
 #[derive(Debug, Clone)]
 pub(super) enum Credential {
     /// The password or key of the account, with the settings of the program that uses it.
-    Password(hop::Client),
-    /// A TGT that the caller sent along.
+    Password(hop::ClientSettings),
+    /// A ticket-granting ticket (TGT) that the caller forwarded.
     ForwardedTgt(Ticket),
     /// The caller's ticket for this service, and the reason why no TGT came with it.
-    ServiceTicket(Ticket, Option<Withheld>),
-    /// Nothing that a domain controller accepts.
-    Nothing(MissingTicket),
+    ServiceTicket(Ticket, Option<TgtWithheldReason>),
+    /// No credentials that a domain controller accepts, with the reason.
+    Unusable(MissingTicketReason),
 }
 
 impl Logon {
-    /// The session of a process that has its own credentials.
+    /// Creates the logon session of a process that has its own credentials.
     pub(super) fn with_password(principal: Principal) -> Logon {
         let account = match &principal.account {
             PrincipalAccount::Domain(account) => account.as_str(),
             _ => "",
         };
         Logon {
-            credential: Credential::Password(hop::Client::new(account)),
+            credential: Credential::Password(hop::ClientSettings::new(account)),
             principal,
             may_impersonate: true,
         }
     }
 
-    /// The session of the same principal at the next service.
-    pub(super) fn holding(&self, credential: Credential) -> Logon {
+    /// Creates the logon session of the same account at the next service, which holds `credential`.
+    pub(super) fn at_next_service(&self, credential: Credential) -> Logon {
         let may_impersonate = match &self.credential {
             Credential::Password(client) => client.level >= hop::ImpersonationLevel::Impersonate,
             _ => true,
@@ -86,29 +87,35 @@ impl Logon {
 }
 
 impl Principal {
-    /// The principal of a process on `computer`.
-    pub(super) fn of(route: &Route, identity: &Identity, computer: &str, verdict: ChainVerdict) -> Principal {
-        let in_domain = |name: &str| (PrincipalAccount::Domain(name.to_owned()), route.qualified(name));
+    /// Creates the principal of a process that runs as `identity` on `computer`.
+    pub(super) fn from_identity(
+        route: &CallRoute,
+        identity: &ProcessIdentity,
+        computer: &str,
+        verdict: ChainVerdict,
+    ) -> Principal {
+        let in_domain =
+            |name: &str| (PrincipalAccount::Domain(name.to_owned()), route.qualified_account_name(name));
         let (account, name) = match identity {
-            Identity::Domain { name, domain: Some(domain) } => {
+            ProcessIdentity::Domain { name, domain: Some(domain) } => {
                 (PrincipalAccount::Domain(name.clone()), format!(r"{domain}\{name}"))
             }
-            Identity::Domain { name, domain: None } => in_domain(name),
-            Identity::NotStated(name) => (PrincipalAccount::Domain(name.clone()), name.clone()),
-            Identity::Computer { .. } => in_domain(&computer_account(computer)),
-            Identity::LocalService => (PrincipalAccount::LocalService, ANONYMOUS_LOGON.to_owned()),
-            Identity::Local(name) => (PrincipalAccount::LocalUser, name.clone()),
+            ProcessIdentity::Domain { name, domain: None } => in_domain(name),
+            ProcessIdentity::NotStated(name) => (PrincipalAccount::Domain(name.clone()), name.clone()),
+            ProcessIdentity::Computer { .. } => in_domain(&computer_account(computer)),
+            ProcessIdentity::LocalService => (PrincipalAccount::LocalService, ANONYMOUS_LOGON.to_owned()),
+            ProcessIdentity::Local(name) => (PrincipalAccount::LocalUser, name.clone()),
         };
         let local_name = match identity {
-            Identity::Computer { local_name } => local_name.clone(),
-            Identity::LocalService => Some(r"NT AUTHORITY\LOCAL SERVICE".to_owned()),
+            ProcessIdentity::Computer { local_name } => local_name.clone(),
+            ProcessIdentity::LocalService => Some(r"NT AUTHORITY\LOCAL SERVICE".to_owned()),
             _ => None,
         };
-        Principal { verdict, account, name, local_name }
+        Principal { verdict_on_arrival: verdict, account, name, local_name }
     }
 
     pub(super) fn sql_login(name: &str) -> Principal {
         let (verdict, account) = (ChainVerdict::AsStoredLogin, PrincipalAccount::SqlLogin);
-        Principal { verdict, account, name: name.to_owned(), local_name: None }
+        Principal { verdict_on_arrival: verdict, account, name: name.to_owned(), local_name: None }
     }
 }

@@ -1,9 +1,9 @@
 //! Chooses the error message that people see, from the table of service types.
 
-use super::fault::{Fault, NoKerberos, NtlmBar};
-use super::outcome::{ChainOutcome, ChainVerdict, HopProtocol};
-use super::route::Route;
-use crate::second_hop::placement::Placement;
+use super::fault::{ChainFault, NoKerberosReason, NtlmBlocker};
+use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
+use super::route::CallRoute;
+use crate::second_hop::placement::RolePlacement;
 
 /// The error for a share that does not exist under the name that was called (`chains:C-23`).
 const SHARE_NOT_FOUND: &str = "The network name cannot be found.";
@@ -12,35 +12,45 @@ const CREDSSP_WITHOUT_SPN: &str = "A computer policy does not allow the delegati
 /// The error of MIT Kerberos for an SPN that no account has (`chains:C-56`).
 const UNKNOWN_SPN: &str = "Server not found in Kerberos database";
 
-pub(super) fn of(route: &Route, placement: &Placement, outcome: &ChainOutcome) -> Option<String> {
+pub(super) fn error_message(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    outcome: &CallChainOutcome,
+) -> Option<String> {
     let (first, last) = (&outcome.causes.first()?.fault, &outcome.causes.last()?.fault);
-    let hop = outcome.ends_at.unwrap_or(route.legs.len() - 1);
+    let hop = outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1);
     let target = route.endpoint(hop, placement);
-    let messages = target.row().messages;
-    let has_no_spn =
-        matches!(first, Fault::NoKerberos(NoKerberos::SpnNotRegistered | NoKerberos::SpnDuplicate(_)));
+    let messages = target.type_info().refusal_messages;
+    let has_no_spn = matches!(
+        first,
+        ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered | NoKerberosReason::SpnDuplicate(_))
+    );
     let message = match (outcome.verdict, last) {
-        (ChainVerdict::Anonymous, _) => messages.anonymous,
+        (ChainVerdict::Anonymous, _) => messages.anonymous_logon,
         (ChainVerdict::AsService, _) => messages.no_permission,
-        (ChainVerdict::Refused, Fault::CalledByNodeName) => SHARE_NOT_FOUND,
-        (ChainVerdict::Refused, Fault::WrongKey { .. }) => messages.wrong_key,
+        (ChainVerdict::Refused, ChainFault::CalledByNodeName) => SHARE_NOT_FOUND,
+        (ChainVerdict::Refused, ChainFault::WrongKey { .. }) => messages.wrong_ticket_key,
         (ChainVerdict::Refused, _) if has_no_spn && outcome.hops[hop].protocol == HopProtocol::CredSsp => {
             CREDSSP_WITHOUT_SPN
         }
-        (ChainVerdict::Refused, Fault::NtlmBarred(NtlmBar::Caller)) if has_no_spn && hop == 0 => UNKNOWN_SPN,
-        (ChainVerdict::Refused, Fault::NtlmBarred(_)) => messages.no_ntlm,
-        (ChainVerdict::Refused, _) => messages.denied,
+        (ChainVerdict::Refused, ChainFault::NtlmBarred(NtlmBlocker::Caller)) if has_no_spn && hop == 0 => {
+            UNKNOWN_SPN
+        }
+        (ChainVerdict::Refused, ChainFault::NtlmBarred(_)) => messages.ntlm_refused,
+        (ChainVerdict::Refused, _) => messages.other_refusal,
         _ => return None,
     };
     let caller = hop.checked_sub(1).map(|before| route.legs[before].service.service_type.row());
     let reports = caller.filter(|row| outcome.verdict == ChainVerdict::Anonymous || !row.falls_back_to_ntlm);
     let report = reports.and_then(|row| {
-        row.reports.iter().find(|(to, _)| to.is_none_or(|to| to == target.service.service_type))
+        row.delegation_failure_messages
+            .iter()
+            .find(|(to, _)| to.is_none_or(|to| to == target.service.service_type))
     });
     let template = report.map_or_else(|| message.to_owned(), |(_, text)| text.replace("{message}", message));
     // A template has one placeholder at most, so a name that looks like one is never replaced.
     Some(match template.contains("{account}") {
         true => template.replace("{account}", outcome.arrives_as().unwrap_or_default()),
-        false => template.replace("{host}", &target.typed_host(&route.legs[hop].call)),
+        false => template.replace("{host}", &target.called_host(&route.legs[hop].call)),
     })
 }

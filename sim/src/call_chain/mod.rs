@@ -1,9 +1,9 @@
 //! Chains of calls: follows a user's credentials from a client through any number of services.
 //!
-//! [`answers`] is the entry point. It takes each [`Route`] of an estate, simulates it with [`follow`] for
-//! each placement of its roles, and searches for [`Fix`]es by changing the route and simulating it again. The
-//! exchanges themselves are those of [`crate::delegation`]. Nothing here makes a sentence, except for the
-//! error messages of other programs.
+//! [`evaluate_chains`] is the entry point. It simulates each [`CallRoute`] of an estate with
+//! [`simulate_chain`], in each placement of its roles. It searches for [`Fix`]es by changing the route and
+//! simulating it again. [`crate::delegation`] performs the Kerberos and NTLM exchanges. The only text that
+//! this module produces is the error messages of other programs.
 
 mod accounts;
 mod answer;
@@ -24,15 +24,17 @@ mod remedies;
 mod repair;
 mod route;
 
-pub use accounts::directory;
-pub use answer::{ChainAnswer, MAX_REPAIRED, MAX_SIMULATIONS, Query, answers};
+pub use accounts::directory_with_defaults;
+pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS, evaluate_chains};
 pub use assumption::ChainAssumption;
-pub use change::{AccountChange, CallChange, Change, ClientChange, ServiceChange};
+pub use change::{AccountChange, CallChange, ClientChange, RouteChange, ServiceChange};
 pub use endpoint::Endpoint;
-pub use failover::{ChainChange, worse_after, worse_after_change, worse_elsewhere};
-pub use fault::{Cause, Fault, MissingTicket, NoKerberos, NtlmBar, Uncertainty};
-pub use follow::follow;
-pub use outcome::{ChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
-pub use remedies::Approach;
+pub use failover::{
+    ChainRegression, regressions_after_change, regressions_after_failover, regressions_on_other_owners,
+};
+pub use fault::{ChainFault, FailureCause, MissingTicketReason, NoKerberosReason, NtlmBlocker, Uncertainty};
+pub use follow::simulate_chain;
+pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
+pub use remedies::FixApproach;
 pub use repair::Fix;
-pub use route::{Leg, Route, routes};
+pub use route::{CallRoute, RouteLeg, all_routes};

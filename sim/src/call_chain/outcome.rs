@@ -1,29 +1,29 @@
-//! The result of following one chain.
+//! The result of simulating one call chain.
 
 use super::assumption::ChainAssumption;
-use super::fault::Cause;
+use super::fault::FailureCause;
 use crate::delegation::hop::Mechanism;
 use crate::delegation::step::HopStep;
 
 /// The account that arrives at the end of a chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ChainVerdict {
-    /// The client's user.
+    /// The last service sees the client's user.
     AsUser,
-    /// The account or the computer of a service of the chain.
+    /// The last service sees the service account or computer account of an earlier service.
     AsService,
-    /// A login that is stored somewhere in the chain.
+    /// The last service sees a login that is stored somewhere in the chain.
     AsStoredLogin,
-    /// No source settles it, or a fact is missing.
+    /// The result is unknown, because no source covers the case or the estate lacks a fact.
     Unknown,
-    /// ANONYMOUS LOGON.
+    /// A service of the chain sees ANONYMOUS LOGON.
     Anonymous,
-    /// Nobody.
+    /// A call of the chain is refused.
     Refused,
 }
 
 impl ChainVerdict {
-    /// Its name in outputs.
+    /// Returns the verdict's name in outputs.
     pub fn name(self) -> &'static str {
         match self {
             ChainVerdict::AsUser => "as-user",
@@ -35,12 +35,12 @@ impl ChainVerdict {
         }
     }
 
-    /// Whether an authenticated account arrives.
-    pub fn works(self) -> bool {
+    /// Whether an authenticated account reaches the last service.
+    pub fn is_success(self) -> bool {
         self < ChainVerdict::Unknown
     }
 
-    /// Whether it is certain that no authenticated account arrives.
+    /// Whether it is certain that no authenticated account reaches the last service.
     pub fn is_broken(self) -> bool {
         self > ChainVerdict::Unknown
     }
@@ -53,12 +53,12 @@ pub enum HopProtocol {
     Kerberos,
     Ntlm,
     CredSsp,
-    /// A form or a SQL login, or a call that is never made.
+    /// The hop uses no Windows authentication: it uses a form or a SQL login, or is never reached.
     None,
 }
 
 impl HopProtocol {
-    /// Its name in outputs.
+    /// Returns the protocol's name in outputs.
     pub fn name(self) -> &'static str {
         match self {
             HopProtocol::Kerberos => "kerberos",
@@ -69,16 +69,16 @@ impl HopProtocol {
     }
 }
 
-/// The result of one call.
+/// The result of one call in a call chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HopOutcome {
-    /// The computer that calls.
+    /// The computer that makes the call.
     pub from_computer: String,
     /// The computer that is called; for a clustered service, the owner node.
     pub to_computer: String,
     /// The SPN that the caller asks for; `None` if the call needs none.
     pub spn: Option<String>,
-    /// The protocol that is used, or tried last.
+    /// The authentication protocol that the call used, or tried last.
     pub protocol: HopProtocol,
     /// Whether the call stays within one computer.
     pub is_local: bool,
@@ -86,35 +86,35 @@ pub struct HopOutcome {
     pub mechanism: Option<Mechanism>,
     /// The account or login that the service sees; `None` if nobody arrives, or if that is unknown.
     pub arrives_as: Option<String>,
-    /// The rules that decide the hop.
+    /// The ids of the rules that decide the hop.
     pub rules: Vec<&'static str>,
-    /// The exchanges, in order.
+    /// The Kerberos and NTLM exchanges of the call, in order.
     pub steps: Vec<HopStep>,
 }
 
-/// The result of a chain in one placement of its roles. Hops are counted from 0.
+/// The result of a call chain in one placement of its roles. Hops are counted from 0.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ChainOutcome {
-    /// The account that arrives at the end.
+pub struct CallChainOutcome {
+    /// The kind of account that reaches the last service, if any does.
     pub verdict: ChainVerdict,
-    /// One entry for each call.
+    /// The result of each call, in order.
     pub hops: Vec<HopOutcome>,
     /// The hop at which the chain fails or becomes unknown.
-    pub ends_at: Option<usize>,
-    /// The reasons why the user does not arrive, the first to repair first. Empty if the chain works as the
-    /// estate states.
-    pub causes: Vec<Cause>,
-    /// The error message that people see. If a service's account arrives, it appears only if that has no
-    /// permission.
+    pub stopped_at_hop: Option<usize>,
+    /// The reasons why the user's identity does not reach the last service, in the order in which to repair
+    /// them. Empty if the chain works as the estate intends.
+    pub causes: Vec<FailureCause>,
+    /// The error message that users see. If a service's account reaches the end, they see it only if that
+    /// account lacks permission.
     pub message: Option<String>,
-    /// The defaults that decide the result.
+    /// The assumed defaults that decide the result.
     pub assumptions: Vec<ChainAssumption>,
 }
 
-impl ChainOutcome {
-    /// The first hop at which nobody or ANONYMOUS LOGON arrives.
+impl CallChainOutcome {
+    /// Returns the first hop that is refused or ends in an anonymous logon.
     pub fn failing_hop(&self) -> Option<usize> {
-        self.ends_at.filter(|_| self.verdict.is_broken())
+        self.stopped_at_hop.filter(|_| self.verdict.is_broken())
     }
 
     /// The first hop to repair in a broken chain.
@@ -132,14 +132,14 @@ impl ChainOutcome {
         self.hops.iter().any(|hop| hop.mechanism == Some(Mechanism::ForwardedTgt))
     }
 
-    /// Whether the verdict and the protocol of each hop are the same.
-    pub fn behaves_like(&self, other: &ChainOutcome) -> bool {
+    /// Whether two outcomes have the same verdict and the same protocol at each hop.
+    pub fn behaves_like(&self, other: &CallChainOutcome) -> bool {
         self.verdict == other.verdict
             && self.hops.iter().map(|hop| hop.protocol).eq(other.hops.iter().map(|hop| hop.protocol))
     }
 
-    /// Whether the two differ at most in the nodes on which they happen.
-    pub(super) fn is_same_result(&self, other: &ChainOutcome) -> bool {
+    /// Whether two outcomes differ at most in the nodes that run the services.
+    pub(super) fn is_same_result(&self, other: &CallChainOutcome) -> bool {
         let same_arrival = |(one, other): (&HopOutcome, &HopOutcome)| {
             one.arrives_as == other.arrives_as && one.is_local == other.is_local
         };

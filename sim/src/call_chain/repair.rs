@@ -6,86 +6,91 @@
 
 use std::collections::BTreeMap;
 
-use super::change::{CallChange, Change};
-use super::follow::follow;
-use super::outcome::ChainOutcome;
-use super::remedies::{Approach, Remedy, remedies};
-use super::route::Route;
-use crate::delegation::mode::Mode;
-use crate::second_hop::placement::Placement;
+use super::change::{CallChange, RouteChange};
+use super::follow::simulate_chain;
+use super::outcome::CallChainOutcome;
+use super::remedies::{CandidateRemedy, FixApproach, propose_remedies};
+use super::route::CallRoute;
+use crate::delegation::mode::KdcMode;
+use crate::second_hop::placement::RolePlacement;
 
-/// Changes that make a chain work.
+/// A set of changes that makes a call chain work, verified by simulation.
 #[derive(Debug, Clone)]
 pub struct Fix {
-    /// The least safe principle among its changes.
-    pub approach: Approach,
+    /// The least safe strategy among the fix's changes.
+    pub approach: FixApproach,
     /// The changes, in the order in which to make them.
-    pub changes: Vec<Change>,
-    /// The route after the changes.
-    pub route: Route,
+    pub changes: Vec<RouteChange>,
+    /// The call chain with the changes applied.
+    pub route: CallRoute,
     /// The simulated result after the changes.
-    pub outcome: ChainOutcome,
-    /// The paths of other chains that work now, and would not after the changes.
-    pub breaks: Vec<Vec<String>>,
+    pub outcome: CallChainOutcome,
+    /// The other call chains that work now but would fail after the changes, each as the names on its path.
+    pub broken_chains: Vec<Vec<String>>,
 }
 
 /// A chain of the estate that works, with the placement in which it does.
-pub(super) type WorkingChain<'a> = (&'a Route, &'a Placement);
+pub(super) type WorkingChain<'a> = (&'a CallRoute, &'a RolePlacement);
 
-/// The fixes for a route, the safest first. Each works in all `placements`; its outcome is that of the first.
-pub(super) fn fixes(
-    route: &Route,
-    placements: &[&Placement],
+/// Finds the fixes for a call chain, safest first. Each works in all `placements`, and reports its outcome in
+/// the first.
+pub(super) fn find_fixes(
+    route: &CallRoute,
+    placements: &[&RolePlacement],
     working: &[WorkingChain<'_>],
-    mode: Mode,
+    mode: KdcMode,
 ) -> Vec<Fix> {
-    let wants_user = follow(route, placements[0], mode).verdict.works();
-    let mut search = Search { placements, mode, wants_user, offered: BTreeMap::new() };
-    let mut drafts = Vec::from_iter(search.complete(Draft::new(route), None));
-    for (approach, draft) in std::mem::take(&mut search.offered) {
-        drafts.extend(search.complete(draft, Some(approach)));
+    let wants_user = simulate_chain(route, placements[0], mode).verdict.is_success();
+    let mut search =
+        FixSearch { placements, mode, requires_user_identity: wants_user, alternatives: BTreeMap::new() };
+    let mut drafts = Vec::from_iter(search.complete_draft(DraftFix::new(route), None));
+    for (approach, draft) in std::mem::take(&mut search.alternatives) {
+        drafts.extend(search.complete_draft(draft, Some(approach)));
     }
     let mut all: Vec<Fix> = Vec::new();
     for draft in drafts {
-        let Draft { remedies, changes, route } = search.pruned(route, draft);
+        let DraftFix { remedies, changes, route } = search.remove_redundant_remedies(route, draft);
         if !all.iter().any(|known| known.changes.iter().all(|change| changes.contains(change))) {
-            let approach = remedies.iter().map(|remedy| remedy.approach).max().unwrap_or(Approach::Repair);
-            let (outcome, breaks) = (follow(&route, placements[0], mode), broken_by(&changes, working, mode));
-            all.push(Fix { approach, changes, route, outcome, breaks });
+            let approach =
+                remedies.iter().map(|remedy| remedy.approach).max().unwrap_or(FixApproach::CorrectSettings);
+            let (outcome, breaks) =
+                (simulate_chain(&route, placements[0], mode), chains_broken_by(&changes, working, mode));
+            all.push(Fix { approach, changes, route, outcome, broken_chains: breaks });
         }
     }
     let renames =
-        |fix: &Fix| fix.changes.iter().any(|change| renames_for_users(route, placements[0], change));
+        |fix: &Fix| fix.changes.iter().any(|change| changes_users_host_name(route, placements[0], change));
     all.sort_by_key(|fix| {
-        (fix.approach.weakens_security(), !fix.breaks.is_empty(), renames(fix), fix.approach)
+        (fix.approach.weakens_security(), !fix.broken_chains.is_empty(), renames(fix), fix.approach)
     });
     all
 }
 
-/// Whether users must give up the host name that they type. An IP address is no name, and never gets a ticket.
-fn renames_for_users(route: &Route, placement: &Placement, change: &Change) -> bool {
+/// Whether a change makes users connect to another host name. Replacing an IP address does not count, because
+/// an address never gets a ticket.
+fn changes_users_host_name(route: &CallRoute, placement: &RolePlacement, change: &RouteChange) -> bool {
     let call = &route.legs[0].call;
-    matches!(change, Change::Call(position, CallChange::UseHost(_)) if *position == call.position)
-        && route.endpoint(0, placement).spn(call).is_some()
+    matches!(change, RouteChange::Call(position, CallChange::UseHost(_)) if *position == call.position)
+        && route.endpoint(0, placement).requested_spn(call).is_some()
 }
 
-/// A fix under construction.
+/// A partial fix: the remedies applied so far, and the resulting call chain.
 #[derive(Clone)]
-struct Draft {
-    remedies: Vec<Remedy>,
+struct DraftFix {
+    remedies: Vec<CandidateRemedy>,
     /// The changes of all remedies, each once.
-    changes: Vec<Change>,
-    route: Route,
+    changes: Vec<RouteChange>,
+    route: CallRoute,
 }
 
-impl Draft {
-    fn new(route: &Route) -> Draft {
-        Draft { remedies: Vec::new(), changes: Vec::new(), route: route.clone() }
+impl DraftFix {
+    fn new(route: &CallRoute) -> DraftFix {
+        DraftFix { remedies: Vec::new(), changes: Vec::new(), route: route.clone() }
     }
 
-    /// Applies the changes that were not made yet. `None` if there are none or one reverses an earlier
-    /// change, because the search then runs in a circle.
-    fn with(mut self, remedy: &Remedy) -> Option<Draft> {
+    /// Applies the new changes of a remedy. Returns `None` if there are none or one undoes an earlier change,
+    /// because the search would then loop.
+    fn with_remedy(mut self, remedy: &CandidateRemedy) -> Option<DraftFix> {
         let before = self.changes.len();
         for change in &remedy.changes {
             if self.changes.iter().any(|earlier| change.reverses(earlier)) {
@@ -101,59 +106,60 @@ impl Draft {
     }
 }
 
-struct Search<'a> {
-    placements: &'a [&'a Placement],
-    mode: Mode,
-    /// Whether the chain works already, and the goal is that the user arrives instead of a service.
-    wants_user: bool,
-    /// For each approach that the first fix passed over, the draft that takes it at the earliest step.
-    offered: BTreeMap<Approach, Draft>,
+struct FixSearch<'a> {
+    placements: &'a [&'a RolePlacement],
+    mode: KdcMode,
+    /// Whether the chain already works under a service's account, so that the goal is to pass on the user's
+    /// identity.
+    requires_user_identity: bool,
+    /// For each strategy that the first fix skipped, the draft that applies it at the earliest step.
+    alternatives: BTreeMap<FixApproach, DraftFix>,
 }
 
-impl Search<'_> {
-    fn is_goal(&self, outcome: &ChainOutcome) -> bool {
-        if self.wants_user { outcome.causes.is_empty() } else { outcome.verdict.works() }
+impl FixSearch<'_> {
+    fn meets_goal(&self, outcome: &CallChainOutcome) -> bool {
+        if self.requires_user_identity { outcome.causes.is_empty() } else { outcome.verdict.is_success() }
     }
 
-    /// Adds remedies until the route works everywhere, choosing `preferred` where it is offered. Each step
-    /// adds a change that was not made before, and a route has only so many, so this ends.
-    fn complete(&mut self, mut draft: Draft, preferred: Option<Approach>) -> Option<Draft> {
+    /// Adds remedies until the chain works in every placement, choosing `preferred` where possible. It
+    /// terminates because each step adds a new change, and a chain has finitely many.
+    fn complete_draft(&mut self, mut draft: DraftFix, preferred: Option<FixApproach>) -> Option<DraftFix> {
         loop {
-            let outcome = |placement: &&Placement| follow(&draft.route, placement, self.mode);
+            let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.mode);
             let mut outcomes = self.placements.iter().map(|placement| (*placement, outcome(placement)));
-            let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !self.is_goal(outcome)) else {
+            let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !self.meets_goal(outcome)) else {
                 return Some(draft);
             };
-            let mut remedies = remedies(&draft.route, placement, &outcome);
-            // A fix gives up the user or weakens security only if that is its declared approach.
-            let is_fallback = |approach: Approach| approach >= Approach::ServiceAccount;
+            let mut remedies = propose_remedies(&draft.route, placement, &outcome);
+            // A fix drops the user's identity or weakens security only if that is its declared strategy.
+            let is_fallback = |approach: FixApproach| approach >= FixApproach::ServiceAccount;
             let chosen = remedies.iter().position(|remedy| Some(remedy.approach) == preferred);
             let chosen = chosen.or_else(|| remedies.iter().position(|remedy| !is_fallback(remedy.approach)));
             let chosen = chosen.map(|at| remedies.remove(at));
             for other in remedies.iter().filter(|_| preferred.is_none()) {
-                if !self.offered.contains_key(&other.approach) {
-                    let alternative = draft.clone().with(other);
-                    self.offered.extend(alternative.map(|alternative| (other.approach, alternative)));
+                if !self.alternatives.contains_key(&other.approach) {
+                    let alternative = draft.clone().with_remedy(other);
+                    self.alternatives.extend(alternative.map(|alternative| (other.approach, alternative)));
                 }
             }
-            draft = draft.with(&chosen?)?;
+            draft = draft.with_remedy(&chosen?)?;
         }
     }
 
-    /// Takes out each remedy without which the result is the same. The changes of one remedy stay together,
-    /// because some serve callers that are not on this route.
-    fn pruned(&self, original: &Route, mut draft: Draft) -> Draft {
+    /// Removes each remedy that does not affect the result. The changes of one remedy stay together, because
+    /// some serve callers that are not on this route.
+    fn remove_redundant_remedies(&self, original: &CallRoute, mut draft: DraftFix) -> DraftFix {
         loop {
-            let outcome = |placement: &&Placement| follow(&draft.route, placement, self.mode);
-            let wanted: Vec<ChainOutcome> = self.placements.iter().map(outcome).collect();
+            let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.mode);
+            let wanted: Vec<CallChainOutcome> = self.placements.iter().map(outcome).collect();
             let without = |skipped: usize| {
                 let mut kept = draft.remedies.iter().enumerate().filter(|(at, _)| *at != skipped);
-                kept.try_fold(Draft::new(original), |shorter, (_, remedy)| shorter.with(remedy))
+                kept.try_fold(DraftFix::new(original), |shorter, (_, remedy)| shorter.with_remedy(remedy))
             };
-            let is_as_good = |shorter: &Draft| {
+            let is_as_good = |shorter: &DraftFix| {
                 self.placements.iter().zip(&wanted).all(|(placement, wanted)| {
-                    let outcome = follow(&shorter.route, placement, self.mode);
-                    self.is_goal(&outcome)
+                    let outcome = simulate_chain(&shorter.route, placement, self.mode);
+                    self.meets_goal(&outcome)
                         && outcome.behaves_like(wanted)
                         && (wanted.uses_forwarded_tgt() || !outcome.uses_forwarded_tgt())
                 })
@@ -168,12 +174,16 @@ impl Search<'_> {
     }
 }
 
-fn broken_by(changes: &[Change], working: &[WorkingChain<'_>], mode: Mode) -> Vec<Vec<String>> {
+fn chains_broken_by(
+    changes: &[RouteChange],
+    working: &[WorkingChain<'_>],
+    mode: KdcMode,
+) -> Vec<Vec<String>> {
     let breaks = |(route, placement): &&WorkingChain<'_>| {
         changes.iter().any(|change| change.affects(route)) && {
             let mut changed = (*route).clone();
             changes.iter().for_each(|change| change.apply(&mut changed));
-            !follow(&changed, placement, mode).verdict.works()
+            !simulate_chain(&changed, placement, mode).verdict.is_success()
         }
     };
     let mut paths: Vec<Vec<String>> =

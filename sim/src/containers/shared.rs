@@ -8,7 +8,8 @@ use std::sync::Arc;
 
 use crate::model::ids::Id;
 
-/// Items per chunk; a write copies one chunk. The last chunk is padded with copies of the last item.
+/// The number of items in a chunk, which is the unit that a write copies. The last chunk is padded with
+/// copies of the last item.
 const CHUNK_LEN: usize = 8;
 
 /// A copy-on-write vector indexed by an id. Clones share each chunk until one of them writes to it.
@@ -34,12 +35,12 @@ impl<I: Id, T> Shared<I, T> {
         self.len * size_of::<T>()
     }
 
-    /// Every id, ascending.
+    /// Iterates over the ids of all items, in ascending order.
     pub fn ids(&self) -> impl DoubleEndedIterator<Item = I> + use<I, T> {
         (0..self.len).map(I::from_index)
     }
 
-    /// Every item, in id order.
+    /// Iterates over all items, in id order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         self.chunks.iter().enumerate().flat_map(|(number, chunk)| self.chunk_items(number, chunk))
     }
@@ -49,7 +50,7 @@ impl<I: Id, T> Shared<I, T> {
         &chunk[..(self.len - number * CHUNK_LEN).min(CHUNK_LEN)]
     }
 
-    /// Ids and items, in id order.
+    /// Iterates over the ids with their items, in id order.
     pub fn pairs(&self) -> impl Iterator<Item = (I, &T)> {
         self.ids().zip(self.iter())
     }
@@ -90,7 +91,7 @@ impl<I, T> Clone for Shared<I, T> {
         Shared { chunks: self.chunks.clone(), len: self.len, index: self.index }
     }
 
-    /// Skips the chunks that are already shared.
+    /// Copies `other` into `self`, skipping the chunks that they already share.
     fn clone_from(&mut self, other: &Self) {
         self.len = other.len;
         self.chunks.truncate(other.chunks.len());

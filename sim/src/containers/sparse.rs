@@ -11,35 +11,35 @@ impl<I: Clone, T: Clone> Clone for Sparse<I, T> {
         Sparse(self.0.clone())
     }
 
-    /// Reuses the existing allocation.
+    /// Copies `other` into `self`, reusing the existing allocation.
     fn clone_from(&mut self, other: &Self) {
         self.0.clone_from(&other.0);
     }
 }
 
 impl<I: Id, T> Sparse<I, T> {
-    fn search(&self, id: I) -> Result<usize, usize> {
+    fn binary_search(&self, id: I) -> Result<usize, usize> {
         self.0.binary_search_by_key(&id, |(known, _)| *known)
     }
 
     /// Returns the value for `id`, if any.
     pub fn get(&self, id: I) -> Option<&T> {
-        self.search(id).ok().map(|position| &self.0[position].1)
+        self.binary_search(id).ok().map(|position| &self.0[position].1)
     }
 
     /// Returns a mutable reference to the value for `id`, if any.
     pub fn get_mut(&mut self, id: I) -> Option<&mut T> {
-        self.search(id).ok().map(|position| &mut self.0[position].1)
+        self.binary_search(id).ok().map(|position| &mut self.0[position].1)
     }
 
     /// Whether the map has a value for `id`.
     pub fn has(&self, id: I) -> bool {
-        self.search(id).is_ok()
+        self.binary_search(id).is_ok()
     }
 
     /// Inserts or replaces the value for `id`.
     pub fn set(&mut self, id: I, value: T) {
-        match self.search(id) {
+        match self.binary_search(id) {
             Ok(position) => self.0[position].1 = value,
             Err(position) => self.0.insert(position, (id, value)),
         }
@@ -50,7 +50,7 @@ impl<I: Id, T> Sparse<I, T> {
     where
         T: Default,
     {
-        let position = self.search(id).unwrap_or_else(|position| {
+        let position = self.binary_search(id).unwrap_or_else(|position| {
             self.0.insert(position, (id, T::default()));
             position
         });
@@ -59,7 +59,7 @@ impl<I: Id, T> Sparse<I, T> {
 
     /// Removes and returns the value for `id`.
     pub fn take(&mut self, id: I) -> Option<T> {
-        self.search(id).ok().map(|position| self.0.remove(position).1)
+        self.binary_search(id).ok().map(|position| self.0.remove(position).1)
     }
 
     /// Keeps only the entries for which `keeps` returns `true`.
@@ -72,7 +72,7 @@ impl<I: Id, T> Sparse<I, T> {
         self.0.iter().map(|(id, _)| *id)
     }
 
-    /// The values, in id order.
+    /// Iterates over the values, in id order.
     pub fn values(&self) -> impl Iterator<Item = &T> {
         self.0.iter().map(|(_, value)| value)
     }

@@ -5,32 +5,33 @@ use crate::model::group_set::AffinityRule;
 use crate::model::ids::*;
 use crate::world::{GroupState, StartStage, World};
 
-/// The nodes that anti-affinity rules out for a group, because a conflicting group is there.
-pub fn separated(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
-    let classes = match estate.groups[group].anti_affinity_class_names.is_empty() {
+/// Returns the nodes that anti-affinity rules out for a group, because a conflicting group is there.
+pub fn anti_affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
+    let by_class = match estate.groups[group].anti_affinity_class_names.is_empty() {
         true => NodeSet::EMPTY,
         false => {
             let others = estate.groups.ids().filter(|other| *other != group);
-            let kept_apart = others.filter(|other| share_a_class(estate, group, *other));
+            let kept_apart = others.filter(|other| share_anti_affinity_class(estate, group, *other));
             kept_apart.fold(NodeSet::EMPTY, |nodes, other| {
                 nodes.union(current_and_target_nodes(estate, world, other))
             })
         }
     };
-    rules_with_other_groups(estate, group, true).fold(classes, |nodes, (rule, other)| {
+    rules_with_other_groups(estate, group, true).fold(by_class, |nodes, (rule, other)| {
         nodes.union(widen_to_sites(estate, rule, current_and_target_nodes(estate, world, other)))
     })
 }
 
-/// The nodes that affinity rules out for a group, because a group that it must stay with is elsewhere.
-pub fn parted(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
+/// Returns the nodes that affinity rules out for a group, because a group that it must stay with is
+/// elsewhere.
+pub fn affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     rules_with_other_groups(estate, group, false).fold(NodeSet::EMPTY, |nodes, (rule, other)| {
-        let far = |host: NodeId| {
+        let nodes_apart_from = |host: NodeId| {
             estate.cluster.all_nodes().difference(widen_to_sites(estate, rule, [host].into_iter().collect()))
         };
         current_and_target_nodes(estate, world, other)
             .iter()
-            .fold(nodes, |nodes, host| nodes.union(far(host)))
+            .fold(nodes, |nodes, host| nodes.union(nodes_apart_from(host)))
     })
 }
 
@@ -41,42 +42,49 @@ fn rules_with_other_groups(
     group: GroupId,
     separates: bool,
 ) -> impl Iterator<Item = (&AffinityRule, GroupId)> {
-    let about =
+    let applies =
         move |rule: &&AffinityRule| rule.kind.separates() == separates && rule.groups.contains(&group);
-    estate.affinity_rules.iter().filter(about).flat_map(move |rule| {
+    estate.affinity_rules.iter().filter(applies).flat_map(move |rule| {
         rule.groups.iter().filter(move |other| **other != group).map(move |other| (rule, *other))
     })
 }
 
-fn share_a_class(estate: &Estate, a: GroupId, b: GroupId) -> bool {
+fn share_anti_affinity_class(estate: &Estate, a: GroupId, b: GroupId) -> bool {
     let classes = &estate.groups[b].anti_affinity_class_names;
     estate.groups[a].anti_affinity_class_names.iter().any(|class| classes.contains(class))
 }
 
-/// Widens `nodes` to their whole sites if the rule is about fault domains. A node without a site counts as
-/// its own site.
+/// Widens `nodes` to their whole sites if the affinity rule is about fault domains. A node without a site
+/// counts as its own site.
 fn widen_to_sites(estate: &Estate, rule: &AffinityRule, nodes: NodeSet) -> NodeSet {
     if !rule.kind.is_about_fault_domains() {
         return nodes;
     }
     let site = |node: NodeId| estate.cluster.nodes[node].site.as_ref();
-    let shares_a_site = |node: &NodeId| {
-        nodes
-            .iter()
-            .any(|widen_to_sites| site(widen_to_sites).is_some() && site(widen_to_sites) == site(*node))
-    };
+    let shares_a_site =
+        |node: &NodeId| nodes.iter().any(|given| site(given).is_some() && site(given) == site(*node));
     estate.cluster.nodes.ids().filter(shares_a_site).collect::<NodeSet>().union(nodes)
 }
 
-/// The node that runs a group, and the node that it is moving to.
+/// Returns the node that runs a group, and the node that it is moving to.
 fn current_and_target_nodes(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     let state = &world.groups[group];
-    let runs = world.group_state(estate, group) != GroupState::Offline || about_to_run(world, group);
+    let runs = world.group_state(estate, group) != GroupState::Offline || is_about_to_start(world, group);
     runs.then_some(state.owner).into_iter().chain(state.moving.map(|moving| moving.to)).collect()
 }
 
-/// Whether a group has been placed on a node and only waits for its turn to come online.
-fn about_to_run(world: &World, group: GroupId) -> bool {
+/// Returns whether a group has been placed on a node and only waits for its turn to come online.
+fn is_about_to_start(world: &World, group: GroupId) -> bool {
     world.groups[group].arriving
         || world.waiting.get(group).is_some_and(|wait| wait.stage >= StartStage::Sets)
 }
+
+/// Former name of [`anti_affinity_conflicts`].
+#[deprecated(note = "renamed: `anti_affinity_conflicts`")]
+#[doc(hidden)]
+pub use self::anti_affinity_conflicts as separated;
+
+/// Former name of [`affinity_conflicts`].
+#[deprecated(note = "renamed: `affinity_conflicts`")]
+#[doc(hidden)]
+pub use self::affinity_conflicts as parted;

@@ -11,10 +11,10 @@ use crate::model::ssis::{FolderStore, SqlTarget, TopLevelFolder};
 use crate::model::storage::{StoreKind, Volume};
 use crate::world::{Machine, ResourceState, RunningService, World};
 
-/// The outcome of the connection to the service.
+/// The outcome of a client's attempt to connect to the SSIS service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Connect {
-    /// The service answers.
+    /// The SSIS service accepts the connection.
     Ok,
     /// The node's DCOM permissions do not let this client in (`ssis:S-20`).
     DeniedDcom,
@@ -23,7 +23,7 @@ pub enum Connect {
 }
 
 impl Connect {
-    /// Its name in outputs and expectations.
+    /// Returns the name of the connection outcome in output and in scenario expectations.
     pub fn name(self) -> &'static str {
         match self {
             Connect::Ok => "ok",
@@ -48,12 +48,12 @@ pub enum RequestVerdict {
 }
 
 impl RequestVerdict {
-    /// Whether the request is known to fail.
+    /// Returns whether the client's request is known to fail.
     pub fn is_refusal(self) -> bool {
         !matches!(self, RequestVerdict::Allowed | RequestVerdict::Unknown)
     }
 
-    /// Every verdict but [`RequestVerdict::Unknown`].
+    /// Every result of a client's request except [`RequestVerdict::Unknown`].
     pub const ALL: [RequestVerdict; 7] = [
         RequestVerdict::Allowed,
         RequestVerdict::DeniedDoubleHop,
@@ -64,7 +64,7 @@ impl RequestVerdict {
         RequestVerdict::MissingPackage,
     ];
 
-    /// Its name in outputs and expectations.
+    /// Returns the name of the request's result in output and in scenario expectations.
     pub fn name(self) -> &'static str {
         match self {
             RequestVerdict::Allowed => "allowed",
@@ -78,8 +78,8 @@ impl RequestVerdict {
         }
     }
 
-    /// Its name in sentences for people.
-    pub fn spoken(self) -> &'static str {
+    /// Returns the wording of the request's result in sentences for people.
+    pub fn human_readable(self) -> &'static str {
         match self {
             RequestVerdict::Allowed => "allowed",
             RequestVerdict::DeniedDoubleHop => "denied (double hop)",
@@ -91,77 +91,93 @@ impl RequestVerdict {
             RequestVerdict::Unknown => "unknown",
         }
     }
+
+    /// Former name of [`Self::human_readable`].
+    #[deprecated(note = "renamed: `human_readable`")]
+    #[doc(hidden)]
+    pub fn spoken(self) -> &'static str {
+        self.human_readable()
+    }
 }
 
-/// The result of a client's request, with its explanation.
+/// The result of a client's request to the SSIS service, with its explanation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answer {
     /// The client that made the request.
     pub client: ClientId,
-    /// The request that was made.
+    /// The request that the client made to the SSIS service.
     pub request: Request,
-    /// The node whose service answered.
+    /// The node that the client's server name resolved to, if it responded.
     pub node: Option<NodeId>,
-    /// The result of connecting to the service.
+    /// The result of connecting to the SSIS service.
     pub connect: Connect,
-    /// The result of the request.
+    /// Whether the client's request was allowed, or the kind of its failure.
     pub verdict: RequestVerdict,
     /// The package store that the request reached, if any.
     pub store: Option<StoreId>,
-    /// The `ServerName` or `StorePath` of the loaded configuration.
+    /// The `ServerName` or `StorePath` of the package store, as written in the configuration that the SSIS
+    /// service loaded.
     pub location: Option<String>,
     /// Whether SQL Server sees an anonymous logon instead of the user.
     pub anonymous: bool,
     /// Whether the node's DCOM permissions are not stated, so that access is assumed.
     pub dcom_not_stated: bool,
-    /// An explanation for users.
+    /// The cause of the request's result, as a phrase for users.
     pub detail: &'static str,
-    /// The ids of the rules behind the result.
+    /// The ids of the documented rules behind the request's result.
     pub rules: &'static [&'static str],
-    /// A package that the request has stored.
+    /// The package store and the package, if the request has saved one.
     pub saved: Option<(StoreId, PackageId)>,
 }
 
 impl Answer {
-    /// The verdict and its cause, for people. The cause already names the kind of a denial.
-    pub fn spoken(&self) -> String {
+    /// Describes the result of a client's request and its cause for people. The cause already names the kind
+    /// of a denial.
+    pub fn human_readable(&self) -> String {
         let verdict = match self.verdict {
             RequestVerdict::DeniedDoubleHop
             | RequestVerdict::DeniedDcom
             | RequestVerdict::DeniedPermission => "denied",
-            other => other.spoken(),
+            other => other.human_readable(),
         };
         format!("{verdict}, because {}", self.detail)
     }
+
+    /// Former name of [`Self::human_readable`].
+    #[deprecated(note = "renamed: `human_readable`")]
+    #[doc(hidden)]
+    pub fn spoken(&self) -> String {
+        self.human_readable()
+    }
 }
 
-/// An explanation for users, and the ids of the rules behind it.
+/// The cause of a request's result as a phrase for users, and the ids of the documented rules behind it.
 type Explanation = (&'static str, &'static [&'static str]);
 
-/// A running SQL Server instance that a request has reached.
+/// A running SQL Server instance that a client's request has reached.
 struct ReachedInstance {
     store: StoreId,
     node: NodeId,
-    /// Whether the SSIS service and the instance are one (virtual) server.
+    /// Whether the SSIS service and the SQL Server instance count as one (virtual) server.
     same_server: bool,
 }
 
 /// The package store that a request is directed to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RequestedStore {
-    /// The store that the service's loaded configuration names.
+    /// The package store that the SSIS service's loaded configuration names.
     AsConfigured,
-    /// This instance, as if the configuration named it.
+    /// The msdb database of this SQL Server instance, as if the SSIS configuration named it.
     Instance(SqlTarget),
-    /// This folder, as if the configuration named it.
+    /// This package folder, as if the SSIS configuration named it.
     Folder(StoreId),
 }
 
-/// The state of one request while it is evaluated.
+/// The state of one client request to the SSIS service while it is evaluated.
 struct RequestEvaluation<'a> {
     estate: &'a Estate,
     world: &'a World,
-    requested: RequestedStore,
+    requested_store: RequestedStore,
     answer: Answer,
 }
 
@@ -170,13 +186,14 @@ pub fn ask(estate: &Estate, world: &World, client: ClientId, request: Request) -
     ask_for(estate, world, client, request, RequestedStore::AsConfigured)
 }
 
-/// Like [`ask`], but can direct the request to a given store regardless of the configuration.
+/// Evaluates a client's request like [`ask`], but can direct it to a given package store regardless of the
+/// SSIS configuration.
 pub fn ask_for(
     estate: &Estate,
     world: &World,
     client: ClientId,
     request: Request,
-    meant: RequestedStore,
+    requested: RequestedStore,
 ) -> Answer {
     let answer = Answer {
         client,
@@ -192,11 +209,11 @@ pub fn ask_for(
         rules: &["ssis:M-5"],
         saved: None,
     };
-    RequestEvaluation { estate, world, requested: meant, answer }.connect()
+    RequestEvaluation { estate, world, requested_store: requested, answer }.evaluate_request()
 }
 
 impl RequestEvaluation<'_> {
-    fn end(
+    fn finish_with_verdict(
         mut self,
         verdict: RequestVerdict,
         detail: &'static str,
@@ -208,11 +225,16 @@ impl RequestEvaluation<'_> {
         self.answer
     }
 
-    /// Checks the name, the service and DCOM access.
-    fn connect(mut self) -> Answer {
+    /// Evaluates a client's request: checks the server name, the SSIS service and DCOM access, and then the
+    /// package store.
+    fn evaluate_request(mut self) -> Answer {
         let client = &self.estate.clients[self.answer.client];
         if client.node.is_some_and(|client_node| self.world.nodes[client_node].machine != Machine::On) {
-            return self.end(RequestVerdict::Unavailable, "the client computer is not running", &[]);
+            return self.finish_with_verdict(
+                RequestVerdict::Unavailable,
+                "the client computer is not running",
+                &[],
+            );
         }
         let node = match client.connects_to.as_ref().map(|name| name.target) {
             Some(NameTarget::Node(node)) if self.world.nodes[node].machine == Machine::On => node,
@@ -222,8 +244,10 @@ impl RequestEvaluation<'_> {
             _ => return self.answer,
         };
         self.answer.node = Some(node);
-        let Some((service, running)) = ssis_for(self.estate, self.world, self.answer.client, node) else {
-            return self.end(
+        let Some((service, running)) =
+            ssis_service_for_client(self.estate, self.world, self.answer.client, node)
+        else {
+            return self.finish_with_verdict(
                 RequestVerdict::Unavailable,
                 "the server answers, but no SSIS service runs on that node",
                 &["ssis:M-5"],
@@ -235,7 +259,7 @@ impl RequestEvaluation<'_> {
                 Access::NotStated => self.answer.dcom_not_stated = true,
                 Access::Denied => {
                     self.answer.connect = Connect::DeniedDcom;
-                    return self.end(
+                    return self.finish_with_verdict(
                         RequestVerdict::DeniedDcom,
                         "the user has no DCOM access to SSIS on this node (Access is denied)",
                         &["ssis:S-20", "seed:036"],
@@ -244,49 +268,50 @@ impl RequestEvaluation<'_> {
             }
         }
         self.answer.connect = Connect::Ok;
-        let is_unknown = running.loaded.is_some_and(|loaded| ssis::is_unlisted(self.estate, loaded))
-            || running.by.is_some_and(|by| ssis::gap(self.estate, self.world, by).is_some());
-        if is_unknown && self.requested == RequestedStore::AsConfigured {
-            return self.end(
+        let is_unknown = running.loaded.is_some_and(|loaded| ssis::is_content_unknown(self.estate, loaded))
+            || running.by.is_some_and(|by| ssis::missing_information(self.estate, self.world, by).is_some());
+        if is_unknown && self.requested_store == RequestedStore::AsConfigured {
+            return self.finish_with_verdict(
                 RequestVerdict::Unknown,
                 "the estate does not show the configuration that SSIS reads",
                 &[],
             );
         }
         match self.answer.request.store {
-            StoreName::Msdb => self.msdb(node, service, running),
-            StoreName::FileSystem => self.file_system(node, running),
+            StoreName::Msdb => self.evaluate_msdb_request(node, service, running),
+            StoreName::FileSystem => self.evaluate_file_system_request(node, running),
         }
     }
 
-    fn folders(&self, running: RunningService) -> &[TopLevelFolder] {
+    fn configured_folders(&self, running: RunningService) -> &[TopLevelFolder] {
         running.loaded.map_or(&[], |loaded| &self.estate.configuration(loaded.content).folders)
     }
 
-    /// The SQL Server instances that the loaded configuration names.
-    fn instances(&self, node: NodeId, running: RunningService) -> Vec<(String, SqlTarget)> {
+    /// Returns the SQL Server instances that the loaded SSIS configuration names, each with its `ServerName`.
+    fn configured_instances(&self, node: NodeId, running: RunningService) -> Vec<(String, SqlTarget)> {
         let named = |folder: &TopLevelFolder| {
             let target = ssis::sql_target(self.estate, &folder.store, running.by, node)?;
             let FolderStore::SqlServer { server_name, .. } = &folder.store else { return None };
             Some((server_name.clone(), target))
         };
-        self.folders(running).iter().filter_map(named).collect()
+        self.configured_folders(running).iter().filter_map(named).collect()
     }
 
-    fn msdb(mut self, node: NodeId, service: ServiceId, running: RunningService) -> Answer {
-        let meant = match self.requested {
+    fn evaluate_msdb_request(mut self, node: NodeId, service: ServiceId, running: RunningService) -> Answer {
+        let requested_target = match self.requested_store {
             RequestedStore::Instance(target) => Some(target),
             _ => None,
         };
-        let named = self.instances(node, running);
-        let listed: Vec<_> = named.iter().map(|(_, target)| (*target, target.store())).collect();
-        let intended = meant.or_else(|| self.folder_opened(&listed, self.intended_sql(service, running.by)));
-        let right = named.iter().find(|(_, target)| Some(*target) == intended);
-        let (server_name, target) = match (right.or(named.first()), meant) {
-            (_, Some(meant)) => (right.map(|(name, _)| name.clone()), meant),
+        let configured = self.configured_instances(node, running);
+        let listed: Vec<_> = configured.iter().map(|(_, target)| (*target, target.store())).collect();
+        let intended = requested_target
+            .or_else(|| self.choose_folder_to_open(&listed, self.intended_sql_instance(service, running.by)));
+        let matching = configured.iter().find(|(_, target)| Some(*target) == intended);
+        let (server_name, target) = match (matching.or(configured.first()), requested_target) {
+            (_, Some(requested_target)) => (matching.map(|(name, _)| name.clone()), requested_target),
             (Some((name, target)), None) => (Some(name.clone()), *target),
             (None, None) => {
-                return self.end(
+                return self.finish_with_verdict(
                     RequestVerdict::Unavailable,
                     "the loaded configuration lists no SQL Server folder",
                     &["ssis:S-15"],
@@ -295,16 +320,18 @@ impl RequestEvaluation<'_> {
         };
         self.answer.location = server_name;
         let ReachedInstance { store, node: sql_node, same_server } =
-            match self.reach(target, service, running) {
+            match self.resolve_running_instance(target, service, running) {
                 Ok(reached) => reached,
-                Err((detail, rules)) => return self.end(RequestVerdict::Unavailable, detail, rules),
+                Err((detail, rules)) => {
+                    return self.finish_with_verdict(RequestVerdict::Unavailable, detail, rules);
+                }
             };
         self.answer.store = Some(store);
         let client_node = self.estate.clients[self.answer.client].node;
         let is_separate_computer = client_node != Some(node) && client_node != Some(sql_node);
         if !same_server && is_separate_computer {
             self.answer.anonymous = true;
-            return self.end(
+            return self.finish_with_verdict(
                 RequestVerdict::DeniedDoubleHop,
                 "SSIS cannot pass the user's credentials to SQL Server on another server (double hop)",
                 &["seed:039", "seed:040", "seed:041", "ssis:S-21"],
@@ -320,11 +347,11 @@ impl RequestEvaluation<'_> {
                 &["seed:041", "ssis:S-21"],
             ),
         };
-        self.packages(store, intended.is_some_and(|right| right != target), allowed_because)
+        self.finish_in_store(store, intended.is_some_and(|intended| intended != target), allowed_because)
     }
 
     /// Resolves a `ServerName` to a running instance, or explains why it is unavailable.
-    fn reach(
+    fn resolve_running_instance(
         &self,
         target: SqlTarget,
         service: ServiceId,
@@ -358,23 +385,23 @@ impl RequestEvaluation<'_> {
         }
     }
 
-    /// The instance that a service is meant to use. A service outside the cluster inherits a resource's
-    /// intended instance only if it is that resource's service.
-    fn intended_sql(&self, service: ServiceId, by: Option<ResourceId>) -> Option<SqlTarget> {
+    /// Returns the SQL Server instance that an SSIS service is meant to use. A service outside the cluster
+    /// inherits a resource's intended instance only if it is that resource's service.
+    fn intended_sql_instance(&self, service: ServiceId, by: Option<ResourceId>) -> Option<SqlTarget> {
         let node = self.estate.services[service].node;
-        let is_its = |resource| {
+        let controls_service = |resource| {
             by.map_or(self.estate.service_of(resource, node) == Some(service), |by| by == resource)
         };
         self.estate
             .intended
             .iter()
-            .find(|one| is_its(one.resource))
-            .map_or(self.estate.stand_alone_sql, |one| one.sql)
+            .find(|intended_config| controls_service(intended_config.resource))
+            .map_or(self.estate.stand_alone_sql, |intended_config| intended_config.sql)
     }
 
-    /// The folder that the user opens: the intended one, unless it lacks the package and another listed
-    /// folder has it.
-    fn folder_opened<T: Copy + PartialEq>(
+    /// Returns the package folder that the user opens: the intended one, unless it lacks the package and
+    /// another listed folder has it.
+    fn choose_folder_to_open<T: Copy + PartialEq>(
         &self,
         listed: &[(T, Option<StoreId>)],
         intended: Option<T>,
@@ -393,9 +420,9 @@ impl RequestEvaluation<'_> {
             .or(intended)
     }
 
-    fn file_system(mut self, node: NodeId, running: RunningService) -> Answer {
-        let places: Vec<(String, Option<StoreId>)> = self
-            .folders(running)
+    fn evaluate_file_system_request(mut self, node: NodeId, running: RunningService) -> Answer {
+        let folders: Vec<(String, Option<StoreId>)> = self
+            .configured_folders(running)
             .iter()
             .filter_map(|folder| match &folder.store {
                 FolderStore::FileSystem { store_path, folder } => {
@@ -404,42 +431,48 @@ impl RequestEvaluation<'_> {
                 FolderStore::SqlServer { .. } => None,
             })
             .collect();
-        let listed: Vec<_> = places.iter().filter_map(|(_, store)| Some(((*store)?, *store))).collect();
-        let intended = match self.requested {
+        let listed: Vec<_> = folders.iter().filter_map(|(_, store)| Some(((*store)?, *store))).collect();
+        let intended = match self.requested_store {
             RequestedStore::Folder(store) => Some(store),
-            _ => self.folder_opened(
+            _ => self.choose_folder_to_open(
                 &listed,
-                running.by.and_then(|resource| self.estate.intended(resource)?.store),
+                running.by.and_then(|resource| self.estate.intended_config(resource)?.store),
             ),
         };
-        let right = places.iter().find(|(_, store)| store.is_some() && *store == intended);
-        let meant = match self.requested {
-            RequestedStore::Folder(store) if right.is_none() => {
-                Some((path_of(self.estate, store), Some(store)))
+        let matching = folders.iter().find(|(_, store)| store.is_some() && *store == intended);
+        let requested_folder = match self.requested_store {
+            RequestedStore::Folder(store) if matching.is_none() => {
+                Some((folder_path(self.estate, store), Some(store)))
             }
             _ => None,
         };
-        let Some((store_path, place)) = meant.or_else(|| right.or(places.first()).cloned()) else {
-            return self.end(
+        let Some((store_path, resolved)) = requested_folder.or_else(|| matching.or(folders.first()).cloned())
+        else {
+            return self.finish_with_verdict(
                 RequestVerdict::Unavailable,
                 "the loaded configuration lists no file system folder",
                 &["ssis:S-16"],
             );
         };
         self.answer.location = Some(store_path);
-        let Some(store) = place else {
-            return self.end(
+        let Some(store) = resolved else {
+            return self.finish_with_verdict(
                 RequestVerdict::Unavailable,
                 "StorePath in the loaded configuration is not a folder",
                 &["ssis:S-16"],
             );
         };
+        self.access_folder(node, store, intended.is_some_and(|intended| intended != store))
+    }
+
+    /// Checks that the SSIS service on `node` can reach a package folder, and that the user may use it.
+    fn access_folder(mut self, node: NodeId, store: StoreId, is_wrong_store: bool) -> Answer {
         self.answer.store = Some(store);
         let StoreKind::Folder { volume, exists, ref rights, .. } = self.estate.stores[store].kind else {
             unreachable!("lowering makes a folder store of every store path");
         };
         if !exists || !self.world.reaches(self.estate, node, volume) {
-            return self.end(
+            return self.finish_with_verdict(
                 RequestVerdict::Unavailable,
                 "that node cannot reach the folder in StorePath",
                 &["ssis:S-13", "ssis:S-16"],
@@ -447,67 +480,66 @@ impl RequestEvaluation<'_> {
         }
         if volume == Volume::Share && self.estate.clients[self.answer.client].node != Some(node) {
             self.answer.anonymous = true;
-            return self.end(
+            return self.finish_with_verdict(
                 RequestVerdict::DeniedDoubleHop,
                 "SSIS cannot pass the user's credentials to the package folder on another computer (double hop)",
                 &["seed:038", "ssis:S-21"],
             );
         }
         if rights[self.answer.client.index()]
-            .is_some_and(|rights| !permits(rights, self.answer.request.action))
+            .is_some_and(|rights| !rights_permit(rights, self.answer.request.action))
         {
-            return self.end(
+            return self.finish_with_verdict(
                 RequestVerdict::DeniedPermission,
                 "the user lacks the required permission on the folder",
                 &["ssis:S-14", "seed:069"],
             );
         }
-        let wrong = intended.is_some_and(|right| right != store);
-        self.packages(
+        self.finish_in_store(
             store,
-            wrong,
+            is_wrong_store,
             ("SSIS can reach the folder, and the user has permission", &["ssis:S-14", "ssis:S-16"]),
         )
     }
 
-    /// Completes a request that has reached a store, which may be the wrong one.
-    fn packages(mut self, store: StoreId, wrong: bool, allowed: Explanation) -> Answer {
+    /// Completes a client's request that has reached a package store, which may be the wrong one.
+    fn finish_in_store(mut self, store: StoreId, is_wrong_store: bool, allowed: Explanation) -> Answer {
         let package = self.answer.request.package;
         if self.answer.request.action == RequestAction::Save {
             self.answer.saved = package.map(|package| (store, package));
         } else if package.is_some_and(|package| !self.world.packages.contains(&(store, package))) {
-            let detail = match wrong {
+            let detail = match is_wrong_store {
                 true => "SSIS uses the wrong package store, and the package is not in it",
                 false => "the package is not in the package store",
             };
-            return self.end(RequestVerdict::MissingPackage, detail, &["ssis:S-16"]);
+            return self.finish_with_verdict(RequestVerdict::MissingPackage, detail, &["ssis:S-16"]);
         }
-        match wrong {
+        match is_wrong_store {
             true => {
                 let rules: &'static [&'static str] = match self.answer.request.store {
                     StoreName::Msdb => &["ssis:S-15"],
                     StoreName::FileSystem => &["ssis:S-16"],
                 };
-                self.end(
+                self.finish_with_verdict(
                     RequestVerdict::WrongStore,
                     "the loaded configuration points to another store than the intended one",
                     rules,
                 )
             }
-            false => self.end(RequestVerdict::Allowed, allowed.0, allowed.1),
+            false => self.finish_with_verdict(RequestVerdict::Allowed, allowed.0, allowed.1),
         }
     }
 }
 
-/// The SSIS service that a client reaches on a node, preferring the one in the role whose network name the
-/// client connects to.
-pub(crate) fn ssis_for(
+/// Returns the SSIS service that a client reaches on a node, preferring the one in the role whose network
+/// name the client connects to.
+pub(crate) fn ssis_service_for_client(
     estate: &Estate,
     world: &World,
     client: ClientId,
     node: NodeId,
 ) -> Option<(ServiceId, RunningService)> {
-    let of_role = || {
+    let in_named_role = || {
         let NameTarget::NetworkName(name) = estate.clients[client].connects_to.as_ref()?.target else {
             return None;
         };
@@ -516,10 +548,10 @@ pub(crate) fn ssis_for(
             running.by.is_some_and(|by| estate.resources[by].group == role)
         })
     };
-    of_role().or_else(|| ssis_on(estate, world, node))
+    in_named_role().or_else(|| ssis_on(estate, world, node))
 }
 
-/// The SSIS service that runs on a node. If several do, the one of the estate's release is preferred.
+/// Returns the SSIS service that runs on a node. If several do, the one of the estate's release is preferred.
 pub fn ssis_on(estate: &Estate, world: &World, node: NodeId) -> Option<(ServiceId, RunningService)> {
     find_ssis_service(estate, world, node, &|_| true)
 }
@@ -528,9 +560,9 @@ fn find_ssis_service(
     estate: &Estate,
     world: &World,
     node: NodeId,
-    is_meant: &dyn Fn(&RunningService) -> bool,
+    is_wanted: &dyn Fn(&RunningService) -> bool,
 ) -> Option<(ServiceId, RunningService)> {
-    let of_release = |service: &ServiceId| match (&estate.services[*service].kind, estate.sql_server) {
+    let is_other_release = |service: &ServiceId| match (&estate.services[*service].kind, estate.sql_server) {
         (ServiceKind::Ssis(version), Some(wanted)) => version.literals().number != wanted.literals().number,
         _ => true,
     };
@@ -539,21 +571,21 @@ fn find_ssis_service(
         .filter(|service| estate.is_ssis(*service))
         .filter_map(|service| world.services[service].map(|running| (service, running)))
         .filter(|(_, running)| {
-            is_meant(running)
+            is_wanted(running)
                 && !running.hung
                 && running.by.is_none_or(|by| world.resources[by].state == ResourceState::Online)
         })
-        .min_by_key(|(service, _)| of_release(service))
+        .min_by_key(|(service, _)| is_other_release(service))
 }
 
-fn path_of(estate: &Estate, store: StoreId) -> String {
+fn folder_path(estate: &Estate, store: StoreId) -> String {
     match &estate.stores[store].kind {
         StoreKind::Folder { path, .. } => path.clone(),
         StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) => String::new(),
     }
 }
 
-fn permits(rights: Rights, action: RequestAction) -> bool {
+fn rights_permit(rights: Rights, action: RequestAction) -> bool {
     match action {
         RequestAction::List => rights.list_folders,
         RequestAction::Load => rights.list_folders && rights.read,

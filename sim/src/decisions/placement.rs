@@ -1,6 +1,6 @@
 //! Chooses the next owner node of a group (`wsfc:W-PLC-01` to `W-PLC-12`). The caller makes any random pick.
 
-use crate::decisions::affinity::{parted, separated};
+use crate::decisions::affinity::{affinity_conflicts, anti_affinity_conflicts};
 use crate::decisions::availability::owners;
 use crate::decisions::eligibility::Eligibility;
 pub use crate::decisions::eligibility::{Exclusion, possible_owners, possible_owners_now};
@@ -14,19 +14,20 @@ use crate::world::{MoveCause, World};
 /// The candidates for a group's next owner, best first.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Placement {
-    /// Eligible nodes in the order in which they would be taken.
+    /// The nodes that may own the group, in the order in which the cluster would choose them.
     pub candidates: Vec<NodeId>,
-    /// How many of the leading candidates are equally good and chosen at random; 0 or 1 when none are.
+    /// The number of leading candidate nodes that are equally good, so that one is picked at random; 0 or 1
+    /// if there is no random pick.
     pub draw: usize,
     /// Whether enforced anti-affinity has ruled out every eligible node (`wsfc:W-PLC-10`).
     pub blocked: bool,
-    /// The ids of the rules that determined the order.
+    /// The ids of the documented rules that determined the order of the candidate nodes.
     pub rules: &'static [&'static str],
 }
 
 /// Sorts `nodes` like Windows' `NodeList`: preferred owners in their order, then all others by NodeID
 /// (`wsfc:W-PLC-01`).
-fn node_list(preferred: &[NodeId], nodes: NodeSet) -> Vec<NodeId> {
+fn sort_by_preference(preferred: &[NodeId], nodes: NodeSet) -> Vec<NodeId> {
     let mut list = Vec::with_capacity(nodes.len() as usize);
     list.extend(preferred.iter().filter(|node| nodes.contains(**node)));
     let others = list.iter().fold(nodes, |others, node| others.difference(NodeSet::of(*node)));
@@ -34,14 +35,14 @@ fn node_list(preferred: &[NodeId], nodes: NodeSet) -> Vec<NodeId> {
     list
 }
 
-/// The nodes that may take a group now (`wsfc:W-PLC-02`).
+/// Returns the nodes that may take a group now (`wsfc:W-PLC-02`).
 pub fn eligible(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     Eligibility::new(estate, world, group).nodes()
 }
 
-/// Whether enforced anti-affinity forbids a group to come online on a node (`wsfc:W-PLC-10`).
+/// Returns whether enforced anti-affinity forbids a group to come online on a node (`wsfc:W-PLC-10`).
 pub fn forbidden(estate: &Estate, world: &World, group: GroupId, node: NodeId) -> bool {
-    estate.cluster.enforced_anti_affinity && separated(estate, world, group).contains(node)
+    estate.cluster.enforced_anti_affinity && anti_affinity_conflicts(estate, world, group).contains(node)
 }
 
 /// Ranks the candidates for a group's next owner. The current owner is excluded, unless the cluster has just
@@ -53,10 +54,10 @@ pub fn choose(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) 
     }
     let among = eligible.union(NodeSet::of(world.groups[group].owner));
     let mut candidate_order = candidate_order(estate, world, group, (eligible, among), cause);
-    candidate_order.order.retain(|node| eligible.contains(*node));
+    candidate_order.nodes.retain(|node| eligible.contains(*node));
     match estate.groups[group].core {
         true => Placement {
-            candidates: candidate_order.order,
+            candidates: candidate_order.nodes,
             draw: 0,
             blocked: false,
             rules: candidate_order.rules,
@@ -66,7 +67,7 @@ pub fn choose(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) 
 }
 
 /// Returns the reason why no other node can take a group that is to move.
-pub(crate) fn why_no_node(estate: &Estate, world: &World, group: GroupId) -> Reason {
+pub(crate) fn reason_for_no_target(estate: &Estate, world: &World, group: GroupId) -> Reason {
     let mut others = world.view.intersection(possible_owners(estate, group));
     others.remove(world.groups[group].owner);
     if choose(estate, world, group, MoveCause::Operator).blocked {
@@ -80,11 +81,11 @@ pub(crate) fn why_no_node(estate: &Estate, world: &World, group: GroupId) -> Rea
 
 /// The order in which the cluster considers nodes for a group, whether or not they are eligible.
 struct CandidateOrder {
-    order: Vec<NodeId>,
-    /// Whether ties are broken at random.
-    random: bool,
+    nodes: Vec<NodeId>,
+    /// Whether the cluster picks at random among equally good nodes.
+    breaks_ties_randomly: bool,
     rules: &'static [&'static str],
-    cold: bool,
+    is_cold_start: bool,
 }
 
 /// Orders the nodes in `among`, which includes the current owner, according to the cause of the move.
@@ -97,14 +98,19 @@ fn candidate_order(
 ) -> CandidateOrder {
     let owner = world.groups[group].owner;
     if estate.groups[group].core {
-        let mut order = next_node_ids(estate, owner);
+        let mut order = nodes_after_owner(estate, owner);
         if estate.assumptions.is(Assumption::CoreGroupNext, "previous-node-id") {
             order.reverse();
         }
-        return CandidateOrder { order, random: false, rules: &["wsfc:W-Q-25"], cold: false };
+        return CandidateOrder {
+            nodes: order,
+            breaks_ties_randomly: false,
+            rules: &["wsfc:W-Q-25"],
+            is_cold_start: false,
+        };
     }
-    let preferred = owners::preferred(estate, world, group);
-    let list = node_list(&preferred, among);
+    let preferred = owners::current_preferred_owners(estate, world, group);
+    let list = sort_by_preference(&preferred, among);
     let nobody_preferred = !preferred.iter().any(|node| eligible.contains(*node));
     let (rotates, random, rules): (bool, bool, &'static [&'static str]) = match cause {
         MoveCause::Operator | MoveCause::Drain | MoveCause::Failback => {
@@ -122,54 +128,65 @@ fn candidate_order(
     if rotates {
         order.rotate_left(start);
     }
-    CandidateOrder { order, random, rules, cold: cause == MoveCause::ColdStart }
+    CandidateOrder {
+        nodes: order,
+        breaks_ties_randomly: random,
+        rules,
+        is_cold_start: cause == MoveCause::ColdStart,
+    }
 }
 
-/// The reasons to rank an eligible node lower.
+/// The reasons to rank an eligible node lower as the next owner of a group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Drawbacks {
-    /// The node owns a group with anti-affinity to this one (`wsfc:W-PLC-09`, `W-PLC-11`).
+    /// Whether the node owns a group that has anti-affinity with the group being placed (`wsfc:W-PLC-09`,
+    /// `W-PLC-11`).
     pub apart: bool,
-    /// A group with affinity to this one is on another node (`wsfc:W-PLC-11`).
+    /// Whether a group that has affinity with the group being placed is on another node (`wsfc:W-PLC-11`).
     pub parted: bool,
-    /// The node is outside the site that has priority for this move (`wsfc:W-PLC-12`).
+    /// Whether the node is outside the site that has priority for the group's move (`wsfc:W-PLC-12`).
     pub site: bool,
 }
 
 impl Drawbacks {
-    /// A sort key in which affinity outranks sites. Lower is better.
-    fn weight(self) -> (bool, bool) {
+    /// Returns a key for ranking candidate nodes, in which an affinity conflict outweighs the wrong site.
+    /// Lower is better.
+    fn sort_key(self) -> (bool, bool) {
         (self.apart || self.parted, self.site)
     }
 }
 
-/// The nodes that have each kind of [`Drawbacks`].
+/// The nodes that rank lower as a group's next owner, by the kind of their [`Drawbacks`].
 struct LessSuitableNodes {
-    apart: NodeSet,
-    parted: NodeSet,
-    elsewhere: NodeSet,
+    anti_affinity_conflicts: NodeSet,
+    affinity_conflicts: NodeSet,
+    outside_site: NodeSet,
 }
 
 impl LessSuitableNodes {
-    fn of(estate: &Estate, world: &World, group: GroupId, cold: bool) -> LessSuitableNodes {
-        let first = if cold { preferred_site(estate, group) } else { owner_site(estate, world, group) };
-        let elsewhere = |node: &NodeId| estate.cluster.nodes[*node].site.as_deref() != first;
+    fn for_group(estate: &Estate, world: &World, group: GroupId, cold: bool) -> LessSuitableNodes {
+        let favored_site =
+            if cold { preferred_site(estate, group) } else { owner_site(estate, world, group) };
+        let elsewhere = |node: &NodeId| estate.cluster.nodes[*node].site.as_deref() != favored_site;
         LessSuitableNodes {
-            apart: separated(estate, world, group),
-            parted: parted(estate, world, group),
-            elsewhere: first.into_iter().flat_map(|_| estate.cluster.nodes.ids().filter(elsewhere)).collect(),
+            anti_affinity_conflicts: anti_affinity_conflicts(estate, world, group),
+            affinity_conflicts: affinity_conflicts(estate, world, group),
+            outside_site: favored_site
+                .into_iter()
+                .flat_map(|_| estate.cluster.nodes.ids().filter(elsewhere))
+                .collect(),
         }
     }
 
-    fn any(&self) -> bool {
-        !self.apart.union(self.parted).union(self.elsewhere).is_empty()
+    fn has_any_node(&self) -> bool {
+        !self.anti_affinity_conflicts.union(self.affinity_conflicts).union(self.outside_site).is_empty()
     }
 
-    fn drawbacks(&self, node: NodeId) -> Drawbacks {
+    fn drawbacks_of_node(&self, node: NodeId) -> Drawbacks {
         Drawbacks {
-            apart: self.apart.contains(node),
-            parted: self.parted.contains(node),
-            site: self.elsewhere.contains(node),
+            apart: self.anti_affinity_conflicts.contains(node),
+            parted: self.affinity_conflicts.contains(node),
+            site: self.outside_site.contains(node),
         }
     }
 }
@@ -182,25 +199,31 @@ fn rank_candidates(
     group: GroupId,
     candidate_order: CandidateOrder,
 ) -> Placement {
-    let less_suitable = LessSuitableNodes::of(estate, world, group, candidate_order.cold);
-    let weight = |node: &NodeId| less_suitable.drawbacks(*node).weight();
-    let any = !candidate_order.order.is_empty();
-    let mut candidates = candidate_order.order;
+    let less_suitable = LessSuitableNodes::for_group(estate, world, group, candidate_order.is_cold_start);
+    let sort_key = |node: &NodeId| less_suitable.drawbacks_of_node(*node).sort_key();
+    let had_candidates = !candidate_order.nodes.is_empty();
+    let mut candidates = candidate_order.nodes;
     if estate.cluster.enforced_anti_affinity {
-        candidates.retain(|node| !less_suitable.apart.contains(*node));
+        candidates.retain(|node| !less_suitable.anti_affinity_conflicts.contains(*node));
     }
-    if less_suitable.any() {
-        candidates.sort_by_key(weight);
+    if less_suitable.has_any_node() {
+        candidates.sort_by_key(sort_key);
     }
-    let equals = || candidates.iter().take_while(|node| weight(node) == weight(&candidates[0])).count();
-    let draw = if candidate_order.random { equals() } else { 0 };
-    Placement { blocked: any && candidates.is_empty(), candidates, draw, rules: candidate_order.rules }
+    let count_equally_good =
+        || candidates.iter().take_while(|node| sort_key(node) == sort_key(&candidates[0])).count();
+    let draw = if candidate_order.breaks_ties_randomly { count_equally_good() } else { 0 };
+    Placement {
+        blocked: had_candidates && candidates.is_empty(),
+        candidates,
+        draw,
+        rules: candidate_order.rules,
+    }
 }
 
-/// A placement decision, with the evaluation of every node.
+/// The ranking of a group's next owners, with the evaluation of every node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Explained {
-    /// The result of [`choose`].
+pub struct ExplainedPlacement {
+    /// The ranked candidates for the group's next owner, as returned by [`choose`].
     pub placement: Placement,
     /// Every node with its evaluation, in the order in which the cluster considers them.
     pub nodes: Vec<(NodeId, NodeEvaluation)>,
@@ -211,37 +234,38 @@ pub struct Explained {
 pub enum NodeEvaluation {
     /// The node may own the group.
     Candidate {
-        /// The number of better candidates.
+        /// The number of nodes that are better candidates to own the group.
         rank: usize,
-        /// The reasons for a lower rank, if any.
+        /// The reasons, if any, why the node ranks lower as the group's next owner.
         drawbacks: Drawbacks,
     },
-    /// The node is the current owner.
+    /// The node is the group's current owner.
     Owner,
-    /// The node is not eligible.
+    /// The node may not own the group, for this reason.
     Excluded(Exclusion),
     /// Enforced anti-affinity rules the node out (`wsfc:W-PLC-10`).
     Forbidden,
 }
 
-/// Like [`choose`], but also returns the evaluation of every node.
-pub fn explain(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) -> Explained {
+/// Ranks the candidates for a group's next owner like [`choose`], and also returns the evaluation of every
+/// node.
+pub fn explain(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) -> ExplainedPlacement {
     let placement = choose(estate, world, group, cause);
     let eligibility = Eligibility::new(estate, world, group);
     let owner = world.groups[group].owner;
-    let CandidateOrder { mut order, cold, .. } =
+    let CandidateOrder { nodes: mut order, is_cold_start: cold, .. } =
         candidate_order(estate, world, group, (eligibility.nodes(), estate.cluster.all_nodes()), cause);
     order.extend((!order.contains(&owner)).then_some(owner));
-    let less_suitable = LessSuitableNodes::of(estate, world, group, cold);
-    let standing = |node: NodeId| match placement.candidates.iter().position(|known| *known == node) {
-        Some(rank) => NodeEvaluation::Candidate { rank, drawbacks: less_suitable.drawbacks(node) },
+    let less_suitable = LessSuitableNodes::for_group(estate, world, group, cold);
+    let evaluate = |node: NodeId| match placement.candidates.iter().position(|candidate| *candidate == node) {
+        Some(rank) => NodeEvaluation::Candidate { rank, drawbacks: less_suitable.drawbacks_of_node(node) },
         None if node == owner && cause != MoveCause::ColdStart => NodeEvaluation::Owner,
         None => {
             eligibility.exclusion(group, node).map_or(NodeEvaluation::Forbidden, NodeEvaluation::Excluded)
         }
     };
-    let nodes = order.into_iter().map(|node| (node, standing(node))).collect();
-    Explained { placement, nodes }
+    let nodes = order.into_iter().map(|node| (node, evaluate(node))).collect();
+    ExplainedPlacement { placement, nodes }
 }
 
 fn owner_site<'a>(estate: &'a Estate, world: &World, group: GroupId) -> Option<&'a str> {
@@ -257,35 +281,37 @@ fn uses_random_placement(estate: &Estate) -> bool {
     !(switch_exists && estate.cluster.disable_preferred_owner_randomization)
 }
 
-/// The other nodes in ascending NodeID order, starting after `owner` and wrapping around.
-fn next_node_ids(estate: &Estate, owner: NodeId) -> Vec<NodeId> {
+/// Returns the other nodes in ascending NodeID order, starting after `owner` and wrapping around.
+fn nodes_after_owner(estate: &Estate, owner: NodeId) -> Vec<NodeId> {
     let after = estate.cluster.nodes.ids().filter(|node| *node > owner);
     let before = estate.cluster.nodes.ids().filter(|node| *node < owner);
     after.chain(before).collect()
 }
 
-/// Where a group comes online when the cluster forms (`wsfc:W-START-07`).
+/// The node on which a group comes online when the cluster forms (`wsfc:W-START-07`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ColdPlacement {
-    /// On this node.
+    /// The group comes online on this node.
     At(NodeId),
-    /// On this node, if it is up in time.
+    /// The group waits for this node, and comes online there if it is up in time.
     WaitFor(NodeId),
-    /// On any eligible node.
+    /// The group comes online on any eligible node.
     Anywhere,
 }
 
 /// Chooses a group's node when the cluster forms: its DefaultOwner, else its first preferred owner, else any
 /// node.
-pub fn cold(estate: &Estate, world: &World, group: GroupId) -> ColdPlacement {
+pub fn choose_at_cold_start(estate: &Estate, world: &World, group: GroupId) -> ColdPlacement {
     let first_preferred = estate.groups[group].preferred_owners.first().copied();
-    let named =
+    let wanted_node =
         owners::primary_node(estate, world, group).or(world.groups[group].default_owner).or(first_preferred);
     let possible = possible_owners_now(estate, world, group);
-    match named.filter(|node| possible.contains(*node)) {
+    match wanted_node.filter(|node| possible.contains(*node)) {
         Some(node) if !world.view.contains(node) => ColdPlacement::WaitFor(node),
         Some(node)
-            if eligible(estate, world, group).difference(separated(estate, world, group)).contains(node) =>
+            if eligible(estate, world, group)
+                .difference(anti_affinity_conflicts(estate, world, group))
+                .contains(node) =>
         {
             ColdPlacement::At(node)
         }
@@ -297,3 +323,13 @@ pub fn cold(estate: &Estate, world: &World, group: GroupId) -> ColdPlacement {
 #[deprecated(note = "renamed: `NodeEvaluation`")]
 #[doc(hidden)]
 pub use self::NodeEvaluation as Standing;
+
+/// Former name of [`ExplainedPlacement`].
+#[deprecated(note = "renamed: `ExplainedPlacement`")]
+#[doc(hidden)]
+pub use self::ExplainedPlacement as Explained;
+
+/// Former name of [`choose_at_cold_start`].
+#[deprecated(note = "renamed: `choose_at_cold_start`")]
+#[doc(hidden)]
+pub use self::choose_at_cold_start as cold;

@@ -1,7 +1,7 @@
 //! Computes when a resource's health checks run and what they detect (`wsfc:W-HP-01`, `W-HP-04`).
 //!
 //! LooksAlive, IsAlive, `sp_server_diagnostics` results and disk reservation renewals are all timed from when
-//! the resource came online. A check that detects nothing is not queued as an event: [`next_finding`]
+//! the resource came online. A check that detects nothing is not queued as an event: [`next_detection_time`]
 //! computes the first one that will, assuming nothing changes. [`Polls::Every`] simulates every check
 //! instead, and must give the same result.
 
@@ -14,8 +14,8 @@ pub use crate::world::diagnostics::{PollResults, Polls};
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 
-/// Whether a resource gets health checks: it is Online on a running member, and not in maintenance mode 2 or
-/// 3.
+/// Returns whether a resource gets health checks: it is Online on a running member, and not in maintenance
+/// mode 2 or 3.
 fn is_polled(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
     state.state == ResourceState::Online
@@ -23,7 +23,7 @@ fn is_polled(estate: &Estate, world: &World, resource: ResourceId) -> bool {
         && world.is_alive(world.owner_of(estate, resource))
 }
 
-/// The first time after `after` in the series `phase + n * interval`.
+/// Returns the first time after `after` in the periodic series `phase + n * interval`.
 fn next_tick_after(phase: SimTime, interval: Millis, after: SimTime) -> SimTime {
     phase + interval.times(after.since(phase).0 / interval.0 + 1)
 }
@@ -32,20 +32,21 @@ fn is_poll_time(phase: SimTime, interval: Millis, at: SimTime) -> bool {
     at > phase && at.since(phase).0.is_multiple_of(interval.0)
 }
 
-/// The health check intervals of a resource: LooksAlive, unless its type detects failures by itself, and
-/// IsAlive.
-fn intervals(estate: &Estate, resource: ResourceId) -> impl Iterator<Item = Millis> {
+/// Returns the health check intervals of a resource: LooksAlive, unless its type detects failures by itself,
+/// and IsAlive.
+fn health_check_intervals(estate: &Estate, resource: ResourceId) -> impl Iterator<Item = Millis> {
     let info = &estate.resources[resource];
     info.looks_alive_poll_interval.into_iter().chain([info.is_alive_poll_interval])
 }
 
-/// The period after which all health checks of a resource repeat (their least common multiple); `None` on
-/// overflow.
+/// Returns the period after which all health checks of a resource repeat (their least common multiple);
+/// `None` on overflow.
 pub(crate) fn poll_period(estate: &Estate, resource: ResourceId) -> Option<Millis> {
     let results = estate.resources[resource].sql_health().map(|health| health.repeat_interval());
-    let mut beats =
-        intervals(estate, resource).chain(reservation_renewal_interval(estate, resource)).chain(results);
-    beats.try_fold(1, |all, beat| least_common_multiple(all, beat.0.max(1))).map(Millis)
+    let mut all_intervals = health_check_intervals(estate, resource)
+        .chain(reservation_renewal_interval(estate, resource))
+        .chain(results);
+    all_intervals.try_fold(1, |period, interval| least_common_multiple(period, interval.0.max(1))).map(Millis)
 }
 
 fn least_common_multiple(a: u64, b: u64) -> Option<u64> {
@@ -56,10 +57,10 @@ fn least_common_multiple(a: u64, b: u64) -> Option<u64> {
     (a / one).checked_mul(b)
 }
 
-fn next_poll(estate: &Estate, world: &World, resource: ResourceId, after: SimTime) -> SimTime {
+fn next_health_check_time(estate: &Estate, world: &World, resource: ResourceId, after: SimTime) -> SimTime {
     let phase = world.resources[resource].since;
-    let polls =
-        intervals(estate, resource).map(|interval| next_tick_after(phase, interval, after.max(phase)));
+    let polls = health_check_intervals(estate, resource)
+        .map(|interval| next_tick_after(phase, interval, after.max(phase)));
     polls.min().expect("IsAlive is always polled")
 }
 
@@ -67,7 +68,7 @@ fn reservation_renewal_interval(estate: &Estate, resource: ResourceId) -> Option
     estate.resources[resource].is_disk().then_some(estate.cluster.disk_arb_interval)
 }
 
-/// The start time of a health check that has still not returned at `at` (`wsfc:W-HP-06`).
+/// Returns the start time of a resource's health check that has still not returned at `at` (`wsfc:W-HP-06`).
 pub fn stuck_since(estate: &Estate, world: &World, resource: ResourceId, at: SimTime) -> Option<SimTime> {
     if let Polls::Every(seen) = &world.polls {
         return seen[resource].stuck_since;
@@ -76,11 +77,17 @@ pub fn stuck_since(estate: &Estate, world: &World, resource: ResourceId, at: Sim
         return None;
     }
     let since = world.resources[resource].faults.dll_hangs?;
-    Some(next_poll(estate, world, resource, since)).filter(|call| *call <= at)
+    Some(next_health_check_time(estate, world, resource, since)).filter(|call| *call <= at)
 }
 
-/// The last result of `sp_server_diagnostics` up to `at`.
-fn last_result(estate: &Estate, world: &World, resource: ResourceId, at: SimTime) -> ServerResult {
+/// Returns the last result that SQL Server's `sp_server_diagnostics` reported for a resource up to the time
+/// `at`.
+fn last_diagnostics_result(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+    at: SimTime,
+) -> ServerResult {
     let Some(health) = estate.resources[resource].sql_health() else { return ServerResult::default() };
     match &world.polls {
         Polls::Every(seen) => seen[resource].result,
@@ -91,8 +98,14 @@ fn last_result(estate: &Estate, world: &World, resource: ResourceId, at: SimTime
     }
 }
 
-/// The failure that the health checks at time `at` detect, assuming nothing changes until then.
-pub fn found_at(estate: &Estate, world: &World, resource: ResourceId, at: SimTime) -> Option<Reason> {
+/// Returns the failure that a resource's health checks detect at the time `at`, assuming nothing changes
+/// until then.
+pub fn failure_detected_at(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+    at: SimTime,
+) -> Option<Reason> {
     if !is_polled(estate, world, resource) {
         return None;
     }
@@ -110,16 +123,19 @@ pub fn found_at(estate: &Estate, world: &World, resource: ResourceId, at: SimTim
         let deadlocked = at.since(call) == info.deadlock_timeout;
         return deadlocked.then_some(Reason::Deadlock { limit: info.deadlock_timeout });
     }
-    let looks = info.looks_alive_poll_interval.filter(|interval| is_poll_time(phase, *interval, at));
-    let is = Some(info.is_alive_poll_interval).filter(|interval| is_poll_time(phase, *interval, at));
-    let cheap = || {
-        looks.or(is).and_then(|interval| failure_seen_by_looks_alive(estate, world, resource, at, interval))
+    let looks_alive = info.looks_alive_poll_interval.filter(|interval| is_poll_time(phase, *interval, at));
+    let is_alive = Some(info.is_alive_poll_interval).filter(|interval| is_poll_time(phase, *interval, at));
+    let basic = || {
+        looks_alive
+            .or(is_alive)
+            .and_then(|interval| failure_seen_by_looks_alive(estate, world, resource, at, interval))
     };
-    let thorough = || is.and_then(|interval| failure_seen_by_is_alive(world, resource, interval));
-    if ignored { None } else { cheap().or_else(thorough) }
+    let thorough = || is_alive.and_then(|interval| failure_seen_by_is_alive(world, resource, interval));
+    if ignored { None } else { basic().or_else(thorough) }
 }
 
-/// A failure that LooksAlive detects and an immediate IsAlive confirms (`wsfc:W-HP-01`, `W-SQL-02`).
+/// Returns the failure that the basic health check (LooksAlive) detects and an immediate thorough one
+/// (IsAlive) confirms (`wsfc:W-HP-01`, `W-SQL-02`).
 fn failure_seen_by_looks_alive(
     estate: &Estate,
     world: &World,
@@ -135,7 +151,7 @@ fn failure_seen_by_looks_alive(
         return world.resources[resource].broken.then_some(Reason::HealthCheck { interval });
     };
     let level = health.failure_condition_level;
-    let result = last_result(estate, world, resource, at);
+    let result = last_diagnostics_result(estate, world, resource, at);
     if level >= 1 && world.resources[resource].broken {
         Some(Reason::HealthCheck { interval })
     } else if level >= 2 && at.since(result.at) > health.health_check_timeout {
@@ -150,21 +166,21 @@ fn failure_seen_by_is_alive(world: &World, resource: ResourceId, interval: Milli
     world.resources[resource].faults.corrupt.then_some(Reason::FileSystemCheck { interval })
 }
 
-/// The time of the next health check that detects a failure, assuming nothing changes.
-pub fn next_finding(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
-    if nothing_is_wrong(estate, world, resource) || !is_polled(estate, world, resource) {
+/// Returns the time of the next health check that detects a failure, assuming nothing changes.
+pub fn next_detection_time(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
+    if is_healthy(estate, world, resource) || !is_polled(estate, world, resource) {
         return None;
     }
     let mut moments = possible_detection_times(estate, world, resource);
     moments.sort();
-    moments.into_iter().find(|at| found_at(estate, world, resource, *at).is_some())
+    moments.into_iter().find(|at| failure_detected_at(estate, world, resource, *at).is_some())
 }
 
-fn nothing_is_wrong(estate: &Estate, world: &World, resource: ResourceId) -> bool {
+fn is_healthy(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
-    let is_server_well = || {
+    let is_sql_server_healthy = || {
         estate.resources[resource].sql_health().is_none_or(|health| {
-            let last = last_result(estate, world, resource, world.now);
+            let last = last_diagnostics_result(estate, world, resource, world.now);
             let is_late = world.since(last.at) > health.repeat_interval();
             !is_late && [last.components, health.components] == [Default::default(); 2]
         })
@@ -173,23 +189,24 @@ fn nothing_is_wrong(estate: &Estate, world: &World, resource: ResourceId) -> boo
         && !state.diagnostics.hung
         && !world.lacks_interface(estate, resource)
         && state.faults.are_harmless(world.owner_of(estate, resource))
-        && is_server_well()
+        && is_sql_server_healthy()
 }
 
-/// The times at which a failure may be detected: the first check of each kind after each time at which its
-/// result can change.
+/// Returns the times at which a failure may be detected: the first check of each kind after each time at
+/// which its result can change.
 fn possible_detection_times(estate: &Estate, world: &World, resource: ResourceId) -> Vec<SimTime> {
     let (now, phase) = (world.now, world.resources[resource].since);
     let info = &estate.resources[resource];
     let mut changes = vec![now];
     if let Some(health) = info.sql_health() {
-        let silence = last_result(estate, world, resource, now).at + health.health_check_timeout;
+        let timeout_at =
+            last_diagnostics_result(estate, world, resource, now).at + health.health_check_timeout;
         // A health check at the same time as a result already sees that result.
         let result = next_tick_after(phase, health.repeat_interval(), now) - Millis(1);
-        changes.extend([silence.max(now), result.max(now)]);
+        changes.extend([timeout_at.max(now), result.max(now)]);
     }
     let polls = |after: &SimTime| {
-        intervals(estate, resource)
+        health_check_intervals(estate, resource)
             .map(|interval| next_tick_after(phase, interval, *after))
             .collect::<Vec<_>>()
     };
@@ -198,13 +215,14 @@ fn possible_detection_times(estate: &Estate, world: &World, resource: ResourceId
         reservation_renewal_interval(estate, resource).map(|interval| next_tick_after(phase, interval, now)),
     );
     if let Some(since) = world.resources[resource].faults.dll_hangs {
-        let call = next_poll(estate, world, resource, since);
+        let call = next_health_check_time(estate, world, resource, since);
         moments.push(call + info.deadlock_timeout);
     }
     moments
 }
 
-/// The time of the next health check of any kind, for [`Polls::Every`].
+/// Returns the time of a resource's next health check of any kind, for runs that simulate every check
+/// ([`Polls::Every`]).
 pub(crate) fn next_poll_of_any_kind(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
     if !is_polled(estate, world, resource) {
         return None;
@@ -212,15 +230,17 @@ pub(crate) fn next_poll_of_any_kind(estate: &Estate, world: &World, resource: Re
     let info = &estate.resources[resource];
     let phase = world.resources[resource].since;
     let results = info.sql_health().map(|health| health.repeat_interval());
-    let beats =
-        intervals(estate, resource).chain(reservation_renewal_interval(estate, resource)).chain(results);
+    let all_intervals = health_check_intervals(estate, resource)
+        .chain(reservation_renewal_interval(estate, resource))
+        .chain(results);
     let stuck = stuck_since(estate, world, resource, world.now).map(|call| call + info.deadlock_timeout);
     let stuck = stuck.filter(|end| *end > world.now);
-    beats.map(|interval| next_tick_after(phase, interval, world.now)).chain(stuck).min()
+    all_intervals.map(|interval| next_tick_after(phase, interval, world.now)).chain(stuck).min()
 }
 
-/// Updates a resource's health check results with the checks that run now, for [`Polls::Every`].
-pub(crate) fn observe_polls(
+/// Updates a resource's health check results with the checks that run now, for runs that simulate every check
+/// ([`Polls::Every`]).
+pub(crate) fn update_poll_results(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
@@ -235,7 +255,7 @@ pub(crate) fn observe_polls(
         }
         _ => seen.result,
     };
-    let called = intervals(estate, resource).any(|interval| is_poll_time(phase, interval, at));
+    let called = health_check_intervals(estate, resource).any(|interval| is_poll_time(phase, interval, at));
     let stuck = (called && state.faults.dll_hangs.is_some()).then_some(at);
     PollResults { result, stuck_since: seen.stuck_since.or(stuck) }
 }
@@ -244,3 +264,13 @@ pub(crate) fn observe_polls(
 #[deprecated(note = "renamed: `PollResults`")]
 #[doc(hidden)]
 pub use self::PollResults as Seen;
+
+/// Former name of [`failure_detected_at`].
+#[deprecated(note = "renamed: `failure_detected_at`")]
+#[doc(hidden)]
+pub use self::failure_detected_at as found_at;
+
+/// Former name of [`next_detection_time`].
+#[deprecated(note = "renamed: `next_detection_time`")]
+#[doc(hidden)]
+pub use self::next_detection_time as next_finding;

@@ -10,39 +10,42 @@ use crate::world::{ClusterService, ResourceState, World};
 /// An invariant of the simulation state.
 #[derive(Debug, Clone, Copy)]
 pub struct Property {
-    /// A sentence that states the invariant.
+    /// A sentence that states the invariant of the simulation state.
     pub name: &'static str,
-    /// Returns the names of the objects that violate the invariant.
+    /// The function that returns the names of the objects that violate the invariant.
     pub violations: fn(&Estate, &World) -> Vec<String>,
 }
 
-/// All invariants that can be checked on a single state.
-pub const ALWAYS: &[Property] = &[
-    Property { name: "nothing runs on a node outside possible owners", violations: outside_possible_owners },
+/// All invariants that can be checked on a single simulation state.
+pub const INVARIANTS: &[Property] = &[
+    Property {
+        name: "nothing runs on a node outside possible owners",
+        violations: find_outside_possible_owners,
+    },
     Property {
         name: "nothing stays online after the cluster lost quorum",
-        violations: online_without_membership,
+        violations: find_online_without_membership,
     },
     Property {
         name: "every cluster member has quorum, or is losing it",
-        violations: membership_without_quorum,
+        violations: find_membership_without_quorum,
     },
     Property {
         name: "a member that cannot reach another is about to remove it from cluster membership",
-        violations: unreachable_without_regroup,
+        violations: find_unreachable_without_regroup,
     },
     Property {
         name: "a stable cluster holds a majority of the votes in force",
-        violations: stable_without_majority,
+        violations: find_stable_without_majority,
     },
-    Property { name: "a pending resource has a scheduled event", violations: pending_without_timer },
+    Property { name: "a pending resource has a scheduled event", violations: find_pending_without_timer },
     Property {
         name: "the state of the Cluster service is known for every node",
-        violations: inconsistent_alive_flags,
+        violations: find_inconsistent_alive_flags,
     },
     Property {
         name: "a service runs for at most one resource, on the owner node of its role",
-        violations: services_on_wrong_node,
+        violations: find_services_on_wrong_node,
     },
 ];
 
@@ -50,7 +53,7 @@ fn is_active(state: ResourceState) -> bool {
     matches!(state, ResourceState::Online | ResourceState::OnlinePending | ResourceState::OfflinePending)
 }
 
-fn outside_possible_owners(estate: &Estate, world: &World) -> Vec<String> {
+fn find_outside_possible_owners(estate: &Estate, world: &World) -> Vec<String> {
     let outside = |resource: &ResourceId| {
         is_active(world.resources[*resource].state)
             && !estate.resources[*resource].possible_owners.contains(world.owner_of(estate, *resource))
@@ -58,7 +61,7 @@ fn outside_possible_owners(estate: &Estate, world: &World) -> Vec<String> {
     world.resources.ids().filter(outside).map(|resource| estate.resources[resource].name.clone()).collect()
 }
 
-fn online_without_membership(estate: &Estate, world: &World) -> Vec<String> {
+fn find_online_without_membership(estate: &Estate, world: &World) -> Vec<String> {
     let orphan = |resource: &ResourceId| {
         let group = &world.groups[estate.resources[*resource].group];
         is_active(world.resources[*resource].state) && !world.view.contains(group.owner) && !group.unmonitored
@@ -66,9 +69,9 @@ fn online_without_membership(estate: &Estate, world: &World) -> Vec<String> {
     world.resources.ids().filter(orphan).map(|resource| estate.resources[resource].name.clone()).collect()
 }
 
-fn membership_without_quorum(_: &Estate, world: &World) -> Vec<String> {
+fn find_membership_without_quorum(_: &Estate, world: &World) -> Vec<String> {
     let counted = !world.queue.has(|event| event == Event::ScenarioStarted);
-    let settled = counted && world.working_members() == world.view && all_members_connected(world);
+    let settled = counted && world.working_members() == world.view && are_all_members_connected(world);
     match settled
         && !world.forced
         && !world.view.is_empty()
@@ -79,7 +82,7 @@ fn membership_without_quorum(_: &Estate, world: &World) -> Vec<String> {
     }
 }
 
-fn stable_without_majority(estate: &Estate, world: &World) -> Vec<String> {
+fn find_stable_without_majority(estate: &Estate, world: &World) -> Vec<String> {
     let held = world.votes.held_by(world.view, quorum::holds_witness(estate, world, world.view));
     let runs = !world.forced && !world.working_members().difference(world.links.frozen).is_empty();
     match runs && held < world.votes.needed() && quiescence::of(world) < Quiescence::UnderWay {
@@ -88,11 +91,11 @@ fn stable_without_majority(estate: &Estate, world: &World) -> Vec<String> {
     }
 }
 
-fn all_members_connected(world: &World) -> bool {
+fn are_all_members_connected(world: &World) -> bool {
     world.view.iter().all(|node| world.missed(node).intersection(world.view).is_empty())
 }
 
-fn unreachable_without_regroup(estate: &Estate, world: &World) -> Vec<String> {
+fn find_unreachable_without_regroup(estate: &Estate, world: &World) -> Vec<String> {
     let under_way =
         world.queue.has(|event| matches!(event, Event::RegroupSettled(_) | Event::WitnessArbitrated(_)));
     let misses = |node: &NodeId| {
@@ -103,7 +106,7 @@ fn unreachable_without_regroup(estate: &Estate, world: &World) -> Vec<String> {
     stuck.map(|node| estate.cluster.nodes[node].name.clone()).collect()
 }
 
-fn pending_without_timer(estate: &Estate, world: &World) -> Vec<String> {
+fn find_pending_without_timer(estate: &Estate, world: &World) -> Vec<String> {
     let stuck = |resource: &ResourceId| {
         let state = &world.resources[*resource];
         let alive = world.is_alive(world.owner_of(estate, *resource));
@@ -112,7 +115,7 @@ fn pending_without_timer(estate: &Estate, world: &World) -> Vec<String> {
     world.resources.ids().filter(stuck).map(|resource| estate.resources[resource].name.clone()).collect()
 }
 
-fn inconsistent_alive_flags(estate: &Estate, world: &World) -> Vec<String> {
+fn find_inconsistent_alive_flags(estate: &Estate, world: &World) -> Vec<String> {
     let works = |node: NodeId| {
         matches!(world.nodes[node].cluster, ClusterService::Member | ClusterService::Stopping(_))
     };
@@ -120,7 +123,7 @@ fn inconsistent_alive_flags(estate: &Estate, world: &World) -> Vec<String> {
     misjudged.map(|node| estate.cluster.nodes[node].name.clone()).collect()
 }
 
-fn services_on_wrong_node(estate: &Estate, world: &World) -> Vec<String> {
+fn find_services_on_wrong_node(estate: &Estate, world: &World) -> Vec<String> {
     let stray = |service: &ServiceId| match world.services[*service].and_then(|running| running.by) {
         // A node that was removed from membership keeps its services until it finds out.
         Some(_) if !world.nodes[estate.services[*service].node].stale_roles.is_empty() => false,
@@ -141,7 +144,12 @@ pub(crate) fn assert_may_run(estate: &Estate, world: &World, resource: ResourceI
     let is_possible = estate.resources[resource].possible_owners.contains(owner);
     assert!(is_possible, "`{}` runs on a node that is not a possible owner", name());
     assert!(world.view.contains(owner), "`{}` runs on a node that is not a cluster member", name());
-    let stands =
+    let has_dependencies =
         world.resources[resource].state != ResourceState::Online || world.providers_online(estate, resource);
-    assert!(stands, "`{}` came online before its dependencies", name());
+    assert!(has_dependencies, "`{}` came online before its dependencies", name());
 }
+
+/// Former name of [`INVARIANTS`].
+#[deprecated(note = "renamed: `INVARIANTS`")]
+#[doc(hidden)]
+pub use self::INVARIANTS as ALWAYS;

@@ -3,7 +3,7 @@
 use crate::world::World;
 use crate::world::event::Event;
 
-/// How active the cluster still is, from least to most.
+/// The level of activity that remains in the simulated cluster, from least to most.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Quiescence {
     /// No event is scheduled. Nothing changes without another fault or command.
@@ -11,20 +11,22 @@ pub enum Quiescence {
     /// Only long timers are scheduled: a retry of a resource or the witness, a failback window, or the end of
     /// a quarantine or package.
     Waiting,
-    /// Something recovers, stops, starts or moves.
+    /// A node, group or resource is still recovering, stopping, starting or moving.
     UnderWay,
 }
 
-/// How active the cluster still is. Future script steps do not count.
+/// Returns the level of activity that remains in the simulated cluster. Future script steps do not count.
 pub fn of(world: &World) -> Quiescence {
-    let mut due = world.queue.events().map(of_event);
+    let mut due = world.queue.events().map(activity_level_of_event);
     // Thousands of events may be scheduled, so stop at the first that means `UnderWay`.
-    due.try_fold(Quiescence::Settled, |most, one| (one < Quiescence::UnderWay).then(|| most.max(one)))
-        .unwrap_or(Quiescence::UnderWay)
+    due.try_fold(Quiescence::Settled, |highest, level| {
+        (level < Quiescence::UnderWay).then(|| highest.max(level))
+    })
+    .unwrap_or(Quiescence::UnderWay)
 }
 
-/// The activity level that one scheduled event implies.
-pub(crate) fn of_event(event: Event) -> Quiescence {
+/// Returns the activity level that one scheduled event implies.
+pub(crate) fn activity_level_of_event(event: Event) -> Quiescence {
     match event {
         Event::ScriptStepDue(_) => Quiescence::Settled,
         Event::RetryDue(_)

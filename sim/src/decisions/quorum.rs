@@ -1,64 +1,67 @@
 //! Assigns and counts quorum votes (`wsfc:W-Q-01` to `W-Q-12`).
 
 use crate::model::assumptions::Assumption;
-use crate::model::cluster::{ShareHost, WitnessKind};
+use crate::model::cluster::{WitnessKind, WitnessShareHost};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::time::Millis;
 use crate::world::reason::Reason;
 use crate::world::{Machine, Partition, ResourceState, Votes, World};
 
-/// Whether the witness may vote at all: configured, reachable, neither failed nor taken offline by an operator.
+/// Returns whether the witness can vote: it is configured and reachable, and has neither failed nor been
+/// taken offline by an administrator.
 pub fn witness_usable(estate: &Estate, world: &World) -> bool {
     estate
         .cluster
         .witness
         .is_some_and(|witness| world.resources[witness.resource].state != ResourceState::Failed)
-        && may_be_won(estate, world)
+        && is_witness_winnable(estate, world)
 }
 
-/// Whether another node could win arbitration for the witness: it is not kept offline, and some node reaches
-/// it.
-fn may_be_won(estate: &Estate, world: &World) -> bool {
+/// Returns whether another node could win arbitration for the witness: it is not kept offline, and some node
+/// reaches it.
+fn is_witness_winnable(estate: &Estate, world: &World) -> bool {
     estate.cluster.witness.is_some_and(|witness| {
         let resource = &world.resources[witness.resource];
         let is_left_offline = resource.state == ResourceState::Offline
             && resource.parked
             && world.groups[estate.resources[witness.resource].group].moving.is_none();
-        resource.wanted && !is_left_offline && reach_witness(estate, world, estate.cluster.all_nodes())
+        resource.wanted && !is_left_offline && can_reach_witness(estate, world, estate.cluster.all_nodes())
     })
 }
 
-/// Whether the witness share is on a node or role of this cluster that does not serve it now.
-pub(crate) fn share_host_is_down(estate: &Estate, world: &World) -> bool {
+/// Returns whether the witness share is on a node or role of this cluster that does not serve it now.
+pub(crate) fn is_share_host_down(estate: &Estate, world: &World) -> bool {
     let is_down = |node: NodeId| world.nodes[node].machine != Machine::On || world.nodes[node].cut_off;
-    match estate.cluster.share_host() {
+    match estate.cluster.witness_share_host() {
         None => false,
-        Some(ShareHost::Resource(resource)) => !world.serving(estate, resource),
-        Some(ShareHost::Node(_) | ShareHost::WitnessOwner) => share_node(estate, world).is_some_and(is_down),
+        Some(WitnessShareHost::Resource(resource)) => !world.serving(estate, resource),
+        Some(WitnessShareHost::Node(_) | WitnessShareHost::WitnessOwner) => {
+            witness_share_node(estate, world).is_some_and(is_down)
+        }
     }
 }
 
-/// The node that serves the witness share now, if one does.
-fn share_node(estate: &Estate, world: &World) -> Option<NodeId> {
-    Some(match estate.cluster.share_host()? {
-        ShareHost::Node(node) => node,
-        ShareHost::Resource(resource) => world.owner_of(estate, resource),
-        ShareHost::WitnessOwner => world.owner_of(estate, estate.cluster.witness?.resource),
+/// Returns the node that serves the witness share now, if one does.
+fn witness_share_node(estate: &Estate, world: &World) -> Option<NodeId> {
+    Some(match estate.cluster.witness_share_host()? {
+        WitnessShareHost::Node(node) => node,
+        WitnessShareHost::Resource(resource) => world.owner_of(estate, resource),
+        WitnessShareHost::WitnessOwner => world.owner_of(estate, estate.cluster.witness?.resource),
     })
 }
 
-/// The cause of the loss, for a witness that is lost.
-pub(crate) fn why_witness_is_lost(world: &World) -> Reason {
+/// Returns why the quorum witness is lost: the host of its share is down, or it is unreachable.
+pub(crate) fn witness_loss_reason(world: &World) -> Reason {
     match world.witness_reachable && world.witness_lost_at.is_some() {
         true => Reason::ShareHostDown,
         false => Reason::WitnessUnreachable,
     }
 }
 
-/// Whether any of `nodes` can reach the witness: a disk over its storage path, a share or cloud witness over
-/// the network.
-pub(crate) fn reach_witness(estate: &Estate, world: &World, nodes: NodeSet) -> bool {
+/// Returns whether any of `nodes` can reach the witness: a disk over its storage path, a share or cloud
+/// witness over the network.
+pub(crate) fn can_reach_witness(estate: &Estate, world: &World, nodes: NodeSet) -> bool {
     let Some(witness) = estate.cluster.witness.filter(|_| !world.witness_is_lost()) else { return false };
     let faults = &world.resources[witness.resource].faults;
     match witness.kind {
@@ -66,7 +69,7 @@ pub(crate) fn reach_witness(estate: &Estate, world: &World, nodes: NodeSet) -> b
             !faults.corrupt && !nodes.difference(faults.no_path).difference(world.links.frozen).is_empty()
         }
         _ => {
-            let host = share_node(estate, world);
+            let host = witness_share_node(estate, world);
             nodes.iter().any(|node| {
                 !world.nodes[node].cut_off
                     && host.is_none_or(|host| world.links.connect(&estate.cluster, node, host))
@@ -75,9 +78,9 @@ pub(crate) fn reach_witness(estate: &Estate, world: &World, nodes: NodeSet) -> b
     }
 }
 
-/// The retry interval for a failed witness, if it is retried. WitnessRestartInterval is documented for a file
-/// share only (`wsfc:W-Q-20`).
-pub(crate) fn witness_retry(estate: &Estate) -> Option<Millis> {
+/// Returns the retry interval for a failed witness, if it is retried. WitnessRestartInterval is documented
+/// for a file share only (`wsfc:W-Q-20`).
+pub(crate) fn witness_retry_interval(estate: &Estate) -> Option<Millis> {
     let witness = estate.cluster.witness?;
     match witness.kind == WitnessKind::FileShare
         || estate.assumptions.is(Assumption::WitnessRetry, "interval")
@@ -89,22 +92,22 @@ pub(crate) fn witness_retry(estate: &Estate) -> Option<Millis> {
     }
 }
 
-/// Whether the members hold the witness: its group's owner is one of them (`wsfc:W-Q-15`).
+/// Returns whether one of `members` owns the quorum witness and can use its vote (`wsfc:W-Q-15`).
 pub fn holds_witness(estate: &Estate, world: &World, members: NodeSet) -> bool {
-    WitnessStanding::of(estate, world).holder.is_some_and(|holder| members.contains(holder))
+    WitnessState::of(estate, world).holder.is_some_and(|holder| members.contains(holder))
 }
 
-/// The configured votes, regardless of which nodes are up (`wsfc:W-Q-04`).
+/// Returns the configured quorum votes, regardless of which nodes are up (`wsfc:W-Q-04`).
 pub fn static_votes(estate: &Estate) -> Votes {
     let cluster = &estate.cluster;
     let nodes = if cluster.disk_only { NodeSet::EMPTY } else { cluster.weighted_nodes() };
     Votes { nodes, witness: cluster.witness.is_some() }
 }
 
-/// The votes after a membership change, before any random tie break.
+/// The quorum votes after a membership change, before any random tie break.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VoteAssignment {
-    /// The votes before the tie break.
+    /// The quorum votes of the nodes and the witness, before any random tie break.
     pub votes: Votes,
     /// The nodes of which one loses its vote at random, in ascending order; empty if there is no tie break.
     pub tie_breakers: Vec<NodeId>,
@@ -112,30 +115,30 @@ pub struct VoteAssignment {
     pub knob: Option<Assumption>,
 }
 
-/// Assigns the votes after a membership change (`wsfc:W-Q-04` to `W-Q-12`).
-pub fn weigh(estate: &Estate, world: &World, members: NodeSet) -> VoteAssignment {
+/// Assigns the quorum votes after a membership change (`wsfc:W-Q-04` to `W-Q-12`).
+pub fn assign_votes(estate: &Estate, world: &World, members: NodeSet) -> VoteAssignment {
     let cluster = &estate.cluster;
-    let settled = |votes| VoteAssignment { votes, tie_breakers: Vec::new(), knob: None };
+    let without_tie_break = |votes| VoteAssignment { votes, tie_breakers: Vec::new(), knob: None };
     if cluster.disk_only {
-        return settled(Votes { nodes: NodeSet::EMPTY, witness: true });
+        return without_tie_break(Votes { nodes: NodeSet::EMPTY, witness: true });
     }
     if !cluster.dynamic_quorum {
-        return settled(static_votes(estate));
+        return without_tie_break(static_votes(estate));
     }
     let voters = members.intersection(cluster.weighted_nodes());
-    let by_count = cluster.windows.has_dynamic_witness();
-    if !by_count && cluster.witness.is_some() {
-        return settled(Votes { nodes: voters, witness: true });
+    let has_dynamic_witness = cluster.windows.has_dynamic_witness();
+    if !has_dynamic_witness && cluster.witness.is_some() {
+        return without_tie_break(Votes { nodes: voters, witness: true });
     }
-    if witness_usable(estate, world) && reach_witness(estate, world, members) {
+    if witness_usable(estate, world) && can_reach_witness(estate, world, members) {
         let votes = Votes { nodes: voters, witness: voters.len().is_multiple_of(2) };
-        return settled(floor_of_three(estate, world, votes));
+        return without_tie_break(keep_at_least_three_votes(estate, world, votes));
     }
-    without_witness(estate, world, voters)
+    assign_votes_without_witness(estate, world, voters)
 }
 
 /// Keeps the total at three votes or more, as Windows does when there is a witness (`wsfc:W-Q-12`).
-fn floor_of_three(estate: &Estate, world: &World, votes: Votes) -> Votes {
+fn keep_at_least_three_votes(estate: &Estate, world: &World, votes: Votes) -> Votes {
     if votes.total() >= 3 || estate.cluster.weighted_nodes().len() < 2 {
         return votes;
     }
@@ -153,45 +156,55 @@ fn floor_of_three(estate: &Estate, world: &World, votes: Votes) -> Votes {
 
 /// Assigns the votes without a usable witness. If the number of voters is even, one loses its vote
 /// (`wsfc:W-Q-09`, `W-Q-10`).
-fn without_witness(estate: &Estate, world: &World, voters: NodeSet) -> VoteAssignment {
+fn assign_votes_without_witness(estate: &Estate, world: &World, voters: NodeSet) -> VoteAssignment {
     let cluster = &estate.cluster;
-    let all = VoteAssignment {
+    let without_tie_break = VoteAssignment {
         votes: Votes { nodes: voters, witness: false },
         tie_breakers: Vec::new(),
         knob: None,
     };
     if voters.is_empty() || voters.len() % 2 == 1 {
-        return all;
+        return without_tie_break;
     }
-    let knob = (!cluster.windows.has_dynamic_witness()).then_some(Assumption::EvenVote2012);
-    let breaks_tie = match knob {
+    let assumption = (!cluster.windows.has_dynamic_witness()).then_some(Assumption::EvenVote2012);
+    let breaks_tie = match assumption {
         None => true,
-        Some(knob) if estate.assumptions.is(knob, "always") => true,
-        Some(knob) if estate.assumptions.is(knob, "never") => false,
+        Some(assumption) if estate.assumptions.is(assumption, "always") => true,
+        Some(assumption) if estate.assumptions.is(assumption, "never") => false,
         Some(_) => voters.len() == 2,
     };
     if !breaks_tie {
-        return VoteAssignment { knob, ..all };
+        return VoteAssignment { knob: assumption, ..without_tie_break };
     }
     let lower_priority = cluster.lower_quorum_priority_node.filter(|_| cluster.windows.has_dynamic_witness());
-    let named = lower_priority.filter(|node| voters.contains(*node));
-    let already = voters.difference(world.votes.nodes);
-    if let (None, 1, Some(node)) = (named, already.len(), already.iter().next()) {
-        return VoteAssignment { votes: votes_without(voters, node), tie_breakers: Vec::new(), knob };
+    let configured_loser = lower_priority.filter(|node| voters.contains(*node));
+    let already_without_vote = voters.difference(world.votes.nodes);
+    if let (None, 1, Some(node)) =
+        (configured_loser, already_without_vote.len(), already_without_vote.iter().next())
+    {
+        return VoteAssignment {
+            votes: votes_without_node(voters, node),
+            tie_breakers: Vec::new(),
+            knob: assumption,
+        };
     }
-    match named {
-        Some(node) => VoteAssignment { votes: votes_without(voters, node), tie_breakers: Vec::new(), knob },
+    match configured_loser {
+        Some(node) => VoteAssignment {
+            votes: votes_without_node(voters, node),
+            tie_breakers: Vec::new(),
+            knob: assumption,
+        },
         None => VoteAssignment {
             votes: Votes { nodes: voters, witness: false },
-            tie_breakers: may_lose_their_vote(estate, voters).iter().collect(),
-            knob,
+            tie_breakers: tie_break_candidates(estate, voters).iter().collect(),
+            knob: assumption,
         },
     }
 }
 
-/// The candidates for losing their vote: the voters outside the preferred site, or all voters if there are
-/// none such (`wsfc:W-Q-10`).
-fn may_lose_their_vote(estate: &Estate, voters: NodeSet) -> NodeSet {
+/// Returns the nodes that may lose their vote in a tie break: the voters outside the preferred site, or all
+/// voters if there are none such (`wsfc:W-Q-10`).
+fn tie_break_candidates(estate: &Estate, voters: NodeSet) -> NodeSet {
     let cluster = &estate.cluster;
     let preferred = cluster.preferred_site.as_ref();
     let outside = |node: &NodeId| preferred.is_some() && cluster.nodes[*node].site.as_ref() != preferred;
@@ -199,7 +212,7 @@ fn may_lose_their_vote(estate: &Estate, voters: NodeSet) -> NodeSet {
     if outside.is_empty() { voters } else { outside }
 }
 
-fn votes_without(mut voters: NodeSet, node: NodeId) -> Votes {
+fn votes_without_node(mut voters: NodeSet, node: NodeId) -> Votes {
     voters.remove(node);
     Votes { nodes: voters, witness: false }
 }
@@ -207,34 +220,34 @@ fn votes_without(mut voters: NodeSet, node: NodeId) -> Votes {
 /// Whether a partition has quorum (`wsfc:W-Q-01`, `W-RG-07`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VoteResult {
-    /// The partition has a majority.
+    /// The partition has a majority of the quorum votes.
     Held,
     /// The partition has a majority only if it wins arbitration for the witness.
     OneShort,
-    /// The partition has no majority.
+    /// The partition has no majority of the quorum votes.
     Lost,
 }
 
 /// The state of the witness, as far as it matters for counting votes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct WitnessStanding {
+pub struct WitnessState {
     /// The node that owns the witness, if the witness can vote.
     pub holder: Option<NodeId>,
     /// Whether another node could win arbitration for the witness.
     pub may_be_won: bool,
 }
 
-impl WitnessStanding {
-    /// A witness that no node can reach.
-    pub const LOST: Self = WitnessStanding { holder: None, may_be_won: false };
+impl WitnessState {
+    /// The state of a quorum witness that no node can reach.
+    pub const LOST: Self = WitnessState { holder: None, may_be_won: false };
 
-    /// The state of the witness in a world.
+    /// Returns the current state of the quorum witness in a simulation.
     pub fn of(estate: &Estate, world: &World) -> Self {
         let witness = estate.cluster.witness.filter(|_| witness_usable(estate, world));
         let holder = witness
             .map(|witness| world.owner_of(estate, witness.resource))
-            .filter(|owner| reach_witness(estate, world, NodeSet::of(*owner)));
-        WitnessStanding { holder, may_be_won: may_be_won(estate, world) }
+            .filter(|owner| can_reach_witness(estate, world, NodeSet::of(*owner)));
+        WitnessState { holder, may_be_won: is_witness_winnable(estate, world) }
     }
 
     /// Decides whether `members` of a partition have quorum. A forced partition always has (`wsfc:W-Q-21`).
@@ -254,7 +267,7 @@ impl WitnessStanding {
 
 /// Decides whether `members` of a partition have quorum, given the current state of the witness.
 pub fn count(estate: &Estate, world: &World, partition: Partition, members: NodeSet) -> VoteResult {
-    WitnessStanding::of(estate, world).count(partition, members)
+    WitnessState::of(estate, world).count(partition, members)
 }
 
 /// Former name of [`VoteAssignment`].
@@ -266,3 +279,13 @@ pub type Weighing = VoteAssignment;
 #[deprecated(note = "renamed: `VoteResult`")]
 #[doc(hidden)]
 pub use self::VoteResult as Count;
+
+/// Former name of [`assign_votes`].
+#[deprecated(note = "renamed: `assign_votes`")]
+#[doc(hidden)]
+pub use self::assign_votes as weigh;
+
+/// Former name of [`WitnessState`].
+#[deprecated(note = "renamed: `WitnessState`")]
+#[doc(hidden)]
+pub use self::WitnessState as WitnessStanding;

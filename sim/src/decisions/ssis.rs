@@ -4,11 +4,13 @@
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
-use crate::model::ssis::{Configuration, FolderStore, Intended, ServiceConfig, SqlTarget, built_in_defaults};
+use crate::model::ssis::{
+    Configuration, FolderStore, IntendedConfig, ServiceConfig, SqlTarget, built_in_defaults,
+};
 use crate::world::reason::Reason;
 use crate::world::{Loaded, LoadedFrom, ResourceState, World};
 
-/// The configuration that the service would read if it started now, with the reason.
+/// Returns the configuration that an SSIS service would read if it started now, with the reason.
 pub fn would_read(estate: &Estate, world: &World, service: ServiceId) -> (Loaded, Reason) {
     let node = estate.services[service].node;
     let registry = &world.nodes[node].registry;
@@ -16,87 +18,96 @@ pub fn would_read(estate: &Estate, world: &World, service: ServiceId) -> (Loaded
     match named.and_then(|data| estate.configuration_paths[data].as_ref()) {
         Some(path) => {
             let file = path.on(node);
-            match read(estate, world, node, file) {
+            match read_config_file(estate, world, node, file) {
                 Ok(content) => {
                     (Loaded { source: LoadedFrom::Configured(file), content }, Reason::ReadAtStart)
                 }
-                Err((event, reason)) => (built_in(event, Some(file)), reason),
+                Err((event, reason)) => (built_in_config(event, Some(file)), reason),
             }
         }
-        None => match estate.default_files[service].map(|file| (file, read(estate, world, node, file))) {
+        None => match estate.default_files[service]
+            .map(|file| (file, read_config_file(estate, world, node, file)))
+        {
             Some((file, Ok(content))) => {
                 (Loaded { source: LoadedFrom::DefaultFile(file), content }, Reason::NoRegistryEntry)
             }
-            Some((file, Err((event, _)))) => (built_in(event, Some(file)), Reason::NoRegistryEntry),
-            None => (built_in(FILE_MISSING, None), Reason::NoRegistryEntry),
+            Some((file, Err((event, _)))) => (built_in_config(event, Some(file)), Reason::NoRegistryEntry),
+            None => (built_in_config(FILE_MISSING_EVENT, None), Reason::NoRegistryEntry),
         },
     }
 }
 
-const FILE_MISSING: u16 = 272;
-const FILE_INVALID: u16 = 273;
+const FILE_MISSING_EVENT: u16 = 272;
+const FILE_INVALID_EVENT: u16 = 273;
 
-fn built_in(event: u16, tried: Option<FileId>) -> Loaded {
+fn built_in_config(event: u16, tried: Option<FileId>) -> Loaded {
     Loaded { source: LoadedFrom::BuiltIn { event, tried }, content: built_in_defaults() }
 }
 
-fn read(estate: &Estate, world: &World, node: NodeId, file: FileId) -> Result<ContentId, (u16, Reason)> {
+fn read_config_file(
+    estate: &Estate,
+    world: &World,
+    node: NodeId,
+    file: FileId,
+) -> Result<ContentId, (u16, Reason)> {
     let reachable = world.reaches(estate, node, estate.files[file].volume);
     match world.files[file].filter(|_| reachable) {
-        None => Err((FILE_MISSING, Reason::ConfigurationFileMissing)),
+        None => Err((FILE_MISSING_EVENT, Reason::ConfigurationFileMissing)),
         Some(content) => match estate.contents[content] {
             ServiceConfig::Valid(_) | ServiceConfig::Unknown => Ok(content),
-            ServiceConfig::Invalid { .. } => Err((FILE_INVALID, Reason::ConfigurationFileInvalid)),
+            ServiceConfig::Invalid { .. } => Err((FILE_INVALID_EVENT, Reason::ConfigurationFileInvalid)),
         },
     }
 }
 
-/// How the configuration of a running SSIS service compares with the intended one.
+/// The result of comparing the configuration of a running SSIS service with the intended one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Effective {
-    /// The intended file with the intended values.
+pub enum EffectiveConfig {
+    /// The SSIS service read the intended configuration file, which has the intended values.
     AsIntended,
-    /// A valid file, not the intended one.
+    /// The SSIS service read a valid configuration file, but not the intended one.
     WrongFile,
-    /// The intended file, but with wrong values.
+    /// The SSIS service read the intended configuration file, but it has wrong values.
     WrongValues,
-    /// Built-in defaults, after event 272 or 273.
+    /// The SSIS service uses its built-in defaults, because its configuration file is missing (event 272) or
+    /// invalid (event 273).
     Defaults,
-    /// The file setup installed, after event 274.
+    /// The SSIS service read the configuration file that setup installed, because the registry names none
+    /// (event 274).
     DefaultFile,
-    /// The estate lacks the file or the registry export needed to decide.
+    /// The estate lacks the file or the registry export needed to determine the SSIS service's configuration.
     Unknown,
 }
 
-impl Effective {
-    /// Its name in outputs and expectations.
+impl EffectiveConfig {
+    /// Returns the name of this kind of SSIS configuration in output and in scenario expectations.
     pub fn name(self) -> &'static str {
         match self {
-            Effective::AsIntended => "as-intended",
-            Effective::WrongFile => "wrong-file",
-            Effective::WrongValues => "wrong-values",
-            Effective::Defaults => "defaults",
-            Effective::DefaultFile => "default-file",
-            Effective::Unknown => "unknown",
+            EffectiveConfig::AsIntended => "as-intended",
+            EffectiveConfig::WrongFile => "wrong-file",
+            EffectiveConfig::WrongValues => "wrong-values",
+            EffectiveConfig::Defaults => "defaults",
+            EffectiveConfig::DefaultFile => "default-file",
+            EffectiveConfig::Unknown => "unknown",
         }
     }
 
-    /// Whether the configuration is known not to be the intended one.
+    /// Returns whether the SSIS configuration is known not to be the intended one.
     pub fn is_wrong(self) -> bool {
-        !matches!(self, Effective::AsIntended | Effective::Unknown)
+        !matches!(self, EffectiveConfig::AsIntended | EffectiveConfig::Unknown)
     }
 
-    /// Every value but [`Effective::Unknown`].
-    pub const ALL: [Effective; 5] = [
-        Effective::AsIntended,
-        Effective::WrongFile,
-        Effective::WrongValues,
-        Effective::Defaults,
-        Effective::DefaultFile,
+    /// Every kind of SSIS configuration except [`EffectiveConfig::Unknown`].
+    pub const ALL: [EffectiveConfig; 5] = [
+        EffectiveConfig::AsIntended,
+        EffectiveConfig::WrongFile,
+        EffectiveConfig::WrongValues,
+        EffectiveConfig::Defaults,
+        EffectiveConfig::DefaultFile,
     ];
 }
 
-/// The service that runs for a resource, with what it loaded, while the resource is Online.
+/// Returns the SSIS service of a resource and the configuration that it loaded, while the resource is Online.
 pub fn running(estate: &Estate, world: &World, resource: ResourceId) -> Option<(ServiceId, Loaded)> {
     if world.resources[resource].state != ResourceState::Online {
         return None;
@@ -105,36 +116,39 @@ pub fn running(estate: &Estate, world: &World, resource: ResourceId) -> Option<(
     Some((service, world.services[service]?.loaded?))
 }
 
-/// The effective configuration of a clustered SSIS service that is Online; `None` for anything else.
-pub fn effective(estate: &Estate, world: &World, resource: ResourceId) -> Option<Effective> {
-    let intended = estate.intended(resource)?;
+/// Returns the effective configuration of a clustered SSIS service that is Online; `None` for anything else.
+pub fn effective(estate: &Estate, world: &World, resource: ResourceId) -> Option<EffectiveConfig> {
+    let intended = estate.intended_config(resource)?;
     let (service, loaded) = running(estate, world, resource)?;
     Some(compare_with_intended(estate, intended, service, loaded))
 }
 
 fn compare_with_intended(
     estate: &Estate,
-    intended: &Intended,
+    intended: &IntendedConfig,
     service: ServiceId,
     loaded: Loaded,
-) -> Effective {
+) -> EffectiveConfig {
     let resource = intended.resource;
     let configuration = estate.configuration(loaded.content);
     let node = estate.services[service].node;
-    let values_right = intended.sql.is_none_or(|sql| serves_sql(estate, configuration, resource, node, sql))
-        && intended.store.is_none_or(|store| serves_folder(configuration, node, store));
+    let has_intended_values =
+        intended.sql.is_none_or(|sql| config_names_instance(estate, configuration, resource, node, sql))
+            && intended.store.is_none_or(|store| config_names_folder(configuration, node, store));
     let found = match loaded.source {
-        LoadedFrom::BuiltIn { .. } => Effective::Defaults,
-        LoadedFrom::DefaultFile(_) => Effective::DefaultFile,
-        LoadedFrom::Configured(file) if intended.configuration_file.is_some_and(|right| right != file) => {
-            Effective::WrongFile
+        LoadedFrom::BuiltIn { .. } => EffectiveConfig::Defaults,
+        LoadedFrom::DefaultFile(_) => EffectiveConfig::DefaultFile,
+        LoadedFrom::Configured(file)
+            if intended.configuration_file.is_some_and(|intended_file| intended_file != file) =>
+        {
+            EffectiveConfig::WrongFile
         }
-        LoadedFrom::Configured(_) if is_unlisted(estate, loaded) => Effective::Unknown,
-        LoadedFrom::Configured(_) if values_right => Effective::AsIntended,
-        LoadedFrom::Configured(_) => Effective::WrongValues,
+        LoadedFrom::Configured(_) if is_content_unknown(estate, loaded) => EffectiveConfig::Unknown,
+        LoadedFrom::Configured(_) if has_intended_values => EffectiveConfig::AsIntended,
+        LoadedFrom::Configured(_) => EffectiveConfig::WrongValues,
     };
-    if found.is_wrong() && entry_gap(estate, resource, node, loaded).is_some() {
-        Effective::Unknown
+    if found.is_wrong() && missing_registry_information(estate, resource, node, loaded).is_some() {
+        EffectiveConfig::Unknown
     } else {
         found
     }
@@ -142,27 +156,33 @@ fn compare_with_intended(
 
 /// The information that an estate lacks to determine the configuration of an SSIS service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Gap {
-    /// The content of this file.
+pub enum MissingInformation {
+    /// The estate lacks the content of this configuration file.
     File(FileId),
-    /// The registry of this node.
+    /// The estate lacks the registry export of this node.
     Registry(NodeId),
-    /// The registry checkpoints.
+    /// The registry checkpoints were not imported into the estate.
     Checkpoints,
 }
 
-/// Whether the loaded file is in a place for which the estate lists no files, so that its content is unknown.
-pub(crate) fn is_unlisted(estate: &Estate, loaded: Loaded) -> bool {
+/// Returns whether the loaded configuration file is in a place for which the estate lists no files, so that
+/// its content is unknown.
+pub(crate) fn is_content_unknown(estate: &Estate, loaded: Loaded) -> bool {
     matches!(estate.contents[loaded.content], ServiceConfig::Unknown)
 }
 
-/// The missing information, if any, because of which the real registry entry on a node may differ from the
-/// simulated one.
-fn entry_gap(estate: &Estate, resource: ResourceId, node: NodeId, loaded: Loaded) -> Option<Gap> {
+/// Returns the information, if any, that the estate lacks to tell which configuration file the registry of a
+/// node names.
+fn missing_registry_information(
+    estate: &Estate,
+    resource: ResourceId,
+    node: NodeId,
+    loaded: Loaded,
+) -> Option<MissingInformation> {
     let info = &estate.resources[resource];
     let first_owner = estate.groups[info.group].owner_node;
     if node != first_owner && estate.unknown.iter().any(|fact| fact.key == "checkpoint") {
-        return Some(Gap::Checkpoints);
+        return Some(MissingInformation::Checkpoints);
     }
     let entries = &estate.configuration_entries[estate.service_of(resource, node)?];
     let mut checkpoints = info.checkpoints.iter().map(|checkpoint| &estate.checkpoints[*checkpoint]);
@@ -174,29 +194,44 @@ fn entry_gap(estate: &Estate, resource: ResourceId, node: NodeId, loaded: Loaded
             None => node,
         };
     let has_no_entry = matches!(loaded.source, LoadedFrom::DefaultFile(_));
-    (has_no_entry && !estate.cluster.nodes[origin].registry_known).then_some(Gap::Registry(origin))
+    (has_no_entry && !estate.cluster.nodes[origin].registry_known)
+        .then_some(MissingInformation::Registry(origin))
 }
 
-/// Why the effective configuration is [`Effective::Unknown`], if it is.
-pub fn gap(estate: &Estate, world: &World, resource: ResourceId) -> Option<Gap> {
-    effective(estate, world, resource).filter(|found| *found == Effective::Unknown)?;
+/// Returns the information that the estate lacks, if the configuration of a running SSIS service is
+/// [`EffectiveConfig::Unknown`].
+pub fn missing_information(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+) -> Option<MissingInformation> {
+    effective(estate, world, resource).filter(|found| *found == EffectiveConfig::Unknown)?;
     let (service, loaded) = running(estate, world, resource)?;
     match loaded.source {
-        LoadedFrom::Configured(file) if is_unlisted(estate, loaded) => Some(Gap::File(file)),
-        _ => entry_gap(estate, resource, estate.services[service].node, loaded),
+        LoadedFrom::Configured(file) if is_content_unknown(estate, loaded) => {
+            Some(MissingInformation::File(file))
+        }
+        _ => missing_registry_information(estate, resource, estate.services[service].node, loaded),
     }
 }
 
-/// Like [`gap`], but also checks every node that the resource could fail over to.
-pub fn gap_on_any_owner(estate: &Estate, world: &World, resource: ResourceId) -> Option<Gap> {
-    let on = |node| {
+/// Returns the information that the estate lacks to determine the configuration of an SSIS service, on its
+/// current node or any that it could fail over to.
+pub fn missing_information_on_any_owner(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+) -> Option<MissingInformation> {
+    let missing_on = |node| {
         let (loaded, _) = would_read(estate, world, estate.service_of(resource, node)?);
-        entry_gap(estate, resource, node, loaded)
+        missing_registry_information(estate, resource, node, loaded)
     };
-    gap(estate, world, resource).or_else(|| estate.resources[resource].possible_owners.iter().find_map(on))
+    missing_information(estate, world, resource)
+        .or_else(|| estate.resources[resource].possible_owners.iter().find_map(missing_on))
 }
 
-/// Whether a restart would load a different configuration than the service runs with.
+/// Returns whether restarting an SSIS service would load a different configuration than it runs with; `None`
+/// if it is not running.
 pub fn stale(estate: &Estate, world: &World, resource: ResourceId) -> Option<bool> {
     let (service, loaded) = running(estate, world, resource)?;
     Some(would_read(estate, world, service).0 != loaded)
@@ -219,7 +254,7 @@ pub fn sql_target(
     Some(seen.map_or(on_node[node], |(_, target)| *target))
 }
 
-fn serves_sql(
+fn config_names_instance(
     estate: &Estate,
     configuration: &Configuration,
     resource: ResourceId,
@@ -230,9 +265,29 @@ fn serves_sql(
     configuration.folders.iter().any(|folder| reaches(&folder.store))
 }
 
-fn serves_folder(configuration: &Configuration, node: NodeId, wanted: StoreId) -> bool {
+fn config_names_folder(configuration: &Configuration, node: NodeId, wanted: StoreId) -> bool {
     configuration.folders.iter().any(|folder| match &folder.store {
         FolderStore::FileSystem { folder: Some(path), .. } => path.on(node) == wanted,
         _ => false,
     })
 }
+
+/// Former name of [`EffectiveConfig`].
+#[deprecated(note = "renamed: `EffectiveConfig`")]
+#[doc(hidden)]
+pub use self::EffectiveConfig as Effective;
+
+/// Former name of [`MissingInformation`].
+#[deprecated(note = "renamed: `MissingInformation`")]
+#[doc(hidden)]
+pub use self::MissingInformation as Gap;
+
+/// Former name of [`missing_information`].
+#[deprecated(note = "renamed: `missing_information`")]
+#[doc(hidden)]
+pub use self::missing_information as gap;
+
+/// Former name of [`missing_information_on_any_owner`].
+#[deprecated(note = "renamed: `missing_information_on_any_owner`")]
+#[doc(hidden)]
+pub use self::missing_information_on_any_owner as gap_on_any_owner;

@@ -9,18 +9,18 @@ use crate::world::World;
 /// A bit of a group's `StatusInformation` (`wsfc:W-GRP-03`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum GroupStatus {
-    /// 0x1: one of its resources is locked.
+    /// Status bit 0x1: one of the group's resources is locked.
     Locked,
-    /// 0x4: its node is drained and its turn has not come.
+    /// Status bit 0x4: the group's node is being drained, and the group waits for its turn to move.
     QueuedForMove,
-    /// 0x10: it is to come online and waits for something.
+    /// Status bit 0x10: the group is queued to come online.
     WaitingToStart,
-    /// 0x40: it stays offline because of anti-affinity.
+    /// Status bit 0x40: the group stays offline because of anti-affinity.
     AntiAffinityConflict,
 }
 
 impl GroupStatus {
-    /// The name of the flag for users.
+    /// Returns the name of the group status flag for users.
     pub fn name(self) -> &'static str {
         match self {
             GroupStatus::Locked => "locked",
@@ -30,7 +30,7 @@ impl GroupStatus {
         }
     }
 
-    /// The flags that are set for a group.
+    /// Returns the `StatusInformation` flags that are set for a group.
     pub fn of(estate: &Estate, world: &World, group: GroupId) -> Vec<GroupStatus> {
         let locked = estate.groups[group].resources.iter().any(|resource| estate.resources[*resource].locked);
         let bits = [
@@ -43,7 +43,7 @@ impl GroupStatus {
     }
 }
 
-/// The Cluster service of a node, if the estate lists it.
+/// Returns the Cluster service of a node, if the estate lists it.
 pub(crate) fn cluster_service(estate: &Estate, node: NodeId) -> Option<&Service> {
     estate
         .services_on(node)
@@ -51,8 +51,8 @@ pub(crate) fn cluster_service(estate: &Estate, node: NodeId) -> Option<&Service>
         .find(|service| service.name.eq_ignore_ascii_case(CLUSTER_SERVICE))
 }
 
-/// Whether the Cluster service of a node has the startup type Manual.
-pub(crate) fn is_started_by_hand(estate: &Estate, node: NodeId) -> bool {
+/// Returns whether the Cluster service of a node has the startup type Manual.
+pub(crate) fn has_manual_cluster_service(estate: &Estate, node: NodeId) -> bool {
     cluster_service(estate, node).is_some_and(|service| service.start_type == StartType::Manual)
 }
 

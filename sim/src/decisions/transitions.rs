@@ -4,24 +4,25 @@
 use crate::world::ResourceState::{self, *};
 use crate::world::reason::Reason;
 
-/// The condition under which a transition is legal.
+/// The condition under which a change of a resource's state is legal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum TransitionRule {
-    /// Always legal.
+    /// The state change is legal for any reason.
     Always,
-    /// Legal only after the loss of a dependency or of the node, which skips the Offline call.
+    /// The state change is legal only after the loss of a dependency or of the node, which skips the Offline
+    /// call.
     OnlyAfterLoss,
 }
 
 fn transition_rule(from: ResourceState, to: ResourceState) -> Option<TransitionRule> {
     match (from, to) {
-        // Brought online.
+        // The resource is brought online.
         (Offline, OnlinePending) => Some(TransitionRule::Always),
-        // Restarted, retried, brought online.
+        // The resource is restarted, retried or brought online.
         (Failed, OnlinePending) => Some(TransitionRule::Always),
         // The DLL reports success or failure, or the call times out.
         (OnlinePending, Online | Failed) => Some(TransitionRule::Always),
-        // Taken offline, which terminates the Online call first.
+        // The resource is taken offline, which terminates the Online call first.
         (OnlinePending, OfflinePending) => Some(TransitionRule::Always),
         // A health check fails, the DLL reports a failure, or the monitor process ends.
         (Online, Failed) => Some(TransitionRule::Always),
@@ -31,19 +32,19 @@ fn transition_rule(from: ResourceState, to: ResourceState) -> Option<TransitionR
         (OfflinePending, Offline) => Some(TransitionRule::Always),
         // The call times out, with `offline-timeout-result = "failed"`.
         (OfflinePending, Failed) => Some(TransitionRule::Always),
-        // Taken offline or moved, or the node is lost.
+        // The resource is taken offline or moved, or the node is lost.
         (Failed, Offline) => Some(TransitionRule::Always),
         _ => None,
     }
 }
 
-/// Whether a resource may go from one state to another for that reason.
-pub fn may_go(from: ResourceState, to: ResourceState, reason: Reason) -> bool {
+/// Returns whether Windows allows a resource to change from one state to another for the given reason.
+pub fn is_legal_transition(from: ResourceState, to: ResourceState, reason: Reason) -> bool {
     transition_rule(from, to)
-        .is_some_and(|transition_rule| transition_rule == TransitionRule::Always || is_loss(reason))
+        .is_some_and(|rule| rule == TransitionRule::Always || is_dependency_or_node_loss(reason))
 }
 
-fn is_loss(reason: Reason) -> bool {
+fn is_dependency_or_node_loss(reason: Reason) -> bool {
     matches!(
         reason,
         Reason::ProviderLost
@@ -55,6 +56,11 @@ fn is_loss(reason: Reason) -> bool {
     )
 }
 
+/// Former name of [`is_legal_transition`].
+#[deprecated(note = "renamed: `is_legal_transition`")]
+#[doc(hidden)]
+pub use self::is_legal_transition as may_go;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -62,8 +68,9 @@ mod tests {
     #[test]
     fn every_pair_is_decided_and_only_a_loss_skips_the_offline_call() {
         let all = [Offline, OnlinePending, Online, OfflinePending, Failed];
-        let to =
-            |from, reason| all.into_iter().filter(move |to| may_go(from, *to, reason)).collect::<Vec<_>>();
+        let to = |from, reason| {
+            all.into_iter().filter(move |to| is_legal_transition(from, *to, reason)).collect::<Vec<_>>()
+        };
         let expected = [
             (Offline, vec![OnlinePending], vec![]),
             (OnlinePending, vec![Online, OfflinePending, Failed], vec![Offline]),

@@ -1,6 +1,6 @@
 //! Explains what keeps a node, group or resource in its current state. How it got there is in the trace.
 
-use crate::decisions::availability::GroupView;
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::status::{self, GroupStatus};
 use crate::decisions::{quorum, ssis, start_failures};
 use crate::model::estate::Estate;
@@ -16,55 +16,59 @@ use crate::world::{ClusterService, Machine, World};
 /// One reason why an object is in its current state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StateReason {
-    /// The explanation for users.
+    /// The explanation of the object's state, as a phrase for users.
     pub text: String,
-    /// The ids of the rules behind it.
+    /// The ids of the documented rules behind the explanation.
     pub rules: &'static [&'static str],
 }
 
 /// Lists the reasons why a node, group or resource is in its current state. The list is empty if nothing is
 /// wrong.
 pub fn of(estate: &Estate, world: &World, subject: Subject) -> Vec<StateReason> {
-    let mut why = ReasonCollector { estate, world, found: Vec::new() };
+    let mut collector = ReasonCollector { estate, world, reasons: Vec::new() };
     match subject {
-        Subject::Node(node) => why.node(node),
-        Subject::Group(group) => why.group(group),
-        Subject::Resource(resource) => why.resource(resource),
+        Subject::Node(node) => collector.explain_node(node),
+        Subject::Group(group) => collector.explain_group(group),
+        Subject::Resource(resource) => collector.explain_resource(resource),
     }
-    why.found
+    collector.reasons
 }
 
 struct ReasonCollector<'a> {
     estate: &'a Estate,
     world: &'a World,
-    found: Vec<StateReason>,
+    reasons: Vec<StateReason>,
 }
 
 impl ReasonCollector<'_> {
-    fn add_if(&mut self, holds: bool, text: impl Into<String>, rules: &'static [&'static str]) {
+    fn add_reason_if(&mut self, holds: bool, text: impl Into<String>, rules: &'static [&'static str]) {
         if holds {
-            self.found.push(StateReason { text: text.into(), rules });
+            self.reasons.push(StateReason { text: text.into(), rules });
         }
     }
 
     fn add_reason(&mut self, reason: Reason) {
-        self.add_if(true, reason.to_string(), reason.rules());
+        self.add_reason_if(true, reason.to_string(), reason.rules());
     }
 
     fn node_name(&self, node: NodeId) -> &str {
         &self.estate.cluster.nodes[node].name
     }
 
-    fn node(&mut self, node: NodeId) {
+    fn explain_node(&mut self, node: NodeId) {
         let (state, is_member) = (&self.world.nodes[node], self.world.view.contains(node));
         let runs = state.machine == Machine::On;
-        self.add_if(state.machine == Machine::Off, "the machine is off", &["wsfc:W-NODE-04"]);
+        self.add_reason_if(state.machine == Machine::Off, "the machine is off", &["wsfc:W-NODE-04"]);
         let is_frozen = self.world.links.frozen.contains(node);
-        self.add_if(runs && is_frozen, "the machine stands still", &[]);
-        self.add_if(runs && !is_frozen && state.cut_off, "none of its network adapters works", &[]);
-        self.add_if(state.machine == Machine::Booting, "Windows is starting", &[]);
+        self.add_reason_if(runs && is_frozen, "the machine stands still", &[]);
+        self.add_reason_if(runs && !is_frozen && state.cut_off, "none of its network adapters works", &[]);
+        self.add_reason_if(state.machine == Machine::Booting, "Windows is starting", &[]);
         if let Some(until) = state.quarantined_until.filter(|until| *until > self.world.now) {
-            self.add_if(true, format!("it is quarantined until {}", until.spoken()), &["wsfc:W-NODE-10"]);
+            self.add_reason_if(
+                true,
+                format!("it is quarantined until {}", until.human_readable()),
+                &["wsfc:W-NODE-10"],
+            );
         }
         let restarts = self.world.queue.has(|event| event == Event::ClusterServiceRestartDue(node));
         if runs && state.cluster == ClusterService::Stopped {
@@ -88,62 +92,70 @@ impl ReasonCollector<'_> {
             ClusterService::Stopping(_) => ("its Cluster service is stopping", &["wsfc:W-NODE-07"]),
             ClusterService::Member => ("it was removed from cluster membership", &["wsfc:W-NODE-04"]),
         };
-        let is_odd = state.cluster != ClusterService::Member || !is_member;
-        self.add_if(runs && is_odd, text, rules);
-        let gone = is_member && !self.world.is_alive(node);
-        self.add_if(
-            gone,
+        let is_not_running_member = state.cluster != ClusterService::Member || !is_member;
+        self.add_reason_if(runs && is_not_running_member, text, rules);
+        let is_down_undetected = is_member && !self.world.is_alive(node);
+        self.add_reason_if(
+            is_down_undetected,
             "it is down, but the other nodes have not detected that yet",
             &["wsfc:W-HB-01", "wsfc:W-HB-02"],
         );
-        self.add_if(state.hung, "its Cluster service is not responding", &["wsfc:W-NODE-12"]);
-        self.add_if(
+        self.add_reason_if(state.hung, "its Cluster service is not responding", &["wsfc:W-NODE-12"]);
+        self.add_reason_if(
             state.paused,
             "it is paused, so it keeps its roles but accepts no others",
             &["wsfc:W-NODE-06"],
         );
         let status = state.status;
         let text = format!("its status is {}", status.name());
-        self.add_if(status != NodeStatus::Normal, text, &["wsfc:W-NODE-02"]);
+        self.add_reason_if(status != NodeStatus::Normal, text, &["wsfc:W-NODE-02"]);
     }
 
-    fn group(&mut self, group: GroupId) {
-        self.owner(group);
+    fn explain_group(&mut self, group: GroupId) {
+        self.explain_owner_node(group);
         let state = &self.world.groups[group];
         if let Some(moving) = state.moving {
             let text = format!("it is moving to {}", self.node_name(moving.to));
-            self.add_if(true, text, &["wsfc:W-MOVE-01"]);
+            self.add_reason_if(true, text, &["wsfc:W-MOVE-01"]);
         }
-        self.add_if(state.unmonitored, "its virtual machines keep running unmonitored", &["wsfc:W-NODE-09"]);
-        self.add_if(!state.persistent, "it is set to stay offline (PersistentState 0)", &["wsfc:W-START-06"]);
+        self.add_reason_if(
+            state.unmonitored,
+            "its virtual machines keep running unmonitored",
+            &["wsfc:W-NODE-09"],
+        );
+        self.add_reason_if(
+            !state.persistent,
+            "it is set to stay offline (PersistentState 0)",
+            &["wsfc:W-START-06"],
+        );
         for status in GroupStatus::of(self.estate, self.world, group) {
-            self.status(status);
+            self.explain_group_status(status);
         }
         for resource in &self.estate.groups[group].resources {
-            self.add_resource_reasons(*resource);
+            self.explain_resource_in_group(*resource);
         }
     }
 
-    /// Adds what is wrong with a resource itself to the reasons of its role.
-    fn add_resource_reasons(&mut self, resource: ResourceId) {
+    /// Adds the problems of one resource to the explanation of its group's state.
+    fn explain_resource_in_group(&mut self, resource: ResourceId) {
         let (name, state) = (&self.estate.resources[resource].name, self.world.resources[resource].state);
-        let mut own = ReasonCollector { estate: self.estate, world: self.world, found: Vec::new() };
+        let mut own = ReasonCollector { estate: self.estate, world: self.world, reasons: Vec::new() };
         let is_online = state == ResourceState::Online;
         if is_online {
-            own.not_working(resource);
+            own.explain_hidden_problems(resource);
         } else {
-            own.cannot_start(resource);
+            own.explain_start_failures(resource);
         }
-        own.faults(resource);
-        own.maintenance(resource);
+        own.explain_resource_faults(resource);
+        own.explain_maintenance_mode(resource);
         let subject = format!("{name} is {}", state.name());
-        self.add_if(!is_online && own.found.is_empty(), &subject, &["wsfc:W-GRP-01"]);
-        for StateReason { text, rules } in own.found {
-            self.add_if(true, format!("{subject}; {text}"), rules);
+        self.add_reason_if(!is_online && own.reasons.is_empty(), &subject, &["wsfc:W-GRP-01"]);
+        for StateReason { text, rules } in own.reasons {
+            self.add_reason_if(true, format!("{subject}; {text}"), rules);
         }
     }
 
-    fn status(&mut self, status: GroupStatus) {
+    fn explain_group_status(&mut self, status: GroupStatus) {
         let (text, rules): (_, &'static [&'static str]) = match status {
             GroupStatus::Locked => ("one of its resources is locked", &["wsfc:W-RES-13"]),
             GroupStatus::QueuedForMove => {
@@ -156,25 +168,29 @@ impl ReasonCollector<'_> {
                 ("enforced anti-affinity with another role keeps it offline", &["wsfc:W-PLC-10"])
             }
         };
-        self.add_if(true, text, rules);
+        self.add_reason_if(true, text, rules);
     }
 
-    fn owner(&mut self, group: GroupId) {
+    fn explain_owner_node(&mut self, group: GroupId) {
         let owner = self.world.groups[group].owner;
         let name = self.node_name(owner).to_owned();
         let (is_member, works) = (self.world.view.contains(owner), self.world.is_alive(owner));
-        self.add_if(
+        self.add_reason_if(
             self.world.view.is_empty(),
             "the cluster is down because it has no quorum",
             &["wsfc:W-Q-01"],
         );
         let lost = !is_member && !self.world.view.is_empty();
-        self.add_if(lost, format!("its owner node {name} is not a cluster member"), &["wsfc:W-NODE-04"]);
+        self.add_reason_if(
+            lost,
+            format!("its owner node {name} is not a cluster member"),
+            &["wsfc:W-NODE-04"],
+        );
         let text = format!("its owner node {name} is down, but the other nodes have not detected that yet");
-        self.add_if(is_member && !works, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
-        self.out_of_reach(owner);
+        self.add_reason_if(is_member && !works, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
+        self.explain_unreachable_owner(owner);
         let paused = is_member && self.world.nodes[owner].paused;
-        self.add_if(
+        self.add_reason_if(
             paused,
             format!("its owner node {name} is paused, so nothing can come online there"),
             &["wsfc:W-NODE-06"],
@@ -182,78 +198,90 @@ impl ReasonCollector<'_> {
     }
 
     /// Adds a reason if the owner node is running but unreachable.
-    fn out_of_reach(&mut self, owner: NodeId) {
+    fn explain_unreachable_owner(&mut self, owner: NodeId) {
         let how = if self.world.links.frozen.contains(owner) { "stands still" } else { "has no network" };
         let text = format!("its owner node {} {how}", self.node_name(owner));
-        self.add_if(self.world.is_alive(owner) && self.world.nodes[owner].cut_off, text, &[]);
+        self.add_reason_if(self.world.is_alive(owner) && self.world.nodes[owner].cut_off, text, &[]);
     }
 
-    fn resource(&mut self, resource: ResourceId) {
+    fn explain_resource(&mut self, resource: ResourceId) {
         match self.world.resources[resource].state {
-            ResourceState::Online => self.online(resource),
-            _ => self.not_online(resource),
+            ResourceState::Online => self.explain_online_resource(resource),
+            _ => self.explain_resource_not_online(resource),
         }
-        self.faults(resource);
+        self.explain_resource_faults(resource);
         let is_locked = self.estate.resources[resource].locked;
-        self.add_if(is_locked, "it is locked", &["wsfc:W-RES-13"]);
-        self.maintenance(resource);
+        self.add_reason_if(is_locked, "it is locked", &["wsfc:W-RES-13"]);
+        self.explain_maintenance_mode(resource);
     }
 
-    fn maintenance(&mut self, resource: ResourceId) {
+    fn explain_maintenance_mode(&mut self, resource: ResourceId) {
         let maintenance = self.world.resources[resource].maintenance != MaintenanceMode::Off;
-        self.add_if(maintenance, "it is in maintenance mode", &["wsfc:W-RES-14"]);
+        self.add_reason_if(maintenance, "it is in maintenance mode", &["wsfc:W-RES-14"]);
     }
 
-    fn online(&mut self, resource: ResourceId) {
+    fn explain_online_resource(&mut self, resource: ResourceId) {
         let owner = self.world.owner_of(self.estate, resource);
         let name = self.node_name(owner).to_owned();
         let gone = !self.world.is_alive(owner);
         let text = format!("its owner node {name} is down, but the other nodes have not detected that yet");
-        self.add_if(gone, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
-        self.out_of_reach(owner);
-        self.not_working(resource);
+        self.add_reason_if(gone, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
+        self.explain_unreachable_owner(owner);
+        self.explain_hidden_problems(resource);
         let going = self.world.resources[resource].going_down;
-        self.add_if(going, "it goes offline after the resources that depend on it", &["wsfc:W-DEP-07"]);
+        self.add_reason_if(
+            going,
+            "it goes offline after the resources that depend on it",
+            &["wsfc:W-DEP-07"],
+        );
     }
 
-    /// Adds what is wrong with a resource although it is Online.
-    fn not_working(&mut self, resource: ResourceId) {
+    /// Adds the problems that a resource has although its state is Online.
+    fn explain_hidden_problems(&mut self, resource: ResourceId) {
         let broken = self.world.resources[resource].broken;
-        self.add_if(
+        self.add_reason_if(
             broken,
             "its process has stopped, but no health check has detected that yet",
             &["wsfc:W-HP-01"],
         );
         let hangs = self.world.is_hung(self.estate, resource);
-        self.add_if(hangs, "its process is running but not responding", &["wsfc:W-GS-03", "wsfc:W-SQL-01"]);
+        self.add_reason_if(
+            hangs,
+            "its process is running but not responding",
+            &["wsfc:W-GS-03", "wsfc:W-SQL-01"],
+        );
         let blocks = self.world.resources[resource].faults.blocks_commits;
-        self.add_if(
+        self.add_reason_if(
             blocks,
             "too few secondaries are synchronized, so nothing can be committed (988)",
             &["ag:AG-09"],
         );
-        let deaf = self.world.lacks_interface(self.estate, resource);
-        self.add_if(deaf, "the network interface for this address has failed", &["wsfc:W-IP-02"]);
+        let lacks_interface = self.world.lacks_interface(self.estate, resource);
+        self.add_reason_if(
+            lacks_interface,
+            "the network interface for this address has failed",
+            &["wsfc:W-IP-02"],
+        );
         if let Some(wrong) =
             ssis::effective(self.estate, self.world, resource).filter(|found| found.is_wrong())
         {
             let text = format!("it is online with the wrong configuration ({})", wrong.name());
-            self.add_if(true, text, &["tension:T13", "tension:T14"]);
+            self.add_reason_if(true, text, &["tension:T13", "tension:T14"]);
         }
         let stale = ssis::stale(self.estate, self.world, resource) == Some(true);
-        self.add_if(
+        self.add_reason_if(
             stale,
             "a restart would load a different configuration",
             &["wsfc:W-GS-02", "tension:T14"],
         );
-        if let Some(reason) = start_failures::defect(self.estate, resource) {
-            self.add_if(true, format!("its next start will fail, because {reason}"), reason.rules());
+        if let Some(reason) = start_failures::defect_reason(self.estate, resource) {
+            self.add_reason_if(true, format!("its next start will fail, because {reason}"), reason.rules());
         }
     }
 
-    /// Adds what makes a start of the resource fail on its owner node. Returns whether it is a standby address, which is
-    /// meant to be offline there.
-    fn cannot_start(&mut self, resource: ResourceId) -> bool {
+    /// Adds the reasons why a resource would fail to start on its owner node. Returns whether it is a standby
+    /// IP address, which is meant to be offline there.
+    fn explain_start_failures(&mut self, resource: ResourceId) -> bool {
         let (estate, world) = (self.estate, self.world);
         let info = &estate.resources[resource];
         let owner = world.owner_of(estate, resource);
@@ -272,57 +300,62 @@ impl ReasonCollector<'_> {
                 true => format!("this is normal, because {outside} and the role uses its other address"),
                 false => format!("its owner node {outside}"),
             };
-            self.add_if(true, text, &["wsfc:W-IP-01", "wsfc:W-DEP-06"]);
+            self.add_reason_if(true, text, &["wsfc:W-IP-01", "wsfc:W-DEP-06"]);
             if is_standby {
                 return true;
             }
         }
-        if let Some(reason) = start_failures::defect(estate, resource) {
+        if let Some(reason) = start_failures::defect_reason(estate, resource) {
             self.add_reason(reason);
         }
-        if let Some((holder, reason)) = start_failures::conflict(estate, world, resource) {
-            self.add_if(true, format!("{reason} ({})", estate.resources[holder].name), reason.rules());
+        if let Some((holder, reason)) = start_failures::find_identifier_conflict(estate, world, resource) {
+            self.add_reason_if(true, format!("{reason} ({})", estate.resources[holder].name), reason.rules());
         }
         if world.witness_is_lost()
             && estate.cluster.witness.is_some_and(|witness| witness.resource == resource)
         {
-            self.add_reason(quorum::why_witness_is_lost(world));
+            self.add_reason(quorum::witness_loss_reason(world));
         }
         false
     }
 
-    fn not_online(&mut self, resource: ResourceId) {
+    fn explain_resource_not_online(&mut self, resource: ResourceId) {
         let info = &self.estate.resources[resource];
-        self.owner(info.group);
+        self.explain_owner_node(info.group);
         // Reasons that block the whole role come first, because the states of the dependencies follow from
         // them.
-        let (locked, holding): (Vec<_>, Vec<_>) = GroupStatus::of(self.estate, self.world, info.group)
+        let (locked, blocking): (Vec<_>, Vec<_>) = GroupStatus::of(self.estate, self.world, info.group)
             .into_iter()
             .partition(|status| *status == GroupStatus::Locked);
-        holding.into_iter().for_each(|status| self.status(status));
-        if self.cannot_start(resource) {
+        blocking.into_iter().for_each(|status| self.explain_group_status(status));
+        if self.explain_start_failures(resource) {
             return;
         }
         if let Some(group) = self.estate.availability_group(resource) {
-            let view = GroupView { estate: self.estate, world: self.world, group };
-            if let Err(reason) = view.may_come_online(view.owner()) {
-                let text = format!("it cannot come online on {}: {reason}", self.node_name(view.owner()));
-                self.add_if(self.world.view.contains(view.owner()), text, reason.rules());
+            let view = AvailabilityGroupView { estate: self.estate, world: self.world, group };
+            if let Err(reason) = view.check_online_on(view.owner_node()) {
+                let text =
+                    format!("it cannot come online on {}: {reason}", self.node_name(view.owner_node()));
+                self.add_reason_if(self.world.view.contains(view.owner_node()), text, reason.rules());
             }
         }
         let state = &self.world.resources[resource];
-        self.add_if(!state.wanted, "it is set to stay offline (PersistentState 0)", &["wsfc:W-RES-11"]);
+        self.add_reason_if(
+            !state.wanted,
+            "it is set to stay offline (PersistentState 0)",
+            &["wsfc:W-RES-11"],
+        );
         let help = Event::HelpArrived(info.group);
         if self.world.queue.has(|event| event == help) {
             let text = "its role did not fail over (`coverage` in `[rates]`), so an administrator must bring it online";
-            self.add_if(state.held, text, &[]);
+            self.add_reason_if(state.held, text, &[]);
         } else {
             let text = "its role did not start automatically, so an administrator must bring it online";
-            self.add_if(state.held, text, &["wsfc:W-START-06"]);
+            self.add_reason_if(state.held, text, &["wsfc:W-START-06"]);
         }
         let text = "it waits for a retry, a move to another node or an administrator";
-        self.add_if(state.parked, text, &["wsfc:W-RST-05", "wsfc:W-FO-06"]);
-        self.add_if(state.stalled, "its resource DLL is not reporting progress", &["wsfc:W-RES-04"]);
+        self.add_reason_if(state.parked, text, &["wsfc:W-RST-05", "wsfc:W-FO-06"]);
+        self.add_reason_if(state.stalled, "its resource DLL is not reporting progress", &["wsfc:W-RES-04"]);
         for part in &info.depends_on.parts {
             let is_online =
                 |provider: &ResourceId| self.world.resources[*provider].state == ResourceState::Online;
@@ -334,22 +367,30 @@ impl ReasonCollector<'_> {
                 format!("{}, which is {state}", self.estate.resources[*provider].name)
             });
             let text = format!("it depends on {}", descriptions.collect::<Vec<_>>().join(", or "));
-            self.add_if(true, text, &["wsfc:W-DEP-03"]);
+            self.add_reason_if(true, text, &["wsfc:W-DEP-03"]);
         }
-        locked.into_iter().for_each(|status| self.status(status));
+        locked.into_iter().for_each(|status| self.explain_group_status(status));
         if let Some(moving) = self.world.groups[info.group].moving {
             let text = format!("its role is moving to {}", self.node_name(moving.to));
-            self.add_if(true, text, &["wsfc:W-MOVE-01"]);
+            self.add_reason_if(true, text, &["wsfc:W-MOVE-01"]);
         }
     }
 
-    fn faults(&mut self, resource: ResourceId) {
+    fn explain_resource_faults(&mut self, resource: ResourceId) {
         let faults = self.world.resources[resource].faults;
         let no_path = self.world.lacks_path(self.estate, resource);
-        self.add_if(no_path, "its node has no path to the disk", &["wsfc:W-DISK-02", "wsfc:W-DISK-03"]);
-        self.add_if(faults.corrupt, "the file system on the disk is damaged", &["wsfc:W-DISK-03"]);
-        self.add_if(faults.address_in_use, "another computer uses the same IP address", &["wsfc:W-IP-01"]);
-        self.add_if(
+        self.add_reason_if(
+            no_path,
+            "its node has no path to the disk",
+            &["wsfc:W-DISK-02", "wsfc:W-DISK-03"],
+        );
+        self.add_reason_if(faults.corrupt, "the file system on the disk is damaged", &["wsfc:W-DISK-03"]);
+        self.add_reason_if(
+            faults.address_in_use,
+            "another computer uses the same IP address",
+            &["wsfc:W-IP-01"],
+        );
+        self.add_reason_if(
             faults.dll_hangs.is_some(),
             "the next call to its resource DLL will hang",
             &["wsfc:W-HP-06"],

@@ -1,33 +1,35 @@
 //! The attributes of a directory account that affect delegation.
 
 use super::encryption::{Cipher, EncTypes};
-use super::mode::Mode;
+use super::mode::KdcMode;
 
-/// `userAccountControl` (`delegation:D-60`).
+/// The flags in the Active Directory attribute `userAccountControl` (`delegation:D-60`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct UserAccountControl(u32);
 
 impl UserAccountControl {
     /// The account is disabled.
     pub const ACCOUNTDISABLE: Self = Self(0x0000_0002);
-    /// An ordinary user.
+    /// The account is an ordinary user account.
     pub const NORMAL_ACCOUNT: Self = Self(0x0000_0200);
-    /// A member computer; network names too.
+    /// The account belongs to a member computer or to a cluster network name.
     pub const WORKSTATION_TRUST_ACCOUNT: Self = Self(0x0000_1000);
-    /// A domain controller.
+    /// The account belongs to a domain controller.
     pub const SERVER_TRUST_ACCOUNT: Self = Self(0x0000_2000);
-    /// The password does not expire. Without meaning here.
+    /// The account's password does not expire. This does not affect delegation.
     pub const DONT_EXPIRE_PASSWORD: Self = Self(0x0001_0000);
-    /// Unconstrained delegation: tickets to the account say ok-as-delegate (`delegation:D-04`).
+    /// The account is trusted for unconstrained delegation, so its service tickets have the flag
+    /// ok-as-delegate (`delegation:D-04`).
     pub const TRUSTED_FOR_DELEGATION: Self = Self(0x0008_0000);
     /// "Account is sensitive and cannot be delegated" (`delegation:D-05`, `D-15`).
     pub const NOT_DELEGATED: Self = Self(0x0010_0000);
     /// Kerberos pre-authentication is not required. This does not affect delegation.
     pub const DONT_REQUIRE_PREAUTH: Self = Self(0x0040_0000);
-    /// Protocol transition (`delegation:D-15`, `D-25`).
+    /// The account may use protocol transition: it can delegate for users who did not log on with Kerberos
+    /// (`delegation:D-15`, `D-25`).
     pub const TRUSTED_TO_AUTH_FOR_DELEGATION: Self = Self(0x0100_0000);
 
-    /// The bits by name.
+    /// Every known flag, with its name in Active Directory.
     pub const NAMED: [(&'static str, Self); 9] = [
         ("ACCOUNTDISABLE", Self::ACCOUNTDISABLE),
         ("NORMAL_ACCOUNT", Self::NORMAL_ACCOUNT),
@@ -40,12 +42,12 @@ impl UserAccountControl {
         ("TRUSTED_TO_AUTH_FOR_DELEGATION", Self::TRUSTED_TO_AUTH_FOR_DELEGATION),
     ];
 
-    /// The bit of that name.
+    /// Looks up a flag by its name in Active Directory.
     pub fn named(name: &str) -> Option<Self> {
         Self::NAMED.iter().find(|(known, _)| *known == name).map(|(_, bit)| *bit)
     }
 
-    /// The value of the attribute; bits without a name here are kept.
+    /// Wraps a raw `userAccountControl` value, keeping unknown bits.
     pub fn from_bits(bits: u32) -> Self {
         Self(bits)
     }
@@ -71,54 +73,58 @@ impl UserAccountControl {
 /// The type of a directory account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum AccountKind {
-    /// A person, or a domain account that a service runs under.
+    /// A user account, which a person or a service can use.
     User,
-    /// A machine: LocalSystem and NETWORK SERVICE act with its account on the network (`delegation:D-37`).
+    /// A computer account. LocalSystem and NETWORK SERVICE use it on the network (`delegation:D-37`).
     Computer,
-    /// A network name with Kerberos has a computer object of its own (`delegation:D-36`).
+    /// The computer account of a cluster network name that has Kerberos enabled (`delegation:D-36`).
     VirtualComputerObject,
-    /// A managed service account: a computer in the directory's class tree that runs services like a user.
+    /// A managed service account. Its object class derives from `computer`, but services run under it as
+    /// under a user account.
     ManagedServiceAccount,
 }
 
 impl AccountKind {
-    /// Whether the object's class is `computer` or below it, which is where `HOST/` stands in for others
-    /// (`delegation:D-34`).
+    /// Whether the account's object class is or derives from `computer`. Only then does its `HOST/` SPN cover
+    /// other service classes (`delegation:D-34`).
     pub fn is_computer(self) -> bool {
         self != AccountKind::User
     }
 }
 
-/// An account of the directory.
+/// An Active Directory account, with the attributes that affect Kerberos.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Account {
-    /// `sAMAccountName`; computers end in `$`.
+    /// The account's `sAMAccountName`. Computer names end in `$`.
     pub name: String,
     /// The type of the account.
     pub kind: AccountKind,
-    /// `userAccountControl`.
+    /// The account's `userAccountControl` flags.
     pub flags: UserAccountControl,
-    /// `servicePrincipalName`.
+    /// The service principal names (SPNs) registered for the account.
     pub spns: Vec<String>,
-    /// `msDS-AllowedToDelegateTo`: the SPNs it may reach in the name of others (`delegation:D-20`).
+    /// The SPNs to which the account may delegate: `msDS-AllowedToDelegateTo` (`delegation:D-20`).
     pub allowed_to_delegate_to: Vec<String>,
-    /// `msDS-AllowedToActOnBehalfOfOtherIdentity`: the accounts and groups that may come to it in the name of others
+    /// The accounts and groups that may delegate to this account: `msDS-AllowedToActOnBehalfOfOtherIdentity`
     /// (`delegation:D-22`).
     pub allowed_to_act: Vec<String>,
-    /// Member of Protected Users (`delegation:D-64`).
+    /// Whether the account is a member of the Protected Users group (`delegation:D-64`).
     pub protected: bool,
-    /// The other groups it is a member of; the access check of `delegation:D-22` counts them.
+    /// The account's groups other than Protected Users. Resource-based delegation checks them
+    /// (`delegation:D-22`).
     pub groups: Vec<String>,
-    /// `msDS-SupportedEncryptionTypes`, if it is set (`chains:C-80`).
+    /// The account's `msDS-SupportedEncryptionTypes`, if that is set (`chains:C-80`).
     pub enc_types: Option<EncTypes>,
-    /// False if the password was last set before the domain supported AES (`chains:C-82`).
+    /// Whether the account has AES keys. It has none if its password was last set before the domain supported
+    /// AES (`chains:C-82`).
     pub has_aes_keys: bool,
-    /// Whether any service may read the user's `tokenGroupsGlobalAndUniversal`, as S4U2Self requires (`chains:C-72`).
+    /// Whether any service may read the user's `tokenGroupsGlobalAndUniversal`, as S4U2Self requires
+    /// (`chains:C-72`).
     pub token_groups_readable: bool,
 }
 
 impl Account {
-    /// An account without rights or names, in the groups that every account of its kind is in.
+    /// Creates an account without SPNs or delegation rights, in the default group for its kind.
     pub fn new(name: impl Into<String>, kind: AccountKind) -> Self {
         let (flags, group) = match kind {
             AccountKind::User => (UserAccountControl::NORMAL_ACCOUNT, "Domain Users"),
@@ -144,36 +150,43 @@ impl Account {
         cipher == Cipher::Rc4 || self.has_aes_keys
     }
 
-    /// Whether tickets can be issued for it: it needs an SPN (`delegation:D-13`), except for computer accounts on
-    /// Samba.
-    pub fn is_service(&self, mode: Mode) -> bool {
+    /// Whether service tickets can be issued for the account. That needs an SPN (`delegation:D-13`), except
+    /// for computer accounts on Samba.
+    pub fn is_service(&self, mode: KdcMode) -> bool {
         !self.spns.is_empty() || (mode.is_samba() && self.kind.is_computer())
     }
 
-    /// Whether it is disabled.
+    /// Whether the account is disabled.
     pub fn is_disabled(&self) -> bool {
         self.flags.has(UserAccountControl::ACCOUNTDISABLE)
     }
 
-    /// Whether it is sensitive and cannot be delegated.
+    /// Whether the account is marked "sensitive and cannot be delegated".
     pub fn is_sensitive(&self) -> bool {
         self.flags.has(UserAccountControl::NOT_DELEGATED)
     }
 
-    /// Whether it is trusted for unconstrained delegation.
+    /// Whether the account is trusted for unconstrained delegation.
     pub fn is_trusted_for_delegation(&self) -> bool {
         self.flags.has(UserAccountControl::TRUSTED_FOR_DELEGATION)
     }
 
-    /// Whether it may make the transition from another protocol.
+    /// Whether the account may use Kerberos protocol transition.
     pub fn is_trusted_to_auth(&self) -> bool {
         self.flags.has(UserAccountControl::TRUSTED_TO_AUTH_FOR_DELEGATION)
     }
 
-    /// Whether an entry of a security descriptor means this account: itself, or a group it is in.
-    pub fn answers_to(&self, trustee: &str) -> bool {
+    /// Whether a trustee in a security descriptor names this account or one of its groups.
+    pub fn matches_trustee(&self, trustee: &str) -> bool {
         self.name.eq_ignore_ascii_case(trustee)
             || self.groups.iter().any(|group| group.eq_ignore_ascii_case(trustee))
             || (self.protected && trustee.eq_ignore_ascii_case("Protected Users"))
+    }
+
+    /// Former name of [`Self::matches_trustee`].
+    #[deprecated(note = "renamed: `matches_trustee`")]
+    #[doc(hidden)]
+    pub fn answers_to(&self, trustee: &str) -> bool {
+        self.matches_trustee(trustee)
     }
 }

@@ -12,10 +12,10 @@ pub enum ApReply {
     Refused(Refusal),
 }
 
-/// A service that holds the keys of these accounts is handed a ticket. A node holds the keys of the network names that
-/// are online on it besides its own (`delegation:D-36`).
+/// Presents a ticket to a service that holds the keys of the accounts in `keys`. A cluster node holds its own
+/// key and those of the network names that are online on it (`delegation:D-36`).
 pub fn ap_exchange(ticket: &Ticket, keys: &[String]) -> ApReply {
-    match keys.iter().find(|key| ticket.is_made_out_to(key)) {
+    match keys.iter().find(|key| ticket.is_issued_for(key)) {
         Some(key) => ApReply::OpenedWith(key.clone()),
         None => ApReply::Refused(Refusal::kerberos(
             KrbError::KRB_AP_ERR_MODIFIED,

@@ -1,49 +1,49 @@
-//! The AS exchange: a client proves who it is and gets its TGT (RFC 4120 3.1).
+//! The Kerberos AS exchange, in which a client logs on and gets its ticket-granting ticket (TGT; RFC 4120
+//! 3.1).
 
 use super::account::Account;
 use super::kdc::{Kdc, Reply};
-use super::mode::Mode;
+use super::mode::KdcMode;
 use super::refusal::{KrbError, NtStatus, Refusal};
-use super::ticket::{Target, Ticket, TicketFlags};
+use super::ticket::{Ticket, TicketFlags, TicketTarget};
 
-/// Whether a TGT is forwardable.
+/// Whether a ticket-granting ticket (TGT) is forwardable and, if not, why.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Forwardable {
+pub enum TgtForwardability {
     /// The TGT is forwardable.
     Yes,
-    /// The client did not ask.
+    /// The client did not request a forwardable TGT.
     NotAsked,
-    /// The client is sensitive and cannot be delegated.
+    /// The client's account is marked "sensitive and cannot be delegated".
     Sensitive,
-    /// The client is in Protected Users.
+    /// The client's account is in the Protected Users group.
     Protected,
 }
 
-impl Forwardable {
-    /// The rules behind it.
+impl TgtForwardability {
+    /// Returns the ids of the rules that decide whether the TGT is forwardable.
     pub fn rules(self) -> &'static [&'static str] {
         match self {
-            Forwardable::Yes | Forwardable::NotAsked => &["delegation:D-05"],
-            Forwardable::Sensitive => &["delegation:D-05", "delegation:D-60"],
-            Forwardable::Protected => &["delegation:D-05", "delegation:D-64"],
+            TgtForwardability::Yes | TgtForwardability::NotAsked => &["delegation:D-05"],
+            TgtForwardability::Sensitive => &["delegation:D-05", "delegation:D-60"],
+            TgtForwardability::Protected => &["delegation:D-05", "delegation:D-64"],
         }
     }
 }
 
 /// Decides whether a TGT is forwardable (`delegation:D-05`). The domain is assumed to be at functional level
-/// 2012 R2 or later, which Windows needs to enforce Protected Users. Samba
-/// counts it always.
-pub fn forwardable(client: &Account, asks: bool) -> Forwardable {
+/// 2012 R2 or later, which Windows needs to enforce Protected Users. Samba always enforces it.
+pub fn forwardable(client: &Account, asks: bool) -> TgtForwardability {
     match (asks, client.is_sensitive(), client.protected) {
-        (false, ..) => Forwardable::NotAsked,
-        (true, true, _) => Forwardable::Sensitive,
-        (true, false, true) => Forwardable::Protected,
-        (true, false, false) => Forwardable::Yes,
+        (false, ..) => TgtForwardability::NotAsked,
+        (true, true, _) => TgtForwardability::Sensitive,
+        (true, false, true) => TgtForwardability::Protected,
+        (true, false, false) => TgtForwardability::Yes,
     }
 }
 
 impl Kdc<'_> {
-    /// A client asks for a TGT.
+    /// Answers a client's request for a ticket-granting ticket (TGT).
     pub fn as_exchange(self, client: &str, asks_forwardable: bool) -> Reply {
         let Some(account) = self.directory.account(client) else {
             let why = "no account has this name";
@@ -57,8 +57,8 @@ impl Kdc<'_> {
                 &["delegation:D-60"],
             );
             return match self.mode {
-                Mode::Samba417 => refusal,
-                Mode::Samba422 | Mode::Windows => refusal.with(NtStatus::STATUS_ACCOUNT_DISABLED),
+                KdcMode::Samba417 => refusal,
+                KdcMode::Samba422 | KdcMode::Windows => refusal.with(NtStatus::STATUS_ACCOUNT_DISABLED),
             }
             .into();
         }
@@ -67,7 +67,7 @@ impl Kdc<'_> {
         }
         let decision = forwardable(account, asks_forwardable);
         let flags = TicketFlags {
-            forwardable: decision == Forwardable::Yes,
+            forwardable: decision == TgtForwardability::Yes,
             initial: true,
             pre_authent: true,
             ..TicketFlags::default()
@@ -75,9 +75,14 @@ impl Kdc<'_> {
         let ticket = Ticket {
             client: account.name.clone(),
             service: "krbtgt".to_owned(),
-            target: Target::Krbtgt,
+            target: TicketTarget::Krbtgt,
             flags,
         };
-        Reply::ticket(ticket, decision.rules())
+        Reply::from_ticket(ticket, decision.rules())
     }
 }
+
+/// Former name of [`TgtForwardability`].
+#[deprecated(note = "renamed: `TgtForwardability`")]
+#[doc(hidden)]
+pub use self::TgtForwardability as Forwardable;

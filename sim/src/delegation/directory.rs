@@ -1,60 +1,65 @@
-//! The accounts, and who owns a name.
+//! The accounts of an Active Directory domain, and the lookup of service principal names (SPNs).
 
 use super::account::Account;
-use super::mode::Mode;
+use super::mode::KdcMode;
 use super::spn;
 
 /// The accounts of one domain.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Directory {
-    /// In any order.
+    /// The accounts of the domain, in any order.
     pub accounts: Vec<Account>,
 }
 
 /// The result of looking up the account that owns an SPN.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Owner<'a> {
+pub enum SpnOwner<'a> {
     /// No account has the SPN (`delegation:D-30`).
     Nobody,
     /// Exactly one account has the SPN.
     One(&'a Account),
-    /// The `HOST/` SPN of exactly one computer covers it (`delegation:D-34`).
+    /// No account has the SPN itself, but the `HOST/` SPN of exactly one computer covers it
+    /// (`delegation:D-34`).
     ByHost(&'a Account),
-    /// More than one: the KDC will not choose (`delegation:D-33`).
+    /// Several accounts have the SPN, so the KDC issues no ticket for it (`delegation:D-33`).
     Several,
 }
 
-impl<'a> Owner<'a> {
-    /// The account, when there is exactly one.
+impl<'a> SpnOwner<'a> {
+    /// Returns the account that owns the SPN, if exactly one does.
     pub fn account(self) -> Option<&'a Account> {
         match self {
-            Owner::One(account) | Owner::ByHost(account) => Some(account),
-            Owner::Nobody | Owner::Several => None,
+            SpnOwner::One(account) | SpnOwner::ByHost(account) => Some(account),
+            SpnOwner::Nobody | SpnOwner::Several => None,
         }
     }
 
-    fn of(mut found: impl Iterator<Item = &'a Account>, one: fn(&'a Account) -> Owner<'a>) -> Owner<'a> {
+    fn from_matches(
+        mut found: impl Iterator<Item = &'a Account>,
+        one: fn(&'a Account) -> SpnOwner<'a>,
+    ) -> SpnOwner<'a> {
         match (found.next(), found.next()) {
-            (None, _) => Owner::Nobody,
+            (None, _) => SpnOwner::Nobody,
             (Some(account), None) => one(account),
-            (Some(_), Some(_)) => Owner::Several,
+            (Some(_), Some(_)) => SpnOwner::Several,
         }
     }
 }
 
 impl Directory {
-    /// The account of that `sAMAccountName`.
+    /// Looks up an account by its `sAMAccountName`, ignoring case.
     pub fn account(&self, name: &str) -> Option<&Account> {
         self.accounts.iter().find(|account| account.name.eq_ignore_ascii_case(name))
     }
 
-    /// The accounts that matter to a question about some accounts and some SPNs: those, and whoever owns one of these.
-    pub fn about(&self, accounts: &[&str], spns: &[&str]) -> Directory {
+    /// Returns a directory with only the named accounts and the owners of the given SPNs.
+    pub fn subset_for(&self, accounts: &[&str], spns: &[&str]) -> Directory {
         let mut wanted: Vec<String> = spns.iter().map(|spn| (*spn).to_owned()).collect();
         wanted.extend(spns.iter().filter_map(|spn| spn::host_form(spn)));
         let owns = |account: &Account, wanted: &str| {
             let is_it = |registered: &String| spn::same(registered, wanted);
-            account.spns.iter().any(is_it) || host_part(wanted).is_some_and(|host| is_called(account, host))
+            account.spns.iter().any(is_it)
+                || short_name_in_host_spn(wanted).is_some_and(|host| is_named_after_host(account, host))
         };
         let matters = |account: &&Account| {
             accounts.iter().any(|name| account.name.eq_ignore_ascii_case(name))
@@ -63,48 +68,63 @@ impl Directory {
         Directory { accounts: self.accounts.iter().filter(matters).cloned().collect() }
     }
 
+    /// Former name of [`Self::subset_for`].
+    #[deprecated(note = "renamed: `subset_for`")]
+    #[doc(hidden)]
+    pub fn about(&self, accounts: &[&str], spns: &[&str]) -> Directory {
+        self.subset_for(accounts, spns)
+    }
+
     /// Looks up the owner of an SPN. A name without a slash is taken as the name of a service account.
-    pub fn owner(&self, name: &str, mode: Mode) -> Owner<'_> {
+    pub fn owner(&self, name: &str, mode: KdcMode) -> SpnOwner<'_> {
         if !name.contains('/') {
             let computer = || self.account(&format!("{name}$"));
             let found = self.account(name).or_else(computer).filter(|account| account.is_service(mode));
-            return found.map_or(Owner::Nobody, Owner::One);
+            return found.map_or(SpnOwner::Nobody, SpnOwner::One);
         }
-        match self.registered(name, mode) {
-            Owner::Nobody => self.stood_in_for(name, mode),
+        match self.find_exact_owner(name, mode) {
+            SpnOwner::Nobody => self.find_host_spn_owner(name, mode),
             owner => owner,
         }
     }
 
-    fn registered(&self, name: &str, mode: Mode) -> Owner<'_> {
+    fn find_exact_owner(&self, name: &str, mode: KdcMode) -> SpnOwner<'_> {
         let has = |account: &Account| account.spns.iter().any(|registered| spn::same(registered, name));
-        let host = if mode == Mode::Windows { None } else { host_part(name) };
+        let host = if mode == KdcMode::Windows { None } else { short_name_in_host_spn(name) };
         let found = self.accounts.iter().filter(|account| {
-            has(account) || host.is_some_and(|host| account.kind.is_computer() && is_called(account, host))
+            has(account)
+                || host.is_some_and(|host| account.kind.is_computer() && is_named_after_host(account, host))
         });
-        Owner::of(found, Owner::One)
+        SpnOwner::from_matches(found, SpnOwner::One)
     }
 
-    /// `HOST/` on a computer answers for the classes of `sPNMappings`; for a user's `HOST/` Windows' answer is not
-    /// established, and here it does not.
-    fn stood_in_for(&self, name: &str, mode: Mode) -> Owner<'_> {
-        let Some(host) = spn::host_form(name) else { return Owner::Nobody };
-        match self.registered(&host, mode) {
-            Owner::One(account) if mode == Mode::Windows && !account.kind.is_computer() => Owner::Nobody,
-            Owner::One(account) => Owner::ByHost(account),
+    /// Finds the computer whose `HOST/` SPN covers `name` through `sPNMappings`. Windows' behavior for a
+    /// `HOST/` SPN on a user account is unknown; it is assumed to cover nothing.
+    fn find_host_spn_owner(&self, name: &str, mode: KdcMode) -> SpnOwner<'_> {
+        let Some(host) = spn::host_form(name) else { return SpnOwner::Nobody };
+        match self.find_exact_owner(&host, mode) {
+            SpnOwner::One(account) if mode == KdcMode::Windows && !account.kind.is_computer() => {
+                SpnOwner::Nobody
+            }
+            SpnOwner::One(account) => SpnOwner::ByHost(account),
             owner => owner,
         }
     }
 }
 
-/// Samba finds `HOST/name` by the name of the computer object too, up to the first dot, so that it answers without any
-/// SPN, and so that the same SPN on another account makes it ambiguous.
-fn host_part(name: &str) -> Option<&str> {
+/// Returns the host name in a `HOST/` SPN, up to the first dot. Samba also matches that against the names of
+/// computer accounts, so such an SPN needs no registration, and is ambiguous if another account has it.
+fn short_name_in_host_spn(name: &str) -> Option<&str> {
     let (class, host) = name.split_once('/')?;
     let is_host = class.eq_ignore_ascii_case("HOST") && !host.contains('/');
     is_host.then(|| host.split('.').next().unwrap_or(host))
 }
 
-fn is_called(account: &Account, host: &str) -> bool {
+fn is_named_after_host(account: &Account, host: &str) -> bool {
     account.name.trim_end_matches('$').eq_ignore_ascii_case(host)
 }
+
+/// Former name of [`SpnOwner`].
+#[deprecated(note = "renamed: `SpnOwner`")]
+#[doc(hidden)]
+pub use self::SpnOwner as Owner;

@@ -1,7 +1,8 @@
 //! The encryption type of a service ticket (`chains:C-80` to `C-85`, KB5073381).
 //!
-//! The KDC takes the types of the account that owns the SPN, or the domain's default if the account has none. It drops
-//! the types that its policy forbids, and uses the strongest remaining type for which the account has a key.
+//! The KDC takes the types of the account that owns the SPN, or the domain's default if the account has none.
+//! It drops the types that its policy forbids, and uses the strongest remaining type for which the account
+//! has a key.
 
 use super::account::Account;
 use super::kdc::Kdc;
@@ -13,21 +14,21 @@ use super::refusal::{KrbError, Refusal};
 pub struct EncTypes(u32);
 
 impl EncTypes {
-    /// RC4 only: 4.
+    /// The value 4, which allows only RC4.
     pub const RC4: Self = Self(0x04);
-    /// AES128 and AES256: 24.
+    /// The value 24, which allows AES128 and AES256.
     pub const AES: Self = Self(0x18);
-    /// The value that Windows computers and managed service accounts have: 28.
+    /// The value 28, which allows AES and RC4. Windows computers and managed service accounts have it.
     pub const AES_AND_RC4: Self = Self(0x1C);
     /// The bits for DES, RC4 and AES tickets. The higher ones announce other features.
     const TICKET_TYPES: u32 = 0x1F;
 
-    /// Wraps the value of the attribute, registry value or policy.
+    /// Wraps a raw bit mask of encryption types, from an attribute, a registry value or a policy.
     pub fn from_bits(bits: u32) -> Self {
         Self(bits)
     }
 
-    /// The number that Windows stores.
+    /// Returns the encryption types as the bit mask that Windows stores.
     pub fn bits(self) -> u32 {
         self.0
     }
@@ -37,13 +38,14 @@ impl EncTypes {
         self.0 & cipher as u32 != 0
     }
 
-    /// The union of two sets.
+    /// Returns the encryption types that are in either set.
     #[must_use]
-    pub fn with(self, other: Self) -> Self {
+    pub fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// Whether it names any type for tickets. Windows treats other values, such as 0, as not set.
+    /// Whether the set names any encryption type for tickets. Windows treats other values, such as 0, as not
+    /// set.
     pub fn is_set(self) -> bool {
         self.0 & Self::TICKET_TYPES != 0
     }
@@ -63,7 +65,7 @@ pub enum Cipher {
 impl Cipher {
     const STRONGEST_FIRST: [Cipher; 3] = [Cipher::Aes256, Cipher::Aes128, Cipher::Rc4];
 
-    /// The short name that Microsoft's pages use.
+    /// Returns the cipher's short name in Microsoft's documentation.
     pub fn name(self) -> &'static str {
         match self {
             Cipher::Rc4 => "RC4",
@@ -75,21 +77,21 @@ impl Cipher {
 
 /// The reason why the KDC has no encryption type for an account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Mismatch {
+pub enum CipherMismatch {
     /// Only AES may be used, and the account has no AES keys. Setting its password again creates them.
     NoAesKeys,
     /// The policy of the domain controllers forbids every type of the account.
     NoAllowedType,
 }
 
-impl From<Mismatch> for Refusal {
-    fn from(mismatch: Mismatch) -> Refusal {
+impl From<CipherMismatch> for Refusal {
+    fn from(mismatch: CipherMismatch) -> Refusal {
         let (why, rules): (_, &'static [&'static str]) = match mismatch {
-            Mismatch::NoAesKeys => (
+            CipherMismatch::NoAesKeys => (
                 "the ticket must use AES, and the account has no AES keys because its password is too old",
                 &["chains:C-81", "chains:C-82", "chains:C-83"],
             ),
-            Mismatch::NoAllowedType => (
+            CipherMismatch::NoAllowedType => (
                 "the domain controller allows none of the encryption types of the account",
                 &["chains:C-80", "chains:C-81", "chains:C-83"],
             ),
@@ -100,20 +102,21 @@ impl From<Mismatch> for Refusal {
 
 impl Kdc<'_> {
     /// Chooses the encryption type of service tickets for an account.
-    pub fn ticket_cipher(self, service: &Account) -> Result<Cipher, Mismatch> {
+    pub fn ticket_cipher(self, service: &Account) -> Result<Cipher, CipherMismatch> {
         let types =
             service.enc_types.filter(|types| types.is_set()).unwrap_or_else(|| self.default_enc_types());
         let mut allowed = self.allowed_ciphers().filter(|cipher| types.has(*cipher)).peekable();
         if allowed.peek().is_none() {
-            return Err(Mismatch::NoAllowedType);
+            return Err(CipherMismatch::NoAllowedType);
         }
         // Samba prefers an RC4 ticket to a refusal, even if the account's types exclude RC4.
         let fallback =
             || self.allowed_ciphers().find(|cipher| self.mode.is_samba() && *cipher == Cipher::Rc4);
-        allowed.find(|cipher| service.has_key(*cipher)).or_else(fallback).ok_or(Mismatch::NoAesKeys)
+        allowed.find(|cipher| service.has_key(*cipher)).or_else(fallback).ok_or(CipherMismatch::NoAesKeys)
     }
 
-    /// Checks that a client has a key to log on with. Only the policy restricts this, not the default (`chains:C-85`).
+    /// Checks that a client has a key to log on with. Only the policy restricts this, not the default
+    /// (`chains:C-85`).
     pub(super) fn check_logon_key(self, client: &Account) -> Result<(), Refusal> {
         if self.allowed_ciphers().any(|cipher| client.has_key(cipher)) {
             return Ok(());
@@ -123,9 +126,9 @@ impl Kdc<'_> {
         Err(Refusal::kerberos(KrbError::KDC_ERR_ETYPE_NOSUPP, why, &["chains:C-81", "chains:C-82"]))
     }
 
-    /// The types of an account that has none of its own (`chains:C-81`, `C-84`).
+    /// Returns the encryption types for an account that sets none of its own (`chains:C-81`, `C-84`).
     fn default_enc_types(self) -> EncTypes {
-        let has_update = |update| self.policy.update() >= update;
+        let has_update = |update| self.policy.effective_kdc_update() >= update;
         let is_configurable = self.mode.is_samba() || has_update(KdcUpdate::CONFIGURABLE_DEFAULT);
         match self.policy.default_enc_types.filter(|types| is_configurable && types.is_set()) {
             Some(configured) => configured,
@@ -147,22 +150,26 @@ mod tests {
     use super::*;
     use crate::delegation::account::AccountKind;
     use crate::delegation::directory::Directory;
-    use crate::delegation::mode::Mode;
+    use crate::delegation::mode::KdcMode;
     use crate::delegation::policy::DomainPolicy;
 
-    fn cipher(policy: DomainPolicy, has_aes_keys: bool, attribute: Option<u32>) -> Result<Cipher, Mismatch> {
+    fn cipher_under_policy(
+        policy: DomainPolicy,
+        has_aes_keys: bool,
+        attribute: Option<u32>,
+    ) -> Result<Cipher, CipherMismatch> {
         let enc_types = attribute.map(EncTypes);
         let account = Account { enc_types, has_aes_keys, ..Account::new("svc", AccountKind::User) };
-        Kdc { directory: &Directory::default(), mode: Mode::Windows, policy }.ticket_cipher(&account)
+        Kdc { directory: &Directory::default(), mode: KdcMode::Windows, policy }.ticket_cipher(&account)
     }
 
-    fn at(update: &str) -> DomainPolicy {
+    fn policy_with_update(update: &str) -> DomainPolicy {
         DomainPolicy { kdc_update: update.parse().ok(), ..DomainPolicy::default() }
     }
 
     #[test]
     fn c_83_windows_before_and_since_april_2026() {
-        let (rc4, aes, refused) = (Ok(Cipher::Rc4), Ok(Cipher::Aes256), Err(Mismatch::NoAesKeys));
+        let (rc4, aes, refused) = (Ok(Cipher::Rc4), Ok(Cipher::Aes256), Err(CipherMismatch::NoAesKeys));
         for (has_aes_keys, attribute, before, since) in [
             (true, None, rc4, aes),
             (true, Some(0), rc4, aes),
@@ -173,25 +180,42 @@ mod tests {
             (false, Some(28), rc4, rc4),
             (true, Some(28), aes, aes),
         ] {
-            assert_eq!(cipher(at("2026-03"), has_aes_keys, attribute), before, "{attribute:?}");
-            assert_eq!(cipher(at("2026-04"), has_aes_keys, attribute), since, "{attribute:?}");
+            assert_eq!(
+                cipher_under_policy(policy_with_update("2026-03"), has_aes_keys, attribute),
+                before,
+                "{attribute:?}"
+            );
+            assert_eq!(
+                cipher_under_policy(policy_with_update("2026-04"), has_aes_keys, attribute),
+                since,
+                "{attribute:?}"
+            );
         }
     }
 
     #[test]
     fn c_84_the_registry_value_replaces_the_default_of_the_update() {
-        let with = |bits, update| DomainPolicy { default_enc_types: Some(EncTypes(bits)), ..at(update) };
-        assert_eq!(cipher(with(0x27, "2026-07"), false, None), Ok(Cipher::Rc4));
-        assert_eq!(cipher(with(0x18, "2025-12"), false, None), Err(Mismatch::NoAesKeys));
-        assert_eq!(cipher(with(0x18, "2022-10"), false, None), Ok(Cipher::Rc4));
+        let with = |bits, update| DomainPolicy {
+            default_enc_types: Some(EncTypes(bits)),
+            ..policy_with_update(update)
+        };
+        assert_eq!(cipher_under_policy(with(0x27, "2026-07"), false, None), Ok(Cipher::Rc4));
+        assert_eq!(cipher_under_policy(with(0x18, "2025-12"), false, None), Err(CipherMismatch::NoAesKeys));
+        assert_eq!(cipher_under_policy(with(0x18, "2022-10"), false, None), Ok(Cipher::Rc4));
     }
 
     #[test]
     fn c_81_the_policy_removes_types() {
-        let aes_only = |update| DomainPolicy { allowed_enc_types: Some(EncTypes(0x7FFF_FFF8)), ..at(update) };
-        assert_eq!(cipher(aes_only("2026-04"), true, Some(4)), Err(Mismatch::NoAllowedType));
-        assert_eq!(cipher(aes_only("2026-04"), false, Some(28)), Err(Mismatch::NoAesKeys));
-        assert_eq!(cipher(aes_only("2025-12"), true, None), Err(Mismatch::NoAllowedType));
-        assert_eq!(cipher(aes_only("2026-04"), true, None), Ok(Cipher::Aes256));
+        let aes_only = |update| DomainPolicy {
+            allowed_enc_types: Some(EncTypes(0x7FFF_FFF8)),
+            ..policy_with_update(update)
+        };
+        assert_eq!(
+            cipher_under_policy(aes_only("2026-04"), true, Some(4)),
+            Err(CipherMismatch::NoAllowedType)
+        );
+        assert_eq!(cipher_under_policy(aes_only("2026-04"), false, Some(28)), Err(CipherMismatch::NoAesKeys));
+        assert_eq!(cipher_under_policy(aes_only("2025-12"), true, None), Err(CipherMismatch::NoAllowedType));
+        assert_eq!(cipher_under_policy(aes_only("2026-04"), true, None), Ok(Cipher::Aes256));
     }
 }

@@ -1,77 +1,84 @@
-//! Unconstrained delegation: the client has its TGT forwarded and hands it to the front service (`delegation:D-04`).
+//! Unconstrained delegation, in which the client sends a copy of its ticket-granting ticket (TGT) to the
+//! middle service (`delegation:D-04`).
 
-use super::hop::{Client, ImpersonationLevel};
+use super::hop::{ClientSettings, ImpersonationLevel};
 use super::kdc::{Kdc, Reply};
 use super::refusal::{KrbError, Refusal};
-use super::ticket::{Target, Ticket, TicketFlags};
+use super::ticket::{Ticket, TicketFlags, TicketTarget};
 
 /// The services to which a client program sends its TGT.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Forwarding {
-    /// Those whose account is trusted for delegation, as Windows does.
+pub enum TgtForwarding {
+    /// The client sends its TGT to services that are trusted for delegation, as Windows does.
     IfTrusted,
-    /// None, like Edge without a policy and some client libraries (`chains:C-14`, `C-54`).
+    /// The client never sends its TGT, like Edge without a policy and some client libraries (`chains:C-14`,
+    /// `C-54`).
     Never,
-    /// All, like MIT Kerberos when it is told to delegate (`chains:C-52`).
+    /// The client sends its TGT to every service, like MIT Kerberos when it is told to delegate
+    /// (`chains:C-52`).
     Always,
 }
 
-impl Forwarding {
-    /// The words of an estate, in the order of the variants.
-    pub const NAMED: [(&'static str, Forwarding); 3] =
-        [("if-trusted", Forwarding::IfTrusted), ("never", Forwarding::Never), ("always", Forwarding::Always)];
+impl TgtForwarding {
+    /// The keyword of each variant in estate files, in declaration order.
+    pub const NAMED: [(&'static str, TgtForwarding); 3] = [
+        ("if-trusted", TgtForwarding::IfTrusted),
+        ("never", TgtForwarding::Never),
+        ("always", TgtForwarding::Always),
+    ];
 
-    /// Its word in an estate.
+    /// Returns the keyword for this setting in estate files.
     pub fn name(self) -> &'static str {
         Self::NAMED[self as usize].0
     }
 }
 
-/// Why a client does not send a forwarded TGT along.
+/// The reason why a client does not forward its ticket-granting ticket (TGT) to a service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Withheld {
-    /// The ticket does not say ok-as-delegate: the account that owns the SPN is not trusted for delegation.
+pub enum TgtWithheldReason {
+    /// The service ticket lacks the flag ok-as-delegate, because the owner of the SPN is not trusted for
+    /// delegation.
     NotOkAsDelegate,
     /// The client's TGT cannot be forwarded.
     NotForwardable,
-    /// The client program asks for less than level delegate.
+    /// The client program requests an impersonation level below Delegate.
     LevelBelowDelegate,
-    /// Credential Guard keeps the TGT in.
+    /// Credential Guard prevents the client from forwarding its TGT.
     CredentialGuard,
     /// The client program never forwards a TGT.
     NeverForwards,
 }
 
-impl Withheld {
-    /// The reason why `client` keeps `tgt` when it presents `ticket`; `None` if it sends the TGT along.
-    pub fn of(client: &Client, tgt: &Ticket, ticket: &Ticket) -> Option<Withheld> {
-        if !ticket.flags.ok_as_delegate && client.forwarding != Forwarding::Always {
-            Some(Withheld::NotOkAsDelegate)
+impl TgtWithheldReason {
+    /// Returns the reason why `client` keeps `tgt` when it presents `ticket`; `None` if it forwards the TGT.
+    pub fn for_request(client: &ClientSettings, tgt: &Ticket, ticket: &Ticket) -> Option<TgtWithheldReason> {
+        if !ticket.flags.ok_as_delegate && client.forwarding != TgtForwarding::Always {
+            Some(TgtWithheldReason::NotOkAsDelegate)
         } else if !tgt.flags.forwardable {
-            Some(Withheld::NotForwardable)
-        } else if client.forwarding == Forwarding::Never {
-            Some(Withheld::NeverForwards)
+            Some(TgtWithheldReason::NotForwardable)
+        } else if client.forwarding == TgtForwarding::Never {
+            Some(TgtWithheldReason::NeverForwards)
         } else if client.level < ImpersonationLevel::Delegate {
-            Some(Withheld::LevelBelowDelegate)
+            Some(TgtWithheldReason::LevelBelowDelegate)
         } else {
-            client.credential_guard.then_some(Withheld::CredentialGuard)
+            client.credential_guard.then_some(TgtWithheldReason::CredentialGuard)
         }
     }
 
-    /// The rules behind it.
+    /// Returns the ids of the rules that keep the client from forwarding its TGT.
     pub fn rules(self) -> &'static [&'static str] {
         match self {
-            Withheld::NotOkAsDelegate => &["delegation:D-04", "delegation:D-08"],
-            Withheld::NotForwardable => &["delegation:D-05"],
-            Withheld::LevelBelowDelegate => &["delegation:D-50", "delegation:D-51"],
-            Withheld::CredentialGuard => &["delegation:D-62"],
-            Withheld::NeverForwards => &["chains:C-14", "chains:C-54"],
+            TgtWithheldReason::NotOkAsDelegate => &["delegation:D-04", "delegation:D-08"],
+            TgtWithheldReason::NotForwardable => &["delegation:D-05"],
+            TgtWithheldReason::LevelBelowDelegate => &["delegation:D-50", "delegation:D-51"],
+            TgtWithheldReason::CredentialGuard => &["delegation:D-62"],
+            TgtWithheldReason::NeverForwards => &["chains:C-14", "chains:C-54"],
         }
     }
 }
 
 impl Kdc<'_> {
-    /// The client asks for a forwarded TGT.
+    /// Answers a client's request for a copy of its TGT to forward to a service.
     pub fn forwarded_tgt(self, tgt: &Ticket) -> Reply {
         if !tgt.flags.forwardable {
             let why = "the user's TGT is not forwardable";
@@ -89,9 +96,14 @@ impl Kdc<'_> {
         let ticket = Ticket {
             client: tgt.client.clone(),
             service: "krbtgt".to_owned(),
-            target: Target::Krbtgt,
+            target: TicketTarget::Krbtgt,
             flags,
         };
-        Reply::ticket(ticket, &["delegation:D-04"])
+        Reply::from_ticket(ticket, &["delegation:D-04"])
     }
 }
+
+/// Former name of [`TgtWithheldReason`].
+#[deprecated(note = "renamed: `TgtWithheldReason`")]
+#[doc(hidden)]
+pub use self::TgtWithheldReason as Withheld;

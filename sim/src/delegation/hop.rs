@@ -1,16 +1,17 @@
-//! A double hop that is to be tried: who comes from where, over which service, to what.
+//! The inputs of a simulated double hop: a client, a middle service and a target service.
 
-use super::forwarded_tgt::Forwarding;
+use super::forwarded_tgt::TgtForwarding;
 use super::policy::DomainPolicy;
 
 /// The protocol with which the client logs on to the middle service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FirstHop {
-    /// Kerberos only. Without a ticket the logon fails.
+    /// The client uses only Kerberos, so its logon fails without a ticket.
     Kerberos,
     /// The client has logged on with NTLM.
     Ntlm,
-    /// The Windows default: Kerberos, with a fallback to NTLM if the KDC does not know the SPN (`delegation:D-40`).
+    /// The Windows default: Kerberos, with a fallback to NTLM if the KDC does not know the SPN
+    /// (`delegation:D-40`).
     Negotiate,
 }
 
@@ -18,74 +19,76 @@ pub enum FirstHop {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the words are DCOM's")]
 pub enum ImpersonationLevel {
-    /// Raised to identify over a network.
+    /// The server may not identify the client. Over a network, Windows raises this level to Identify.
     Anonymous,
-    /// The machine-wide default of Windows.
+    /// The server may identify the client, but not act as it. This is the default of Windows.
     Identify,
     Impersonate,
     Delegate,
 }
 
-/// A user on a computer.
+/// A user, and the authentication settings of the user's client program.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Client {
+pub struct ClientSettings {
     /// The user's account.
     pub user: String,
-    /// The protocol of the first hop.
+    /// The protocol with which the client logs on to the middle service.
     pub first_hop: FirstHop,
-    /// Whether it asks for a forwardable TGT (`delegation:D-05`). Windows does.
+    /// Whether the client requests a forwardable TGT, as Windows does (`delegation:D-05`).
     pub asks_forwardable: bool,
-    /// Whether it asks for a forwardable ticket to the front service; without a word, as the TGT is.
+    /// Whether the client requests a forwardable ticket to the middle service. With `None`, it does so if its
+    /// TGT is forwardable.
     pub asks_forwardable_ticket: Option<bool>,
     /// The impersonation level that the client grants.
     pub level: ImpersonationLevel,
     /// Whether Credential Guard is on (`delegation:D-62`).
     pub credential_guard: bool,
     /// The services to which the client program sends the TGT.
-    pub forwarding: Forwarding,
+    pub forwarding: TgtForwarding,
 }
 
-impl Client {
-    /// A Windows client that asks for everything it may ask for.
+impl ClientSettings {
+    /// Creates the settings of a Windows client that allows every kind of delegation.
     pub fn new(user: impl Into<String>) -> Self {
-        Client {
+        ClientSettings {
             user: user.into(),
             first_hop: FirstHop::Negotiate,
             asks_forwardable: true,
             asks_forwardable_ticket: None,
             level: ImpersonationLevel::Delegate,
             credential_guard: false,
-            forwarding: Forwarding::IfTrusted,
+            forwarding: TgtForwarding::IfTrusted,
         }
     }
 }
 
-/// The service in the middle.
+/// The middle service of a double hop, which connects to another server on behalf of the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MiddleService {
-    /// The account its process runs as. LocalSystem and NETWORK SERVICE are the node's computer account
-    /// (`delegation:D-37`).
+    /// The account that the service runs as. For LocalSystem and NETWORK SERVICE, it is the node's computer
+    /// account (`delegation:D-37`).
     pub account: String,
-    /// The SPN the client asks for, made of the name the user typed (`delegation:D-38`).
+    /// The SPN that the client requests, built from the server name that the user typed (`delegation:D-38`).
     pub spn: String,
-    /// The accounts whose keys its process can use.
+    /// The accounts whose keys the service can use to decrypt tickets.
     pub keys: Vec<String>,
-    /// The account whose TGT it uses for the next connection.
+    /// The account whose TGT the service uses to connect to the target.
     pub acts_as: String,
-    /// The name that it requests in S4U2Self; `None` for its own account name.
+    /// The name for which the service requests an S4U2Self ticket; `None` for its own account name.
     pub s4u2self_spn: Option<String>,
-    /// Whether it announces resource-based delegation (`delegation:D-24`).
+    /// Whether the service announces support for resource-based delegation (`delegation:D-24`).
     pub resource_based: bool,
-    /// Whether DCOM lets the client in (`delegation:D-54`).
+    /// Whether the service's DCOM permissions admit the client (`delegation:D-54`).
     pub lets_in: bool,
-    /// Whether it uses the client's identity for the next connection (`delegation:D-53`).
+    /// Whether the service connects to the target with the client's identity (`delegation:D-53`).
     pub impersonates: bool,
-    /// Whether its account has an identity in the domain. Without one it can neither open a ticket nor get one.
+    /// Whether the service's account has an identity in the domain. Without one, it can neither decrypt nor
+    /// request tickets.
     pub in_domain: bool,
 }
 
 impl MiddleService {
-    /// A service whose process runs as `account`, addressed by `spn`.
+    /// Creates a service that runs as `account` and is addressed by `spn`.
     pub fn new(account: impl Into<String>, spn: impl Into<String>) -> Self {
         let account = account.into();
         MiddleService {
@@ -101,8 +104,8 @@ impl MiddleService {
         }
     }
 
-    /// On a node whose process acts with the machine's account, which also holds the keys of the network names that
-    /// are online there (`delegation:D-36`, `D-37`).
+    /// Creates a service that runs as a node's computer account. It also holds the keys of the network names
+    /// that are online on the node (`delegation:D-36`, `D-37`).
     pub fn on_node(node: &str, network_names: &[&str], spn: impl Into<String>) -> Self {
         let mut front = MiddleService::new(node, spn);
         front.keys.extend(network_names.iter().map(|name| (*name).to_owned()));
@@ -113,35 +116,36 @@ impl MiddleService {
 /// The details of a connection within one computer (`delegation:D-01`, `D-03`, `D-61`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct SameMachine {
-    /// Whether it uses a protocol that never leaves the computer, such as shared memory.
+    /// Whether the connection uses a protocol that never leaves the computer, such as shared memory.
     pub local_protocol: bool,
-    /// Whether it uses the computer's own name, and not a network name or an alias.
+    /// Whether the connection uses the computer's own name, rather than a network name or an alias.
     pub own_name: bool,
-    /// Whether the loopback check refuses NTLM to names that are not the machine's own: it is on, and the name is not
-    /// in `BackConnectionHostNames`.
+    /// Whether Windows' loopback check refuses NTLM for this name: the check is on, and the name is not in
+    /// `BackConnectionHostNames`.
     pub loopback_check: bool,
 }
 
-/// The service at the end.
+/// The server at the end of a double hop: SQL Server or a file server.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TargetService {
-    /// The account its process runs as.
+    /// The account that the target service runs as.
     pub account: String,
-    /// The SPN the front service asks for, made of the name in its configuration.
+    /// The SPN that the middle service requests, built from the server name in its configuration.
     pub spn: String,
-    /// Set when the front service runs on the same machine at this moment (`delegation:D-01`, `D-02`).
+    /// The details of the local connection, if the middle service currently runs on the same computer
+    /// (`delegation:D-01`, `D-02`).
     pub same_machine: Option<SameMachine>,
-    /// Whether it is SQL Server; else a file server.
+    /// Whether the target is SQL Server rather than a file server.
     pub is_sql_server: bool,
 }
 
 impl TargetService {
-    /// SQL Server under `account`, addressed by `spn`, on another machine.
+    /// Creates a remote SQL Server that runs as `account` and is addressed by `spn`.
     pub fn sql_server(account: impl Into<String>, spn: impl Into<String>) -> Self {
         TargetService { account: account.into(), spn: spn.into(), same_machine: None, is_sql_server: true }
     }
 
-    /// A file server, on another machine.
+    /// Creates a remote file server that runs as `account` and is addressed by `spn`.
     pub fn file_server(account: impl Into<String>, spn: impl Into<String>) -> Self {
         TargetService { is_sql_server: false, ..TargetService::sql_server(account, spn) }
     }
@@ -152,20 +156,20 @@ impl TargetService {
 pub enum Mechanism {
     /// The service uses the TGT that the client forwarded.
     ForwardedTgt,
-    /// The service exchanges the client's service ticket.
+    /// The service exchanges the client's service ticket for a ticket to the target (S4U2Proxy).
     S4u2Proxy,
-    /// The service gets a ticket by S4U2Self and exchanges that.
+    /// The service gets a ticket in the user's name by S4U2Self, and exchanges it for a ticket to the target.
     S4u2SelfS4u2Proxy,
     /// The service only requests a ticket to itself.
     S4u2Self,
 }
 
 impl Mechanism {
-    /// Every mechanism.
+    /// Every delegation mechanism.
     pub const ALL: [Mechanism; 4] =
         [Mechanism::ForwardedTgt, Mechanism::S4u2Proxy, Mechanism::S4u2SelfS4u2Proxy, Mechanism::S4u2Self];
 
-    /// The name that files and outputs use.
+    /// Returns the mechanism's name in files and outputs.
     pub fn name(self) -> &'static str {
         match self {
             Mechanism::ForwardedTgt => "forwarded-tgt",
@@ -175,25 +179,25 @@ impl Mechanism {
         }
     }
 
-    /// The mechanism of that name.
+    /// Looks up a delegation mechanism by its name in files.
     pub fn named(name: &str) -> Option<Mechanism> {
         Mechanism::ALL.into_iter().find(|mechanism| mechanism.name() == name)
     }
 }
 
-/// A double hop.
+/// A double hop: a client connects to a middle service, which connects to a target on the user's behalf.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Hop {
     /// The user and the settings of the client program.
-    pub client: Client,
-    /// The service in the middle.
+    pub client: ClientSettings,
+    /// The middle service, to which the client connects.
     pub front: MiddleService,
-    /// The service at the end.
+    /// The target service, to which the middle service connects.
     pub back: TargetService,
     /// The delegation mechanism; `None` chooses the one that Windows would.
     pub method: Option<Mechanism>,
-    /// Whether NTLM is used where Windows would use it, however the client comes (`delegation:D-41`, `D-64`). Recorded
-    /// cases simulate the exchanges alone.
+    /// Whether to simulate NTLM wherever Windows would use it (`delegation:D-41`, `D-64`). Recorded test
+    /// cases turn this off, because they cover only the Kerberos exchanges.
     pub negotiates: bool,
     /// The settings of the domain in which the hop is made.
     pub policy: DomainPolicy,
@@ -201,21 +205,28 @@ pub struct Hop {
 
 impl Hop {
     /// Creates a hop with the behavior of Windows and the default domain policy.
-    pub fn new(client: Client, front: MiddleService, back: TargetService) -> Self {
+    pub fn new(client: ClientSettings, front: MiddleService, back: TargetService) -> Self {
         Hop { client, front, back, method: None, negotiates: true, policy: DomainPolicy::default() }
     }
 
-    /// Straight to a service with the user's own credentials: what is in front of the user's computer is the service.
-    pub fn single(client: Client, back: TargetService) -> Self {
+    /// Creates a single hop, in which the client connects directly to `back` with the user's own credentials.
+    pub fn single(client: ClientSettings, back: TargetService) -> Self {
         let front = MiddleService::new(back.account.as_str(), back.spn.as_str());
         Hop::new(client, front, back)
     }
 }
 
-/// [`MiddleService`].
+/// Former name of [`MiddleService`].
 #[deprecated(note = "renamed: `MiddleService`")]
+#[doc(hidden)]
 pub type Front = MiddleService;
 
-/// [`TargetService`].
+/// Former name of [`TargetService`].
 #[deprecated(note = "renamed: `TargetService`")]
+#[doc(hidden)]
 pub type Back = TargetService;
+
+/// Former name of [`ClientSettings`].
+#[deprecated(note = "renamed: `ClientSettings`")]
+#[doc(hidden)]
+pub use self::ClientSettings as Client;

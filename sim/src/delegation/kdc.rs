@@ -1,39 +1,39 @@
-//! A key distribution center: a directory, and whose rules are applied to it. Each exchange has its own module.
+//! A simulated Kerberos key distribution center (KDC). Each of its exchanges has its own module.
 
 use super::account::Account;
-use super::directory::{Directory, Owner};
-use super::mode::Mode;
+use super::directory::{Directory, SpnOwner};
+use super::mode::KdcMode;
 use super::policy::DomainPolicy;
 use super::refusal::{KrbError, Refusal};
 use super::ticket::Ticket;
 
-/// The KDC of a domain.
+/// The Kerberos key distribution center (KDC) of a domain.
 #[derive(Debug, Clone, Copy)]
 pub struct Kdc<'a> {
     /// The accounts of the domain.
     pub directory: &'a Directory,
-    /// The implementation to simulate.
-    pub mode: Mode,
+    /// The KDC implementation to simulate.
+    pub mode: KdcMode,
     /// The domain-wide settings.
     pub policy: DomainPolicy,
 }
 
-/// The answer of an exchange.
+/// The KDC's reply to a ticket request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Reply {
-    /// A ticket.
+    /// The KDC issued a ticket.
     Ticket {
         /// The issued ticket.
         ticket: Ticket,
-        /// The rules that gave it these flags.
+        /// The ids of the rules that decided the ticket's flags.
         rules: Vec<&'static str>,
     },
-    /// A refusal.
+    /// The KDC refused the request.
     Refused(Refusal),
 }
 
 impl Reply {
-    pub(super) fn ticket(ticket: Ticket, rules: &[&'static str]) -> Reply {
+    pub(super) fn from_ticket(ticket: Ticket, rules: &[&'static str]) -> Reply {
         Reply::Ticket { ticket, rules: rules.to_vec() }
     }
 }
@@ -45,27 +45,27 @@ impl From<Refusal> for Reply {
 }
 
 impl<'a> Kdc<'a> {
-    /// A KDC with the default policy.
-    pub fn new(directory: &'a Directory, mode: Mode) -> Self {
+    /// Creates a KDC with the default domain policy.
+    pub fn new(directory: &'a Directory, mode: KdcMode) -> Self {
         Kdc { directory, mode, policy: DomainPolicy::default() }
     }
 
-    /// The account that a ticket for `name` is issued for.
+    /// Looks up the account that owns the SPN `name`, or returns the KDC's refusal.
     pub fn service(self, name: &str) -> Result<&'a Account, Refusal> {
         let unknown = |why, rules| Err(Refusal::kerberos(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN, why, rules));
         match self.directory.owner(name, self.mode) {
-            Owner::One(account) | Owner::ByHost(account) => Ok(account),
-            Owner::Nobody => {
+            SpnOwner::One(account) | SpnOwner::ByHost(account) => Ok(account),
+            SpnOwner::Nobody => {
                 unknown("the SPN is not registered for any account", &["delegation:D-30", "delegation:D-31"])
             }
-            Owner::Several => {
+            SpnOwner::Several => {
                 unknown("the SPN is registered for more than one account", &["delegation:D-33"])
             }
         }
     }
 
-    /// Whether tickets *to* this account may be forwardable. Samba withholds the flag when the service itself is
-    /// sensitive; [MS-SFU] speaks of the client only, and Windows' practice is not established (`delegation:D-65`).
+    /// Whether tickets *to* a service account may be forwardable. Samba withholds the flag if that account is
+    /// sensitive. [MS-SFU] mentions only the client, and Windows' behavior is unknown (`delegation:D-65`).
     pub fn lets_tickets_to_be_forwardable(self, service: &Account) -> bool {
         !(self.mode.is_samba() && service.is_sensitive())
     }

@@ -1,34 +1,55 @@
-//! Front and back service on one machine: no double hop, unless a name undoes it (`delegation:D-01` to `D-03`, `D-61`).
+//! Connections between two services on one computer. They need no delegation, unless they use another host
+//! name (`delegation:D-01` to `D-03`, `D-61`).
 
-use super::directory::{Directory, Owner};
+use super::directory::{Directory, SpnOwner};
 use super::hop::{SameMachine, TargetService};
-use super::mode::Mode;
+use super::mode::KdcMode;
 use super::refusal::{ErrorCode, Refusal};
 
 /// The result of a connection within one computer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Local {
-    /// The token of a network logon is good on the machine that holds it.
+pub enum LocalConnectionResult {
+    /// The connection succeeds without delegation, because a logon token is valid on its own computer. The
+    /// field holds the ids of the deciding rules.
     NoSecondHop(&'static [&'static str]),
-    /// NTLM to a name that is not the machine's own.
+    /// The loopback check refuses NTLM to a name that is not the computer's own.
     Refused(Refusal),
-    /// Kerberos to a network name needs a ticket as the user, which is delegation again.
+    /// The connection uses Kerberos to a network name, so it needs delegation although it is local.
     DelegationAgain,
 }
 
-/// Decides for a connection to `back` within the machine.
-pub fn local(directory: &Directory, mode: Mode, back: &TargetService, how: SameMachine) -> Local {
-    if how.local_protocol || how.own_name {
-        return Local::NoSecondHop(&["delegation:D-01"]);
+/// Decides the result of a connection to the service `back` on the same computer.
+pub fn check_local_connection(
+    directory: &Directory,
+    mode: KdcMode,
+    back: &TargetService,
+    connection: SameMachine,
+) -> LocalConnectionResult {
+    if connection.local_protocol || connection.own_name {
+        return LocalConnectionResult::NoSecondHop(&["delegation:D-01"]);
     }
     match directory.owner(&back.spn, mode) {
-        Owner::One(_) | Owner::ByHost(_) => Local::DelegationAgain,
-        Owner::Nobody | Owner::Several if how.loopback_check => Local::Refused(Refusal {
-            error: ErrorCode::Sql(18452),
-            ntstatus: None,
-            why: "the loopback check blocks NTLM to the same computer under another name",
-            rules: &["delegation:D-03", "delegation:D-61"],
-        }),
-        Owner::Nobody | Owner::Several => Local::NoSecondHop(&["delegation:D-01", "delegation:D-03"]),
+        SpnOwner::One(_) | SpnOwner::ByHost(_) => LocalConnectionResult::DelegationAgain,
+        SpnOwner::Nobody | SpnOwner::Several if connection.loopback_check => {
+            LocalConnectionResult::Refused(Refusal {
+                error: ErrorCode::Sql(18452),
+                ntstatus: None,
+                why: "the loopback check blocks NTLM to the same computer under another name",
+                rules: &["delegation:D-03", "delegation:D-61"],
+            })
+        }
+        SpnOwner::Nobody | SpnOwner::Several => {
+            LocalConnectionResult::NoSecondHop(&["delegation:D-01", "delegation:D-03"])
+        }
     }
 }
+
+/// Former name of [`LocalConnectionResult`].
+#[deprecated(note = "renamed: `LocalConnectionResult`")]
+#[doc(hidden)]
+pub use self::LocalConnectionResult as Local;
+
+/// Former name of [`check_local_connection`].
+#[deprecated(note = "renamed: `check_local_connection`")]
+#[doc(hidden)]
+pub use self::check_local_connection as local;

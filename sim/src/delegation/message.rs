@@ -1,17 +1,17 @@
 //! The error messages and log entries that a refused hop produces.
 
-use super::played::{Arrival, Played};
+use super::played::{Arrival, HopTrace};
 use super::refusal::{ErrorCode, KrbError};
 use super::step::{HopStep, StepKind};
 
-/// A message.
+/// An error message or log entry that a failed connection produces.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Message {
     /// The program or log that shows the message.
     pub at: &'static str,
     /// The text as Windows or SQL Server prints it.
     pub text: String,
-    /// The rules behind it.
+    /// The ids of the rules that explain the message.
     pub rules: &'static [&'static str],
 }
 
@@ -20,16 +20,16 @@ const SYSTEM_LOG: &str = "System log of the SSIS node";
 const DC_LOG: &str = "System log of the domain controller";
 
 /// Lists the messages of a failed hop: the user's error first, then the log entries.
-pub fn messages(played: &Played) -> Vec<Message> {
-    messages_of_release(played, None)
+pub fn messages(trace: &HopTrace) -> Vec<Message> {
+    messages_of_release(trace, None)
 }
 
-/// Like [`messages`], with the wording of the SQL Server release of this year.
-pub fn messages_of_release(played: &Played, release: Option<u16>) -> Vec<Message> {
-    let Some(step) = played.failed() else { return Vec::new() };
+/// Lists the messages of a failed hop, in the wording of the SQL Server release of the given year.
+pub fn messages_of_release(trace: &HopTrace, release: Option<u16>) -> Vec<Message> {
+    let Some(step) = trace.failed() else { return Vec::new() };
     let Some(refusal) = step.refusal() else { return Vec::new() };
-    let mut seen = Vec::new();
-    seen.extend(at_the_user(played, step.kind, refusal.error, release));
+    let mut messages = Vec::new();
+    messages.extend(user_visible_error(trace, step.kind, refusal.error, release));
     if step.kind == StepKind::S4u2Proxy && refusal.krb_error() == Some(KrbError::KDC_ERR_BADOPTION) {
         let status = refusal.ntstatus;
         let extended =
@@ -38,33 +38,33 @@ pub fn messages_of_release(played: &Played, release: Option<u16>) -> Vec<Message
             "Security-Kerberos event 3 (only with Kerberos logging on): KDC_ERR_BADOPTION (0xd){}",
             extended.unwrap_or_default()
         );
-        seen.push(Message { at: SYSTEM_LOG, text, rules: refusal.rules });
+        messages.push(Message { at: SYSTEM_LOG, text, rules: refusal.rules });
     }
     if refusal.krb_error() == Some(KrbError::KRB_AP_ERR_MODIFIED) {
         let text = "Security-Kerberos event 4: KRB_AP_ERR_MODIFIED".to_owned();
-        seen.push(Message { at: SYSTEM_LOG, text, rules: &["delegation:D-32"] });
+        messages.push(Message { at: SYSTEM_LOG, text, rules: &["delegation:D-32"] });
     }
     if refusal.rules.contains(&"delegation:D-33") {
         let text = "Kerberos-Key-Distribution-Center event 11".to_owned();
-        seen.push(Message { at: DC_LOG, text, rules: &["delegation:D-33"] });
+        messages.push(Message { at: DC_LOG, text, rules: &["delegation:D-33"] });
     }
-    seen
+    messages
 }
 
-/// The error of a user who has no DCOM access (`delegation:D-54`).
+/// Returns the error that a user without DCOM access sees (`delegation:D-54`).
 pub fn access_denied() -> Message {
     let text = "Connecting to the Integration Services service on the computer failed with the following error: \"Access is denied.\"";
     Message { at: SSMS, text: text.to_owned(), rules: &["delegation:D-54"] }
 }
 
-/// The error of a user whose server does not answer.
+/// Returns the error that a user sees when the server does not respond.
 pub fn server_unavailable() -> Message {
     let text = "The RPC server is unavailable. (0x800706BA)";
     Message { at: SSMS, text: text.to_owned(), rules: &["ssis:M-5"] }
 }
 
-/// Error 18452, whose text differs from SQL Server 2017 on.
-fn untrusted_domain(release: Option<u16>) -> String {
+/// Returns the text of SQL Server error 18452, which changed in SQL Server 2017.
+fn untrusted_domain_text(release: Option<u16>) -> String {
     let (kind, note) = match release {
         Some(release) if release < 2017 => ("Windows", ""),
         Some(_) => ("Integrated", ""),
@@ -75,7 +75,12 @@ fn untrusted_domain(release: Option<u16>) -> String {
     )
 }
 
-fn at_the_user(played: &Played, kind: StepKind, error: ErrorCode, release: Option<u16>) -> Option<Message> {
+fn user_visible_error(
+    trace: &HopTrace,
+    kind: StepKind,
+    error: ErrorCode,
+    release: Option<u16>,
+) -> Option<Message> {
     let message = |text: &str, rules| Some(Message { at: SSMS, text: text.to_owned(), rules });
     match (kind, error) {
         (StepKind::ClientDcom, _) => Some(access_denied()),
@@ -83,9 +88,11 @@ fn at_the_user(played: &Played, kind: StepKind, error: ErrorCode, release: Optio
             "Cannot generate SSPI context. / The target principal name is incorrect.",
             &["delegation:D-32"],
         ),
-        (StepKind::BackLocal, ErrorCode::Sql(_)) => message(&untrusted_domain(release), &["delegation:D-61"]),
-        _ if played.arrival == Arrival::Anonymous => {
-            let refusal = played.step(StepKind::BackNtlm).and_then(HopStep::refusal);
+        (StepKind::BackLocal, ErrorCode::Sql(_)) => {
+            message(&untrusted_domain_text(release), &["delegation:D-61"])
+        }
+        _ if trace.arrival == Arrival::Anonymous => {
+            let refusal = trace.step(StepKind::BackNtlm).and_then(HopStep::refusal);
             let text = match refusal.map(|refusal| refusal.error) {
                 Some(ErrorCode::Sql(_)) => "Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'. (18456)",
                 _ => "Access is denied.",
@@ -98,12 +105,14 @@ fn at_the_user(played: &Played, kind: StepKind, error: ErrorCode, release: Optio
 
 /// The former name of [`access_denied`].
 #[deprecated(note = "renamed: `access_denied`")]
+#[doc(hidden)]
 pub fn of_a_locked_door() -> Message {
     access_denied()
 }
 
 /// The former name of [`server_unavailable`].
 #[deprecated(note = "renamed: `server_unavailable`")]
+#[doc(hidden)]
 pub fn of_silence() -> Message {
     server_unavailable()
 }
@@ -114,8 +123,8 @@ mod tests {
 
     #[test]
     fn error_18452_has_the_text_of_its_release() {
-        assert!(untrusted_domain(Some(2016)).ends_with("Windows authentication. (18452)"));
-        assert!(untrusted_domain(Some(2017)).ends_with("Integrated authentication. (18452)"));
-        assert!(untrusted_domain(None).contains("Before SQL Server 2017"));
+        assert!(untrusted_domain_text(Some(2016)).ends_with("Windows authentication. (18452)"));
+        assert!(untrusted_domain_text(Some(2017)).ends_with("Integrated authentication. (18452)"));
+        assert!(untrusted_domain_text(None).contains("Before SQL Server 2017"));
     }
 }

@@ -1,10 +1,12 @@
-//! Delegation: whether a service can connect to another server as the user and, if not, which exchange fails with which
-//! error.
+//! Delegation: whether a service can connect to another server as the user and, if not, which exchange fails
+//! with which error.
 //!
-//! [`play::play`] simulates a [`hop::Hop`] against a [`directory::Directory`] as one of three KDCs would
-//! ([`mode::Mode`]). Each exchange of the protocols has its own module with a pure decision; every step of the result
-//! names the rules that decided it. This is what a KDC does: that Microsoft does not support delegation by the SSIS
-//! service at all is another statement (`delegation:D-71`, `D-77`), which stands beside it.
+//! [`play::simulate_hop`] simulates a [`hop::Hop`] against a [`directory::Directory`], for one of three
+//! implementations of a Kerberos key distribution center ([`mode::KdcMode`]). Each protocol exchange is a
+//! pure function in its own module, and every step of the result names the rules that decided it.
+//!
+//! The result says only what a KDC would allow. Whatever it is, Microsoft does not support delegation by the
+//! SSIS service (`delegation:D-71`, `D-77`).
 
 pub mod account;
 pub mod ap_exchange;

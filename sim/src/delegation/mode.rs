@@ -1,8 +1,8 @@
 //! The KDC implementations that can be simulated.
 
-/// A KDC whose answers are known.
+/// An implementation of a Kerberos key distribution center (KDC) that can be simulated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
-pub enum Mode {
+pub enum KdcMode {
     /// A Windows domain controller at functional level 2012 R2, as Microsoft's documents describe it.
     #[default]
     Windows,
@@ -12,26 +12,31 @@ pub enum Mode {
     Samba422,
 }
 
-impl Mode {
-    /// Every mode, the recorded ones first.
-    pub const ALL: [Mode; 3] = [Mode::Samba417, Mode::Samba422, Mode::Windows];
+impl KdcMode {
+    /// Every KDC implementation, with the Samba releases first.
+    pub const ALL: [KdcMode; 3] = [KdcMode::Samba417, KdcMode::Samba422, KdcMode::Windows];
 
-    /// The name that files, outputs and options use.
+    /// Returns the implementation's name in files, outputs and options.
     pub fn name(self) -> &'static str {
         match self {
-            Mode::Windows => "windows",
-            Mode::Samba417 => "samba-4.17",
-            Mode::Samba422 => "samba-4.22",
+            KdcMode::Windows => "windows",
+            KdcMode::Samba417 => "samba-4.17",
+            KdcMode::Samba422 => "samba-4.22",
         }
     }
 
-    /// The mode of that name.
-    pub fn named(name: &str) -> Option<Mode> {
-        Mode::ALL.into_iter().find(|mode| mode.name() == name)
+    /// Looks up a KDC implementation by its name.
+    pub fn named(name: &str) -> Option<KdcMode> {
+        KdcMode::ALL.into_iter().find(|mode| mode.name() == name)
     }
 
-    /// Whether it is one of the recorded KDCs.
+    /// Whether the KDC is a release of Samba.
     pub fn is_samba(self) -> bool {
-        self != Mode::Windows
+        self != KdcMode::Windows
     }
 }
+
+/// Former name of [`KdcMode`].
+#[deprecated(note = "renamed: `KdcMode`")]
+#[doc(hidden)]
+pub use self::KdcMode as Mode;

@@ -1,8 +1,8 @@
-//! NTLM: it proves the user to one server and leaves that server nothing to prove the user to another
+//! NTLM logons. They authenticate a user to one server, but give that server no credentials to pass on
 //! (`delegation:D-40`, `D-41`).
 
 use super::directory::Directory;
-use super::hop::{Client, ImpersonationLevel, MiddleService};
+use super::hop::{ClientSettings, ImpersonationLevel, MiddleService};
 use super::kdc::Kdc;
 use super::policy::NtlmPolicy;
 use super::refusal::{ErrorCode, Refusal};
@@ -10,7 +10,7 @@ use super::refusal::{ErrorCode, Refusal};
 /// The account that a server sees when a service connects without credentials.
 pub const ANONYMOUS_LOGON: &str = "NT AUTHORITY\\ANONYMOUS LOGON";
 
-/// Whether a user can come by NTLM.
+/// The result of an NTLM logon.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NtlmReply {
     /// The NTLM logon succeeds.
@@ -19,7 +19,7 @@ pub enum NtlmReply {
     Refused(Refusal),
 }
 
-/// A user comes by NTLM: members of Protected Users cannot (`delegation:D-64`).
+/// Decides a user's NTLM logon. Members of Protected Users are refused (`delegation:D-64`).
 pub fn authenticate(directory: &Directory, user: &str) -> NtlmReply {
     match directory.account(user) {
         Some(account) if account.protected => NtlmReply::Refused(Refusal {
@@ -34,20 +34,20 @@ pub fn authenticate(directory: &Directory, user: &str) -> NtlmReply {
 
 impl Kdc<'_> {
     /// Decides an NTLM logon from another computer, by the domain's policy and the user's account.
-    pub fn ntlm(self, user: &str) -> NtlmReply {
+    pub fn check_ntlm_logon(self, user: &str) -> NtlmReply {
         match self.policy.ntlm {
-            NtlmPolicy::Blocked => NtlmReply::Refused(blocked()),
+            NtlmPolicy::Blocked => NtlmReply::Refused(ntlm_blocked_refusal()),
             NtlmPolicy::Allowed => authenticate(self.directory, user),
         }
     }
 }
 
-/// The refusal of NTLM in a domain that blocks it.
-pub fn blocked() -> Refusal {
+/// Returns the refusal of an NTLM logon in a domain that blocks NTLM.
+pub fn ntlm_blocked_refusal() -> Refusal {
     Refusal::of_unknown_code("the connection needs NTLM, which the domain blocks", &["chains:C-90"])
 }
 
-/// The next server refuses somebody without a name (`delegation:D-41`).
+/// Returns the error with which SQL Server or a file server refuses an anonymous logon (`delegation:D-41`).
 pub fn anonymous_refused(is_sql_server: bool) -> Refusal {
     let error = match is_sql_server {
         true => ErrorCode::Sql(18456),
@@ -61,20 +61,21 @@ pub fn anonymous_refused(is_sql_server: bool) -> Refusal {
     }
 }
 
-/// Whether a service may do anything in its client's name on its own machine.
+/// The identity that a service can use after a client has logged on to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Impersonation {
     /// The service connects as its client.
     AsClient,
     /// The service connects under its own account (`delegation:D-42`, `D-53`).
     AsItself,
-    /// The client lets it look only (`delegation:D-52`).
+    /// The client allows the service to identify the user, but not to impersonate the user
+    /// (`delegation:D-52`).
     LevelTooLow,
 }
 
 /// Decides whether the service acts as its client (`delegation:D-50` to `D-53`). Over a network, the level
 /// anonymous is raised to identify.
-pub fn impersonation(client: &Client, front: &MiddleService) -> Impersonation {
+pub fn impersonation(client: &ClientSettings, front: &MiddleService) -> Impersonation {
     match (front.impersonates, client.level) {
         (false, _) => Impersonation::AsItself,
         (true, ImpersonationLevel::Anonymous | ImpersonationLevel::Identify) => Impersonation::LevelTooLow,

@@ -1,13 +1,13 @@
-//! The result of a hop.
+//! The result of a simulated double hop.
 
-use super::forwarded_tgt::Withheld;
+use super::forwarded_tgt::TgtWithheldReason;
 use super::hop::Mechanism;
 use super::step::{HopStep, StepKind};
 
 /// The identity that reaches the target service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Arrival {
-    /// This account: the user, or the service itself when it does not impersonate.
+    /// The target sees this account: the user's, or the middle service's if that does not impersonate.
     As(String),
     /// Nothing reaches the target, because the middle service only requested a ticket to itself.
     TicketToItself,
@@ -17,34 +17,39 @@ pub enum Arrival {
     Never,
 }
 
-/// A hop that was simulated.
+/// The exchanges and the result of a simulated double hop.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Played {
-    /// The way the front service went on, when it came to that.
+pub struct HopTrace {
+    /// The delegation mechanism that the middle service used, if the hop got that far.
     pub mechanism: Option<Mechanism>,
     /// The reason why the client did not forward its TGT.
-    pub withheld: Option<Withheld>,
-    /// The exchanges, in order.
+    pub withheld: Option<TgtWithheldReason>,
+    /// The Kerberos and NTLM exchanges, in order.
     pub steps: Vec<HopStep>,
     /// The identity that reaches the target service.
     pub arrival: Arrival,
-    /// The step that ended it, among `steps`.
-    pub(super) ended_at: Option<usize>,
+    /// The index in `steps` of the step at which the hop failed, if it did.
+    pub(super) failed_step_index: Option<usize>,
 }
 
-impl Played {
-    /// Whether everything that was tried went well.
+impl HopTrace {
+    /// Whether the hop succeeded.
     pub fn is_ok(&self) -> bool {
-        self.ended_at.is_none()
+        self.failed_step_index.is_none()
     }
 
-    /// The step that ended it.
+    /// Returns the step at which the hop failed, if it did.
     pub fn failed(&self) -> Option<&HopStep> {
-        self.ended_at.map(|index| &self.steps[index])
+        self.failed_step_index.map(|index| &self.steps[index])
     }
 
-    /// The step of that kind, when it came to it.
+    /// Returns the first step of this kind, if the hop has one.
     pub fn step(&self, kind: StepKind) -> Option<&HopStep> {
         self.steps.iter().find(|step| step.kind == kind)
     }
 }
+
+/// Former name of [`HopTrace`].
+#[deprecated(note = "renamed: `HopTrace`")]
+#[doc(hidden)]
+pub use self::HopTrace as Played;

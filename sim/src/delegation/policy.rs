@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use super::encryption::EncTypes;
 
-/// Domain-wide settings. The default is a fully updated domain in which nobody has changed them.
+/// The domain-wide Kerberos and NTLM settings. The default is a fully updated domain with unchanged settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct DomainPolicy {
     /// The newest update on any domain controller. `None` stands for [`KdcUpdate::NEWEST`].
@@ -19,8 +19,8 @@ pub struct DomainPolicy {
 }
 
 impl DomainPolicy {
-    /// The stated update level, or the newest known one.
-    pub fn update(self) -> KdcUpdate {
+    /// Returns the configured update level of the domain controllers, or else the newest known one.
+    pub fn effective_kdc_update(self) -> KdcUpdate {
         self.kdc_update.unwrap_or(KdcUpdate::NEWEST)
     }
 }
@@ -43,9 +43,9 @@ pub struct KdcUpdate {
 }
 
 impl KdcUpdate {
-    /// KB5021131, which introduced `DefaultDomainSupportedEncTypes`.
+    /// The update KB5021131, which introduced `DefaultDomainSupportedEncTypes`.
     pub const CONFIGURABLE_DEFAULT: Self = Self { year: 2022, month: 11 };
-    /// KB5073381: an account without encryption types of its own gets AES instead of RC4.
+    /// The update KB5073381, since which an account without its own encryption types gets AES instead of RC4.
     pub const AES_BY_DEFAULT: Self = Self { year: 2026, month: 4 };
     /// The newest update with a known effect. Later ones are simulated like this one.
     pub const NEWEST: Self = Self { year: 2026, month: 7 };

@@ -1,8 +1,8 @@
-//! Refusals, in the words of who refuses.
+//! The errors with which a KDC, DCOM or SQL Server refuses a request.
 
 use std::fmt;
 
-/// The error codes of Kerberos that occur here (RFC 4120 7.5.9).
+/// The Kerberos error codes that the simulation can produce (RFC 4120 7.5.9).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[allow(non_camel_case_types, clippy::upper_case_acronyms, missing_docs, reason = "the names are the RFC's")]
 pub enum KrbError {
@@ -18,7 +18,7 @@ pub enum KrbError {
 }
 
 impl KrbError {
-    /// The errors of delegation. [`KrbError::all`] also has those of encryption types.
+    /// The Kerberos errors that concern delegation. [`KrbError::all`] adds the error about encryption types.
     pub const ALL: [KrbError; 8] = [
         KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN,
         KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN,
@@ -35,7 +35,7 @@ impl KrbError {
         Self::ALL.into_iter().chain([KrbError::KDC_ERR_ETYPE_NOSUPP])
     }
 
-    /// The number on the wire.
+    /// Returns the numeric Kerberos error code.
     pub fn code(self) -> u32 {
         self as u32
     }
@@ -56,8 +56,8 @@ impl KrbError {
     }
 }
 
-/// The extended errors that a Windows KDC adds ([MS-KILE] 2.2.1); they tell which check refused (`delegation:D-20` to
-/// `D-23`).
+/// The extended error that a Windows KDC adds to say which check failed ([MS-KILE] 2.2.1; `delegation:D-20`
+/// to `D-23`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[allow(non_camel_case_types, clippy::upper_case_acronyms, missing_docs, reason = "the names are Windows'")]
 pub enum NtStatus {
@@ -69,7 +69,7 @@ pub enum NtStatus {
 }
 
 impl NtStatus {
-    /// The number on the wire.
+    /// Returns the numeric NTSTATUS code.
     pub fn code(self) -> u32 {
         match self {
             NtStatus::STATUS_ACCOUNT_RESTRICTION => 0xC000_006E,
@@ -101,7 +101,7 @@ pub enum ErrorCode {
     Hresult(u32, &'static str),
     /// An error number of SQL Server.
     Sql(u16),
-    /// Refused for certain, but nobody has established the code that Windows gives.
+    /// The request is certainly refused, but Windows' error code for it is unknown.
     NotEstablished,
 }
 
@@ -119,35 +119,35 @@ impl fmt::Display for ErrorCode {
 /// The error and the reason for which a step was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refusal {
-    /// The code.
+    /// The error code of the refusal.
     pub error: ErrorCode,
     /// The extended error that a Windows KDC adds.
     pub ntstatus: Option<NtStatus>,
-    /// The fact behind it, for people.
+    /// The reason for the refusal, as text for users.
     pub why: &'static str,
-    /// The rules that decided; never empty.
+    /// The ids of the rules that decided the refusal; never empty.
     pub rules: &'static [&'static str],
 }
 
 impl Refusal {
-    /// A refusal in Kerberos.
+    /// Creates a refusal with a Kerberos error code.
     pub fn kerberos(error: KrbError, why: &'static str, rules: &'static [&'static str]) -> Self {
         Refusal { error: ErrorCode::Kerberos(error), ntstatus: None, why, rules }
     }
 
-    /// A refusal that is certain, with a code that is not.
+    /// Creates a refusal whose error code on Windows is unknown.
     pub fn of_unknown_code(why: &'static str, rules: &'static [&'static str]) -> Self {
         Refusal { error: ErrorCode::NotEstablished, ntstatus: None, why, rules }
     }
 
-    /// Adds an extended error.
+    /// Adds an extended NTSTATUS error to the refusal.
     #[must_use]
     pub fn with(mut self, ntstatus: NtStatus) -> Self {
         self.ntstatus = Some(ntstatus);
         self
     }
 
-    /// The error of Kerberos, when it is one.
+    /// Returns the Kerberos error code, if the refusal has one.
     pub fn krb_error(&self) -> Option<KrbError> {
         match self.error {
             ErrorCode::Kerberos(error) => Some(error),

@@ -2,19 +2,19 @@
 
 /// The kind of evidence for a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Mark {
-    /// A published document.
+pub enum RuleEvidence {
+    /// The rule is stated in a published document.
     Documented,
     /// The behavior was observed on a real KDC.
     Observed,
-    /// Inferred, confirmed nowhere.
+    /// The rule is inferred, and no source confirms it.
     Inferred,
 }
 
-/// The way in which the simulation covers a rule.
+/// The extent to which the simulation implements a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Standing {
-    /// The rule decides steps, and these cite it.
+pub enum DelegationRuleCoverage {
+    /// The rule decides simulated steps, which cite it.
     Decides,
     /// The rule follows from a default, a name or a type of the model.
     Holds,
@@ -25,22 +25,27 @@ pub enum Standing {
 /// A rule of Kerberos delegation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DelegationRule {
-    /// The id with its prefix, such as `delegation:D-20`.
+    /// The rule's id with its prefix, such as `delegation:D-20`.
     pub id: &'static str,
-    /// The kind of evidence for it.
-    pub mark: Mark,
-    /// The way in which the simulation covers it.
-    pub standing: Standing,
+    /// The kind of evidence for the rule.
+    pub mark: RuleEvidence,
+    /// The extent to which the simulation implements the rule.
+    pub standing: DelegationRuleCoverage,
     /// The rule in one sentence.
     pub says: &'static str,
 }
 
-/// The rule of that id.
+/// Looks up a delegation rule by its id.
 pub fn by_id(id: &str) -> Option<&'static DelegationRule> {
     RULES.iter().chain(DIRECTORY_RULES).chain(CHAIN_RULES).find(|rule| rule.id == id)
 }
 
-const fn rule(id: &'static str, mark: Mark, standing: Standing, says: &'static str) -> DelegationRule {
+const fn rule(
+    id: &'static str,
+    mark: RuleEvidence,
+    standing: DelegationRuleCoverage,
+    says: &'static str,
+) -> DelegationRule {
     DelegationRule { id, mark, standing, says }
 }
 
@@ -165,3 +170,13 @@ pub const CHAIN_RULES: &[DelegationRule] = &[
     rule("chains:C-70", Documented, Decides, "a reverse proxy has no ticket of the user, so it needs protocol transition"),
     rule("chains:C-73", Documented, Decides, "a reverse proxy that gets no ticket refuses the user instead of connecting anonymously"),
 ];
+
+/// Former name of [`RuleEvidence`].
+#[deprecated(note = "renamed: `RuleEvidence`")]
+#[doc(hidden)]
+pub use self::RuleEvidence as Mark;
+
+/// Former name of [`DelegationRuleCoverage`].
+#[deprecated(note = "renamed: `DelegationRuleCoverage`")]
+#[doc(hidden)]
+pub use self::DelegationRuleCoverage as Standing;

@@ -2,44 +2,53 @@
 
 use super::account::Account;
 use super::kdc::{Kdc, Reply};
-use super::mode::Mode;
+use super::mode::KdcMode;
 use super::refusal::{KrbError, NtStatus, Refusal};
 use super::spn;
-use super::ticket::{Target, Ticket, TicketFlags};
+use super::ticket::{Ticket, TicketFlags, TicketTarget};
 
-/// Whether the directory allows this service to delegate to that one, whoever the user is.
+/// Whether Active Directory allows one service to delegate to another and, if not, why.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Policy {
-    /// The SPN is in the service's own list (`delegation:D-20`).
+pub enum DelegationPermission {
+    /// The target's SPN is in the service's `msDS-AllowedToDelegateTo` (`delegation:D-20`).
     Listed,
-    /// The target's account lets the service act (`delegation:D-22`).
+    /// The target's account accepts resource-based delegation from the service (`delegation:D-22`).
     ResourceBased,
-    /// Not listed, and the list is empty; the request does not ask for resource-based delegation.
+    /// The service's `msDS-AllowedToDelegateTo` is empty, and it does not request resource-based delegation.
     EmptyList,
-    /// Not listed, in a list that is not empty; the request does not ask for resource-based delegation.
+    /// The service's `msDS-AllowedToDelegateTo` has only other SPNs, and it does not request resource-based
+    /// delegation.
     NotOnList,
-    /// Not listed, and the target's account does not let the service act.
+    /// The SPN is not in the service's `msDS-AllowedToDelegateTo`, and the target's account does not accept
+    /// resource-based delegation from it.
     MayNotAct,
 }
 
-/// Decides whether the directory allows `front` to delegate to the SPN `asked` (`delegation:D-20`, `D-22`, `D-27`).
-pub fn policy(mode: Mode, front: &Account, target: &Account, asked: &str, resource_based: bool) -> Policy {
+/// Decides whether the directory allows `front` to delegate to the SPN `asked` (`delegation:D-20`, `D-22`,
+/// `D-27`).
+pub fn delegation_permission(
+    mode: KdcMode,
+    front: &Account,
+    target: &Account,
+    asked: &str,
+    resource_based: bool,
+) -> DelegationPermission {
     if front.allowed_to_delegate_to.iter().any(|listed| spn::same(listed, asked)) {
-        return Policy::Listed;
+        return DelegationPermission::Listed;
     }
     if !resource_based {
         let empty = front.allowed_to_delegate_to.is_empty();
-        return if empty { Policy::EmptyList } else { Policy::NotOnList };
+        return if empty { DelegationPermission::EmptyList } else { DelegationPermission::NotOnList };
     }
     // Samba 4.17 as packaged does not consult the attribute.
-    let consulted = mode != Mode::Samba417;
-    if consulted && target.allowed_to_act.iter().any(|trustee| front.answers_to(trustee)) {
-        return Policy::ResourceBased;
+    let consulted = mode != KdcMode::Samba417;
+    if consulted && target.allowed_to_act.iter().any(|trustee| front.matches_trustee(trustee)) {
+        return DelegationPermission::ResourceBased;
     }
-    Policy::MayNotAct
+    DelegationPermission::MayNotAct
 }
 
-/// A request for a ticket in somebody else's name.
+/// An S4U2Proxy request, in which a service asks for a ticket to another service in a user's name.
 #[derive(Debug, Clone, Copy)]
 pub struct S4u2Proxy<'a> {
     /// The service's own TGT.
@@ -53,16 +62,20 @@ pub struct S4u2Proxy<'a> {
 }
 
 impl<'a> Kdc<'a> {
-    /// A service requests a ticket for a user.
+    /// Answers a service's S4U2Proxy request for a ticket in a user's name.
     pub fn s4u2proxy(self, request: S4u2Proxy<'_>) -> Reply {
-        match self.allows(request) {
-            Ok((target, policy)) => self.ticket_for_user(request, target, policy),
+        match self.check_s4u2proxy_request(request) {
+            Ok((target, policy)) => self.issue_proxy_ticket(request, target, policy),
             Err(refusal) => refusal.into(),
         }
     }
 
-    /// In the order that decides which message is seen: the name, the user's ticket, the policy, the flag.
-    fn allows(self, request: S4u2Proxy<'_>) -> Result<(&'a Account, Policy), Refusal> {
+    /// Checks an S4U2Proxy request: its SPN, the user's ticket, the permission to delegate, and the
+    /// forwardable flag. This order decides which error is reported.
+    fn check_s4u2proxy_request(
+        self,
+        request: S4u2Proxy<'_>,
+    ) -> Result<(&'a Account, DelegationPermission), Refusal> {
         let target = self.service(request.spn)?;
         // Samba checks the encryption type first. The order of Windows is not documented; there the missing right to
         // delegate is reported first.
@@ -70,24 +83,29 @@ impl<'a> Kdc<'a> {
         if self.mode.is_samba() {
             cipher?;
         }
-        if !request.evidence.is_made_out_to(&request.own.client) {
-            return Err(self.foreign_evidence());
+        if !request.evidence.is_issued_for(&request.own.client) {
+            return Err(self.foreign_ticket_refusal());
         }
         let Some(front) = self.directory.account(&request.own.client) else {
             unreachable!("the holder of a TGT has an account");
         };
-        let policy = policy(self.mode, front, target, request.spn, request.resource_based);
-        if let Some(refusal) = self.against_policy(policy) {
+        let policy = delegation_permission(self.mode, front, target, request.spn, request.resource_based);
+        if let Some(refusal) = self.permission_refusal(policy) {
             return Err(refusal);
         }
         if !request.evidence.flags.forwardable {
-            return Err(self.not_forwardable(request.resource_based));
+            return Err(self.not_forwardable_refusal(request.resource_based));
         }
         cipher?;
         Ok((target, policy))
     }
 
-    fn ticket_for_user(self, request: S4u2Proxy<'_>, target: &Account, policy: Policy) -> Reply {
+    fn issue_proxy_ticket(
+        self,
+        request: S4u2Proxy<'_>,
+        target: &Account,
+        policy: DelegationPermission,
+    ) -> Reply {
         let flags = TicketFlags {
             forwardable: request.own.flags.forwardable && self.lets_tickets_to_be_forwardable(target),
             pre_authent: true,
@@ -97,61 +115,77 @@ impl<'a> Kdc<'a> {
         let ticket = Ticket {
             client: request.evidence.client.clone(),
             service: request.spn.to_owned(),
-            target: Target::Account(target.name.clone()),
+            target: TicketTarget::Account(target.name.clone()),
             flags,
         };
         let rules: &[&str] = match policy {
-            Policy::ResourceBased => &["delegation:D-22", "delegation:D-23"],
+            DelegationPermission::ResourceBased => &["delegation:D-22", "delegation:D-23"],
             _ => &["delegation:D-20", "delegation:D-23", "delegation:D-27"],
         };
-        Reply::ticket(ticket, rules)
+        Reply::from_ticket(ticket, rules)
     }
 
     /// The refusal of a user's ticket that was issued for another service (`delegation:D-26`).
-    fn foreign_evidence(self) -> Refusal {
+    fn foreign_ticket_refusal(self) -> Refusal {
         let why = "the user's ticket was issued for a different service account";
         let rules = &["delegation:D-26"];
         match self.mode {
-            Mode::Windows => Refusal::of_unknown_code(why, rules),
-            Mode::Samba417 => Refusal::kerberos(KrbError::KRB_AP_ERR_BAD_INTEGRITY, why, rules),
-            Mode::Samba422 => Refusal::kerberos(KrbError::KDC_ERR_BADOPTION, why, rules),
+            KdcMode::Windows => Refusal::of_unknown_code(why, rules),
+            KdcMode::Samba417 => Refusal::kerberos(KrbError::KRB_AP_ERR_BAD_INTEGRITY, why, rules),
+            KdcMode::Samba422 => Refusal::kerberos(KrbError::KDC_ERR_BADOPTION, why, rules),
         }
     }
 
-    fn against_policy(self, policy: Policy) -> Option<Refusal> {
+    fn permission_refusal(self, policy: DelegationPermission) -> Option<Refusal> {
         let (why, status, rules): (_, _, &'static [&'static str]) = match policy {
-            Policy::Listed | Policy::ResourceBased => return None,
-            Policy::EmptyList => (
+            DelegationPermission::Listed | DelegationPermission::ResourceBased => return None,
+            DelegationPermission::EmptyList => (
                 "msDS-AllowedToDelegateTo is empty, and the service does not request resource-based delegation",
                 NtStatus::STATUS_NOT_SUPPORTED,
                 &["delegation:D-20"],
             ),
-            Policy::NotOnList => (
+            DelegationPermission::NotOnList => (
                 "the SPN is not in msDS-AllowedToDelegateTo, and the service does not request resource-based delegation",
                 NtStatus::STATUS_NO_MATCH,
                 &["delegation:D-20", "delegation:D-27"],
             ),
-            Policy::MayNotAct => (
+            DelegationPermission::MayNotAct => (
                 "the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service",
                 NtStatus::STATUS_NOT_FOUND,
                 &["delegation:D-20", "delegation:D-22", "delegation:D-27"],
             ),
         };
-        Some(self.bad_option(why, status, rules))
+        Some(self.bad_option_refusal(why, status, rules))
     }
 
-    /// The specification names another status for a request without the bit than the tests that model Windows
-    /// (`delegation:D-21`); the tests are followed.
-    fn not_forwardable(self, resource_based: bool) -> Refusal {
+    /// Returns the refusal of a user's ticket that is not forwardable. Without the resource-based bit, the
+    /// specification and the tests that model Windows name different status codes (`delegation:D-21`); this
+    /// follows the tests.
+    fn not_forwardable_refusal(self, resource_based: bool) -> Refusal {
         let rules: &'static [&'static str] =
             if resource_based { &["delegation:D-23"] } else { &["delegation:D-21", "delegation:D-23"] };
         let why = "the user's ticket is not forwardable";
-        self.bad_option(why, NtStatus::STATUS_ACCOUNT_RESTRICTION, rules)
+        self.bad_option_refusal(why, NtStatus::STATUS_ACCOUNT_RESTRICTION, rules)
     }
 
-    /// Samba leaves the extended error out.
-    fn bad_option(self, why: &'static str, status: NtStatus, rules: &'static [&'static str]) -> Refusal {
+    /// Returns a `KDC_ERR_BADOPTION` refusal. Only Windows adds the extended error.
+    fn bad_option_refusal(
+        self,
+        why: &'static str,
+        status: NtStatus,
+        rules: &'static [&'static str],
+    ) -> Refusal {
         let refusal = Refusal::kerberos(KrbError::KDC_ERR_BADOPTION, why, rules);
-        if self.mode == Mode::Windows { refusal.with(status) } else { refusal }
+        if self.mode == KdcMode::Windows { refusal.with(status) } else { refusal }
     }
 }
+
+/// Former name of [`DelegationPermission`].
+#[deprecated(note = "renamed: `DelegationPermission`")]
+#[doc(hidden)]
+pub use self::DelegationPermission as Policy;
+
+/// Former name of [`delegation_permission`].
+#[deprecated(note = "renamed: `delegation_permission`")]
+#[doc(hidden)]
+pub use self::delegation_permission as policy;

@@ -2,23 +2,24 @@
 
 use super::account::Account;
 use super::kdc::{Kdc, Reply};
-use super::mode::Mode;
+use super::mode::KdcMode;
 use super::refusal::{KrbError, Refusal};
-use super::ticket::{Target, Ticket, TicketFlags};
+use super::ticket::{Ticket, TicketFlags, TicketTarget};
 
 /// The built-in group whose members may read the group list of every user (`chains:C-72`).
 pub const AUTHORIZATION_ACCESS_GROUP: &str = "Windows Authorization Access Group";
 
-/// Whether the ticket is forwardable: the table of `delegation:D-15`.
+/// Whether an S4U2Self ticket is forwardable, and why (`delegation:D-15`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Forwardable {
-    /// The service may make the transition.
+pub enum S4u2SelfForwardability {
+    /// The ticket is forwardable, because the service may use protocol transition.
     Trusted,
-    /// The service has neither protocol transition nor a list. Windows then lets resource-based delegation decide.
+    /// The service has neither protocol transition nor `msDS-AllowedToDelegateTo`. Windows then issues a
+    /// forwardable ticket, for resource-based delegation.
     NoList,
-    /// The service has a list with "Kerberos only".
+    /// The service is set to constrained delegation with "Kerberos only".
     KerberosOnly,
-    /// The service has neither protocol transition nor a list, and the KDC is Samba.
+    /// The service has neither protocol transition nor `msDS-AllowedToDelegateTo`, and the KDC is Samba.
     NotTrusted,
     /// The user is sensitive and cannot be delegated.
     Sensitive,
@@ -26,48 +27,53 @@ pub enum Forwardable {
     Protected,
 }
 
-impl Forwardable {
-    /// Whether the flag is set.
+impl S4u2SelfForwardability {
+    /// Whether the ticket gets the forwardable flag.
     pub fn is_set(self) -> bool {
-        matches!(self, Forwardable::Trusted | Forwardable::NoList)
+        matches!(self, S4u2SelfForwardability::Trusted | S4u2SelfForwardability::NoList)
     }
 
-    /// The rules behind it.
+    /// Returns the ids of the rules that decide whether the S4U2Self ticket is forwardable.
     pub fn rules(self) -> &'static [&'static str] {
         match self {
-            Forwardable::Trusted | Forwardable::KerberosOnly => &["delegation:D-15", "delegation:D-25"],
-            Forwardable::NoList | Forwardable::NotTrusted | Forwardable::Sensitive => &["delegation:D-15"],
-            Forwardable::Protected => &["delegation:D-15", "delegation:D-16"],
+            S4u2SelfForwardability::Trusted | S4u2SelfForwardability::KerberosOnly => {
+                &["delegation:D-15", "delegation:D-25"]
+            }
+            S4u2SelfForwardability::NoList
+            | S4u2SelfForwardability::NotTrusted
+            | S4u2SelfForwardability::Sensitive => &["delegation:D-15"],
+            S4u2SelfForwardability::Protected => &["delegation:D-15", "delegation:D-16"],
         }
     }
 }
 
 /// Decides whether an S4U2Self ticket is forwardable (`delegation:D-15`, `D-16`).
-pub fn forwardable(mode: Mode, service: &Account, user: &Account) -> Forwardable {
+pub fn forwardable(mode: KdcMode, service: &Account, user: &Account) -> S4u2SelfForwardability {
     if user.is_sensitive() {
-        return Forwardable::Sensitive;
+        return S4u2SelfForwardability::Sensitive;
     }
-    if user.protected && mode == Mode::Windows {
-        return Forwardable::Protected;
+    if user.protected && mode == KdcMode::Windows {
+        return S4u2SelfForwardability::Protected;
     }
     match (service.is_trusted_to_auth(), service.allowed_to_delegate_to.is_empty()) {
-        (true, _) => Forwardable::Trusted,
-        (false, false) => Forwardable::KerberosOnly,
-        (false, true) if mode == Mode::Windows => Forwardable::NoList,
-        (false, true) => Forwardable::NotTrusted,
+        (true, _) => S4u2SelfForwardability::Trusted,
+        (false, false) => S4u2SelfForwardability::KerberosOnly,
+        (false, true) if mode == KdcMode::Windows => S4u2SelfForwardability::NoList,
+        (false, true) => S4u2SelfForwardability::NotTrusted,
     }
 }
 
 impl<'a> Kdc<'a> {
-    /// The service that holds `own` asks for a ticket to `spn` in the name of `user`.
+    /// Answers an S4U2Self request: the service with the TGT `own` asks for a ticket to `spn` in the name of
+    /// `user`.
     pub fn s4u2self(self, own: &Ticket, spn: &str, user: &str) -> Reply {
-        let (service, account) = match self.may_ask(own, spn, user) {
+        let (service, account) = match self.check_s4u2self_request(own, spn, user) {
             Ok(found) => found,
             Err(refusal) => return refusal.into(),
         };
         let decision = forwardable(self.mode, service, account);
         let flags = TicketFlags {
-            forwardable: decision.is_set() && self.takes_over(own, service),
+            forwardable: decision.is_set() && self.may_grant_forwardable(own, service),
             pre_authent: true,
             ok_as_delegate: service.is_trusted_for_delegation(),
             ..TicketFlags::default()
@@ -75,16 +81,22 @@ impl<'a> Kdc<'a> {
         let ticket = Ticket {
             client: user.to_owned(),
             service: spn.to_owned(),
-            target: Target::Account(service.name.clone()),
+            target: TicketTarget::Account(service.name.clone()),
             flags,
         };
-        Reply::ticket(ticket, decision.rules())
+        Reply::from_ticket(ticket, decision.rules())
     }
 
-    /// Checks an S4U2Self request, and returns the accounts of the service and the user (`delegation:D-13`, `D-14`).
-    fn may_ask(self, own: &Ticket, spn: &str, user: &str) -> Result<(&'a Account, &'a Account), Refusal> {
+    /// Checks an S4U2Self request, and returns the accounts of the service and the user (`delegation:D-13`,
+    /// `D-14`).
+    fn check_s4u2self_request(
+        self,
+        own: &Ticket,
+        spn: &str,
+        user: &str,
+    ) -> Result<(&'a Account, &'a Account), Refusal> {
         if self.directory.account(spn).is_some_and(|account| !account.is_service(self.mode)) {
-            return Err(self.without_spn());
+            return Err(self.missing_spn_refusal());
         }
         let service = self.service(spn)?;
         let Some(user) = self.directory.account(user) else {
@@ -94,7 +106,7 @@ impl<'a> Kdc<'a> {
         if user.is_disabled() {
             let (why, rules) = ("the user's account is disabled", &["delegation:D-14"]);
             return Err(match self.mode {
-                Mode::Windows => Refusal::of_unknown_code(why, rules),
+                KdcMode::Windows => Refusal::of_unknown_code(why, rules),
                 _ => Refusal::kerberos(KrbError::KDC_ERR_POLICY, why, rules),
             });
         }
@@ -102,9 +114,9 @@ impl<'a> Kdc<'a> {
             let why = "a service can request an S4U2Self ticket only for itself";
             return Err(Refusal::kerberos(KrbError::KRB_AP_ERR_BADMATCH, why, &["delegation:D-13"]));
         }
-        if self.mode == Mode::Windows
+        if self.mode == KdcMode::Windows
             && !user.token_groups_readable
-            && !service.answers_to(AUTHORIZATION_ACCESS_GROUP)
+            && !service.matches_trustee(AUTHORIZATION_ACCESS_GROUP)
         {
             let why = "the service account may not read the user's groups (tokenGroupsGlobalAndUniversal)";
             return Err(Refusal::of_unknown_code(why, &["chains:C-72"]));
@@ -113,17 +125,23 @@ impl<'a> Kdc<'a> {
         Ok((service, user))
     }
 
-    fn without_spn(self) -> Refusal {
+    fn missing_spn_refusal(self) -> Refusal {
         let (why, rules) = ("the service account has no SPN", &["delegation:D-13"]);
         match self.mode {
-            Mode::Windows => Refusal::of_unknown_code(why, rules),
+            KdcMode::Windows => Refusal::of_unknown_code(why, rules),
             _ => Refusal::kerberos(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN, why, rules),
         }
     }
 
-    /// Samba grants the flag only to a request that asks for it, and a service asks when its own TGT is forwardable.
-    /// The published rules know no such condition.
-    fn takes_over(self, own: &Ticket, service: &Account) -> bool {
-        self.mode == Mode::Windows || (own.flags.forwardable && self.lets_tickets_to_be_forwardable(service))
+    /// Whether the KDC may make an S4U2Self ticket forwardable. Samba does so only on request, and a service
+    /// requests it if its own TGT is forwardable. Microsoft documents no such condition.
+    fn may_grant_forwardable(self, own: &Ticket, service: &Account) -> bool {
+        self.mode == KdcMode::Windows
+            || (own.flags.forwardable && self.lets_tickets_to_be_forwardable(service))
     }
 }
+
+/// Former name of [`S4u2SelfForwardability`].
+#[deprecated(note = "renamed: `S4u2SelfForwardability`")]
+#[doc(hidden)]
+pub use self::S4u2SelfForwardability as Forwardable;

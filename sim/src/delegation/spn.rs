@@ -1,6 +1,6 @@
 //! Service principal names: `class/host`, `class/host:port`, `class/host:instance`.
 
-/// The classes that `HOST/` stands in for, as the attribute `sPNMappings` has them from the start (`delegation:D-34`).
+/// The service classes that a `HOST/` SPN covers: the default value of `sPNMappings` (`delegation:D-34`).
 pub const ALIASES_OF_HOST: [&str; 53] = [
     "alerter",
     "appmgmt",
@@ -57,9 +57,9 @@ pub const ALIASES_OF_HOST: [&str; 53] = [
     "msdtc",
 ];
 
-/// An SPN taken apart.
+/// The parts of a service principal name (SPN).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Parts<'a> {
+pub struct SpnParts<'a> {
     /// The service class, such as `HTTP`.
     pub class: &'a str,
     /// The short or full host name.
@@ -68,14 +68,14 @@ pub struct Parts<'a> {
     pub endpoint: Option<&'a str>,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> SpnParts<'a> {
     /// Splits `class/host:endpoint`. A third part after another slash is ignored.
-    pub fn of(spn: &'a str) -> Option<Self> {
+    pub fn parse(spn: &'a str) -> Option<Self> {
         let mut parts = spn.split('/');
         let (class, target) = (parts.next()?, parts.next()?);
         let (host, endpoint) =
             target.split_once(':').map_or((target, None), |(host, rest)| (host, Some(rest)));
-        Some(Parts { class, host, endpoint })
+        Some(SpnParts { class, host, endpoint })
     }
 
     /// The host name without its domain.
@@ -83,7 +83,7 @@ impl<'a> Parts<'a> {
         self.host.split('.').next().unwrap_or(self.host)
     }
 
-    /// Whether the host may be in this DNS domain. It may if either has no domain name.
+    /// Whether the SPN's host can be in this DNS domain. That is assumed if either lacks a domain name.
     pub fn is_in_domain(self, domain: Option<&str>) -> bool {
         let suffix = self.host.split_once('.').map(|(_, suffix)| suffix);
         suffix
@@ -92,12 +92,13 @@ impl<'a> Parts<'a> {
     }
 }
 
-/// Whether two SPNs are one: whole strings, ignoring letter case (`delegation:D-27`).
+/// Whether two SPNs are equal, ignoring case (`delegation:D-27`).
 pub fn same(one: &str, other: &str) -> bool {
     one.eq_ignore_ascii_case(other)
 }
 
-/// The SPN that `HOST/` would need to stand in for this one, when its class is among those (`delegation:D-34`).
+/// Returns the `HOST/` SPN that would cover `spn`; `None` if `HOST/` does not cover its service class
+/// (`delegation:D-34`).
 pub fn host_form(spn: &str) -> Option<String> {
     let (class, rest) = spn.split_once('/')?;
     let known = ALIASES_OF_HOST.iter().any(|alias| alias.eq_ignore_ascii_case(class));
@@ -105,35 +106,50 @@ pub fn host_form(spn: &str) -> Option<String> {
 }
 
 /// The SPN that a DCOM client requests for a typed server name (`delegation:D-38`).
-pub fn of_dcom(typed: &str) -> String {
+pub fn dcom_spn(typed: &str) -> String {
     format!("RPCSS/{typed}")
 }
 
 /// The SPN that a client of a file share requests.
-pub fn of_file_server(host: &str) -> String {
+pub fn file_server_spn(host: &str) -> String {
     format!("cifs/{host}")
 }
 
 /// The way in which a client addresses an instance of SQL Server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SqlEndpoint<'a> {
-    /// A TCP port.
+    /// The client connects to this TCP port.
     Tcp(u16),
-    /// The default instance over another protocol.
+    /// The client connects to the default instance without TCP.
     DefaultInstance,
-    /// A named instance over another protocol.
+    /// The client connects to this named instance without TCP.
     NamedInstance(&'a str),
 }
 
-/// The SPN that a SQL Server client requests (`delegation:D-35`). For a failover cluster instance `fqdn` is the network
-/// name's, never a node's.
-pub fn of_sql_server(fqdn: &str, endpoint: SqlEndpoint<'_>) -> String {
+/// Returns the SPN that a SQL Server client requests (`delegation:D-35`). For a failover cluster instance,
+/// `fqdn` is its network name, never a node's name.
+pub fn sql_server_spn(fqdn: &str, endpoint: SqlEndpoint<'_>) -> String {
     match endpoint {
         SqlEndpoint::Tcp(port) => format!("MSSQLSvc/{fqdn}:{port}"),
         SqlEndpoint::DefaultInstance => format!("MSSQLSvc/{fqdn}"),
         SqlEndpoint::NamedInstance(instance) => format!("MSSQLSvc/{fqdn}:{instance}"),
     }
 }
+
+/// Former name of [`dcom_spn`].
+#[deprecated(note = "renamed: `dcom_spn`")]
+#[doc(hidden)]
+pub use self::dcom_spn as of_dcom;
+
+/// Former name of [`file_server_spn`].
+#[deprecated(note = "renamed: `file_server_spn`")]
+#[doc(hidden)]
+pub use self::file_server_spn as of_file_server;
+
+/// Former name of [`sql_server_spn`].
+#[deprecated(note = "renamed: `sql_server_spn`")]
+#[doc(hidden)]
+pub use self::sql_server_spn as of_sql_server;
 
 #[cfg(test)]
 mod tests {

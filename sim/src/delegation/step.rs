@@ -3,43 +3,43 @@
 use super::refusal::Refusal;
 use super::ticket::Ticket;
 
-/// A step, named after who does what.
+/// The kind of exchange in a double hop. `Front` is the middle service, and `Back` is the target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum StepKind {
-    /// DCOM lets the client in, or not.
+    /// DCOM checks whether the client may use the service.
     ClientDcom,
-    /// The client gets its TGT.
+    /// The client requests its ticket-granting ticket (TGT).
     ClientAs,
-    /// The client gets a ticket to the front service.
+    /// The client requests a ticket to the middle service.
     ClientTgs,
-    /// The front service opens it.
+    /// The middle service decrypts the client's ticket.
     FrontAccept,
-    /// The client comes by NTLM instead.
+    /// The client logs on to the middle service with NTLM.
     ClientNtlm,
-    /// The front service takes on the client's identity.
+    /// The middle service impersonates the client.
     FrontImpersonate,
-    /// The connection stays on the machine.
+    /// The middle service connects to a target on the same computer.
     BackLocal,
-    /// The client has its TGT forwarded.
+    /// The client requests a copy of its TGT to forward.
     ClientForward,
-    /// The front service asks for a ticket with the forwarded TGT.
+    /// The middle service requests a ticket to the target with the forwarded TGT.
     ForwardedTgs,
-    /// The front service gets its own TGT.
+    /// The middle service requests its own TGT.
     FrontAs,
-    /// The front service asks for a ticket to the back service in its own name.
+    /// The middle service requests a ticket to the target in its own name.
     FrontTgs,
-    /// The front service asks for a ticket to itself in the user's name.
+    /// The middle service requests a ticket to itself in the user's name.
     S4u2Self,
-    /// The front service asks for a ticket to the back service in the user's name.
+    /// The middle service requests a ticket to the target in the user's name.
     S4u2Proxy,
-    /// The back service opens the ticket.
+    /// The target service decrypts the ticket.
     BackAccept,
     /// The middle service falls back to NTLM.
     BackNtlm,
 }
 
 impl StepKind {
-    /// Every kind, in the order in which they can occur.
+    /// Every kind of step, in the order in which they can occur.
     pub const ALL: [StepKind; 15] = [
         StepKind::ClientDcom,
         StepKind::ClientAs,
@@ -58,7 +58,7 @@ impl StepKind {
         StepKind::BackNtlm,
     ];
 
-    /// The name that files and outputs use.
+    /// Returns the step's name in files and outputs.
     pub fn name(self) -> &'static str {
         match self {
             StepKind::ClientDcom => "client-dcom",
@@ -79,12 +79,12 @@ impl StepKind {
         }
     }
 
-    /// The kind of that name.
+    /// Looks up a kind of step by its name in files.
     pub fn named(name: &str) -> Option<StepKind> {
         StepKind::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
-    /// The exchange, as the protocol calls it.
+    /// Returns the protocol's term for the exchange, such as `AS-REQ`.
     pub fn exchange(self) -> &'static str {
         match self {
             StepKind::ClientDcom => "DCOM activation",
@@ -122,7 +122,7 @@ pub enum Protocol {
 }
 
 impl Protocol {
-    /// The name that outputs use.
+    /// Returns the protocol's name in outputs.
     pub fn name(self) -> &'static str {
         match self {
             Protocol::Kerberos => "kerberos",
@@ -144,7 +144,7 @@ pub enum StepResult {
     Refused(Refusal),
 }
 
-/// A step.
+/// One Kerberos, NTLM or DCOM exchange in a simulated hop.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HopStep {
     /// The kind of exchange.
@@ -155,14 +155,14 @@ pub struct HopStep {
     pub to: String,
     /// The account in whose name the request is made.
     pub acting_as: String,
-    /// The ticket, acceptance or refusal.
+    /// The result of the exchange: a ticket, an acceptance or a refusal.
     pub result: StepResult,
-    /// The rules that decided, with their sheet; never empty.
+    /// The ids of the rules that decided the step; never empty.
     pub rules: Vec<&'static str>,
 }
 
 impl HopStep {
-    /// Whether it went well.
+    /// Whether the step succeeded.
     pub fn is_allowed(&self) -> bool {
         self.refusal().is_none()
     }
@@ -175,7 +175,7 @@ impl HopStep {
         }
     }
 
-    /// The ticket it gave.
+    /// Returns the ticket that the step obtained, if any.
     pub fn ticket(&self) -> Option<&Ticket> {
         match &self.result {
             StepResult::Ticket(ticket) => Some(ticket),
@@ -184,6 +184,7 @@ impl HopStep {
     }
 }
 
-/// [`HopStep`].
+/// Former name of [`HopStep`].
 #[deprecated(note = "renamed: `HopStep`")]
+#[doc(hidden)]
 pub type Step = HopStep;

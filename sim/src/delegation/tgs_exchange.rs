@@ -1,11 +1,11 @@
-//! The TGS exchange: a TGT becomes a ticket for a service (RFC 4120 3.3).
+//! The Kerberos TGS exchange, in which a client uses its TGT to get a service ticket (RFC 4120 3.3).
 
 use super::kdc::{Kdc, Reply};
 use super::refusal::{KrbError, Refusal};
-use super::ticket::{Target, Ticket, TicketFlags};
+use super::ticket::{Ticket, TicketFlags, TicketTarget};
 
 impl Kdc<'_> {
-    /// A client asks for a ticket to `spn`. `asks_forwardable` is the option in the request; client libraries set it
+    /// Answers a client's request for a ticket to `spn`. Client libraries set the option `asks_forwardable`
     /// exactly when the TGT is forwardable.
     pub fn tgs_exchange(self, tgt: &Ticket, spn: &str, asks_forwardable: bool) -> Reply {
         let service = match self.service(spn) {
@@ -16,7 +16,8 @@ impl Kdc<'_> {
             return Refusal::from(mismatch).into();
         }
         if asks_forwardable && !tgt.flags.forwardable {
-            // RFC 4120 3.3.3 lets a KDC refuse this. What Windows does is not established; it is shown refusing too.
+            // RFC 4120 3.3.3 lets a KDC refuse this. Windows' behavior is unknown, so it is assumed to refuse
+            // too.
             let why = "a forwardable ticket needs a forwardable TGT";
             return Refusal::kerberos(KrbError::KDC_ERR_BADOPTION, why, &["delegation:D-06"]).into();
         }
@@ -34,7 +35,7 @@ impl Kdc<'_> {
         let ticket = Ticket {
             client: tgt.client.clone(),
             service: spn.to_owned(),
-            target: Target::Account(service.name.clone()),
+            target: TicketTarget::Account(service.name.clone()),
             flags,
         };
         Reply::Ticket { ticket, rules }

@@ -1,6 +1,6 @@
-//! Tickets, as far as a refusal can depend on them.
+//! Kerberos tickets, reduced to the fields that can cause a refusal.
 
-/// The flags of a ticket (RFC 4120 2.1, 5.3) that matter here.
+/// The flags of a Kerberos ticket that affect delegation (RFC 4120 2.1, 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 #[allow(missing_docs, reason = "the names are the RFC's")]
 pub struct TicketFlags {
@@ -12,7 +12,7 @@ pub struct TicketFlags {
 }
 
 impl TicketFlags {
-    /// The names of those set, in the order of their bits.
+    /// Returns the names of the flags that are set, in bit order.
     pub fn names(self) -> Vec<&'static str> {
         let all = [
             ("forwardable", self.forwardable),
@@ -27,29 +27,41 @@ impl TicketFlags {
 
 /// The owner of the key that encrypts a ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Target {
-    /// The ticket-granting service: a TGT.
+pub enum TicketTarget {
+    /// The ticket is a TGT, encrypted for the ticket-granting service.
     Krbtgt,
-    /// The account that owns the SPN.
+    /// The ticket is encrypted for this account, which owns the SPN.
     Account(String),
 }
 
-/// A ticket.
+/// A Kerberos ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ticket {
     /// The account that the ticket identifies.
     pub client: String,
-    /// The name that was asked for.
+    /// The service name (SPN) for which the ticket was requested.
     pub service: String,
-    /// The owner of the key that decrypts it.
-    pub target: Target,
+    /// The owner of the key that decrypts the ticket.
+    pub target: TicketTarget,
     /// The flags that the KDC set.
     pub flags: TicketFlags,
 }
 
 impl Ticket {
-    /// Whether this account's key opens it.
+    /// Whether the ticket is encrypted with the key of this account.
+    pub fn is_issued_for(&self, account: &str) -> bool {
+        matches!(&self.target, TicketTarget::Account(owner) if owner.eq_ignore_ascii_case(account))
+    }
+
+    /// Former name of [`Self::is_issued_for`].
+    #[deprecated(note = "renamed: `is_issued_for`")]
+    #[doc(hidden)]
     pub fn is_made_out_to(&self, account: &str) -> bool {
-        matches!(&self.target, Target::Account(owner) if owner.eq_ignore_ascii_case(account))
+        self.is_issued_for(account)
     }
 }
+
+/// Former name of [`TicketTarget`].
+#[deprecated(note = "renamed: `TicketTarget`")]
+#[doc(hidden)]
+pub use self::TicketTarget as Target;

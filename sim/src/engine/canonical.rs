@@ -18,58 +18,58 @@ use crate::world::queue::{Queue, Timer};
 use crate::world::restarts::Restarts;
 use crate::world::{DAY, NodeWorld, ResourceWorld, World};
 
-/// The current time of every canonical world: a midnight late enough that all relevant history fits before
-/// it.
+/// The current time of every normalized simulation state: a midnight late enough that all relevant history
+/// fits before it.
 pub const NOW: SimTime = SimTime(DAY.0 << 14);
 
-/// Returns the normalized form of a world.
+/// Returns a normalized copy of a simulation state, so that states with the same future compare equal.
 pub fn canonical(estate: &Estate, world: &World) -> World {
     let now = world.now;
-    let mut form = world.clone();
+    let mut normalized = world.clone();
     let poll_period = |resource| polls::poll_period(estate, resource);
-    let normalized_resource =
+    let resources =
         world.resources.ids().map(|resource| normalized_resource(estate, world, resource, poll_period));
-    form.resources = normalized_resource.collect();
-    forget_histories(estate, now, &mut form.failovers, &mut form.restarts);
-    for (node, state) in world.nodes.pairs().filter(|(_, node)| has_history(node)) {
-        form.nodes[node] = without_old_losses(state, now);
+    normalized.resources = resources.collect();
+    normalize_histories(estate, now, &mut normalized.failovers, &mut normalized.restarts);
+    for (node, state) in world.nodes.pairs().filter(|(_, node)| has_membership_history(node)) {
+        normalized.nodes[node] = normalized_node(state, now);
     }
-    form.witness_lost_at = witness_lost_at(estate, world);
-    form.running.iter_mut().flatten().for_each(|run| run.since = rebase_time(now, run.since));
-    form.clock = if depends_on_time_of_day(estate) { world.time_of_day() } else { Millis::ZERO };
-    form.now = NOW;
-    form.queue = renumbered_queue(world, &mut form);
-    form
+    normalized.witness_lost_at = normalized_witness_loss_time(estate, world);
+    normalized.running.iter_mut().flatten().for_each(|run| run.since = rebase_time(now, run.since));
+    normalized.clock = if depends_on_time_of_day(estate) { world.time_of_day() } else { Millis::ZERO };
+    normalized.now = NOW;
+    normalized.queue = renumbered_queue(world, &mut normalized);
+    normalized
 }
 
-/// Shifts `at` by the offset that maps `now` to [`NOW`].
+/// Shifts the time `at` by the offset that maps `now` to the fixed reference time [`NOW`].
 pub(crate) fn rebase_time(now: SimTime, at: SimTime) -> SimTime {
     NOW + at.since(now) - now.since(at)
 }
 
 /// Drops expired failovers and restarts, and makes the times of the others relative to [`NOW`].
-pub(crate) fn forget_histories(
+pub(crate) fn normalize_histories(
     estate: &Estate,
     now: SimTime,
     failovers: &mut Sparse<GroupId, Failovers>,
     restarts: &mut Sparse<ResourceId, Restarts>,
 ) {
     let rebase_time = |at| rebase_time(now, at);
-    forget(failovers, |group, failovers| {
+    normalize_and_prune(failovers, |group, failovers| {
         failovers.normalize(now, estate.groups[group].failover_period, rebase_time);
     });
-    forget(restarts, |resource, restarts| {
+    normalize_and_prune(restarts, |resource, restarts| {
         restarts.normalize(now, estate.resources[resource].restart_period, rebase_time);
     });
 }
 
-/// Whether a node has membership losses or a quarantine on record.
-pub(crate) fn has_history(node: &NodeWorld) -> bool {
+/// Returns whether a node has membership losses or a quarantine on record.
+pub(crate) fn has_membership_history(node: &NodeWorld) -> bool {
     !node.losses.is_empty() || node.quarantined_until.is_some()
 }
 
-/// A copy of a node without expired membership losses, with its times relative to [`NOW`].
-pub(crate) fn without_old_losses(node: &NodeWorld, now: SimTime) -> NodeWorld {
+/// Returns a copy of a node without expired membership losses, with its times relative to [`NOW`].
+pub(crate) fn normalized_node(node: &NodeWorld, now: SimTime) -> NodeWorld {
     let mut state = node.clone();
     state.losses.retain(|at| now.since(*at) < QUARANTINE_WINDOW);
     state.losses.iter_mut().for_each(|at| *at = rebase_time(now, *at));
@@ -77,14 +77,17 @@ pub(crate) fn without_old_losses(node: &NodeWorld, now: SimTime) -> NodeWorld {
     state
 }
 
-/// The normalized time of the witness loss. Only its offset within the retry interval matters.
-pub(crate) fn witness_lost_at(estate: &Estate, world: &World) -> Option<SimTime> {
-    let interval = quorum::witness_retry(estate).unwrap_or_default();
+/// Returns the normalized time of the witness loss. Only its offset within the retry interval matters.
+pub(crate) fn normalized_witness_loss_time(estate: &Estate, world: &World) -> Option<SimTime> {
+    let interval = quorum::witness_retry_interval(estate).unwrap_or_default();
     world.witness_lost_at.map(|at| NOW - Millis(world.since(at).0 % interval.0.max(1)))
 }
 
-/// Applies `normalize` to each history, and removes those that become empty.
-fn forget<I: Id, T: Default + PartialEq>(histories: &mut Sparse<I, T>, normalize: impl Fn(I, &mut T)) {
+/// Applies `normalize` to each failover or restart history, and removes those that become empty.
+fn normalize_and_prune<I: Id, T: Default + PartialEq>(
+    histories: &mut Sparse<I, T>,
+    normalize: impl Fn(I, &mut T),
+) {
     for id in histories.ids().collect::<Vec<_>>() {
         let history = histories.get_mut(id).expect("it is one of those that have one");
         normalize(id, history);
@@ -94,12 +97,13 @@ fn forget<I: Id, T: Default + PartialEq>(histories: &mut Sparse<I, T>, normalize
     }
 }
 
-/// Whether any behavior depends on the time of day, as failback windows do.
+/// Returns whether any behavior depends on the time of day, as failback windows do.
 pub fn depends_on_time_of_day(estate: &Estate) -> bool {
     estate.groups.iter().any(|group| matches!(group.failback, Some(FailbackWindow::Hours { .. })))
 }
 
-/// The normalized state of a resource: times relative to [`NOW`], without history that no longer matters.
+/// Returns the normalized state of a resource: times relative to [`NOW`], without history that no longer
+/// matters.
 pub(crate) fn normalized_resource(
     estate: &Estate,
     world: &World,
@@ -110,7 +114,8 @@ pub(crate) fn normalized_resource(
     let (info, before) = (&estate.resources[resource], &world.resources[resource]);
     let mut state = *before;
     state.faults.dll_hangs = before.faults.dll_hangs.map(rebase_time);
-    let is_on_schedule = before.state == ResourceState::Online && is_on_schedule(estate, world, resource);
+    let is_on_schedule =
+        before.state == ResourceState::Online && are_checks_on_schedule(estate, world, resource);
     state.since = match before.state {
         ResourceState::Online if is_on_schedule => {
             NOW - reduce_to_period(world.since(before.since), poll_period(resource))
@@ -129,8 +134,8 @@ pub(crate) fn normalized_resource(
     state
 }
 
-/// Whether a resource's health checks run on schedule, so that only their phase matters.
-pub(crate) fn is_on_schedule(estate: &Estate, world: &World, resource: ResourceId) -> bool {
+/// Returns whether a resource's health checks run on schedule, so that only their phase matters.
+pub(crate) fn are_checks_on_schedule(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
     let results = estate.resources[resource].sql_health();
     let answers = results.is_none_or(|health| {
@@ -139,7 +144,8 @@ pub(crate) fn is_on_schedule(estate: &Estate, world: &World, resource: ResourceI
     state.faults.dll_hangs.is_none() && answers
 }
 
-/// Reduces an age modulo the period. A nonzero multiple of the period becomes one period, not zero.
+/// Reduces a resource's time online modulo its health check period. A nonzero multiple of the period becomes
+/// one period, not zero.
 fn reduce_to_period(age: Millis, poll_period: Option<Millis>) -> Millis {
     match poll_period {
         Some(poll_period) if age > poll_period => Millis((age.0 - 1) % poll_period.0 + 1),
@@ -147,14 +153,14 @@ fn reduce_to_period(age: Millis, poll_period: Option<Millis>) -> Millis {
     }
 }
 
-/// Rebuilds the queue with relative times and fresh sequence numbers, and updates the timers stored in
-/// `form`.
-fn renumbered_queue(world: &World, form: &mut World) -> Queue {
+/// Rebuilds the event queue with relative times and fresh sequence numbers, and updates the timers stored in
+/// the `normalized` state.
+fn renumbered_queue(world: &World, normalized: &mut World) -> Queue {
     let mut queue = Queue::default();
-    forget_timers(form);
+    invalidate_timers(normalized);
     for (due, event) in world.queue.find(|_| true) {
         let timer = queue.schedule(rebase_time(world.now, due), event);
-        if let Some(owned) = timer_field(form, event) {
+        if let Some(owned) = timer_field(normalized, event) {
             *owned = Some(timer);
         }
     }
@@ -162,11 +168,14 @@ fn renumbered_queue(world: &World, form: &mut World) -> Queue {
 }
 
 /// Replaces every stored timer by one that has already fired, so that canceling it does nothing.
-pub(crate) fn forget_timers(world: &mut World) {
+pub(crate) fn invalidate_timers(world: &mut World) {
     let fired = Queue::default().schedule(NOW, Event::ScenarioStarted);
     let forget = |timer: &mut Option<Timer>| *timer = timer.map(|_| fired);
-    for resource in
-        world.resources.ids().filter(|of| world.resources[*of].timer.is_some()).collect::<Vec<_>>()
+    for resource in world
+        .resources
+        .ids()
+        .filter(|resource| world.resources[*resource].timer.is_some())
+        .collect::<Vec<_>>()
     {
         forget(&mut world.resources[resource].timer);
     }
@@ -176,7 +185,7 @@ pub(crate) fn forget_timers(world: &mut World) {
     world.waiting.values_mut().for_each(|wait| forget(&mut wait.timer));
 }
 
-/// The field that stores the timer of an event, if there is one and it is set.
+/// Returns the field of the simulation state that stores an event's timer, if there is one and it is set.
 pub(crate) fn timer_field(world: &mut World, event: Event) -> Option<&mut Option<Timer>> {
     let kept = match (event, event.timed_resource()) {
         (_, Some(resource)) => &mut world.resources[resource].timer,

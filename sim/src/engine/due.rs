@@ -12,19 +12,19 @@ use crate::world::event::Event;
 pub struct Due {
     /// The time at which the event fires.
     pub at: SimTime,
-    /// The scheduled event.
+    /// The simulation event that is scheduled.
     pub event: Event,
-    /// The object that the event concerns.
+    /// The node, group, resource or other object that the scheduled event concerns.
     pub object: Object,
 }
 
-/// All scheduled events except script steps, soonest first.
+/// Returns all scheduled events except script steps, soonest first.
 pub fn all(estate: &Estate, world: &World) -> Vec<Due> {
     let due = world.queue.find(|event| !matches!(event, Event::ScriptStepDue(_) | Event::ScenarioStarted));
-    due.into_iter().map(|(at, event)| Due { at, event, object: object(estate, world, event) }).collect()
+    due.into_iter().map(|(at, event)| Due { at, event, object: event_object(estate, world, event) }).collect()
 }
 
-fn object(estate: &Estate, world: &World, event: Event) -> Object {
+fn event_object(estate: &Estate, world: &World, event: Event) -> Object {
     match event {
         Event::ScenarioStarted
         | Event::ScriptStepDue(_)
@@ -124,7 +124,7 @@ pub fn text(estate: &Estate, due: &Due) -> String {
     }
 }
 
-/// The ids of the rules that determine the time of an event.
+/// Returns the ids of the documented rules that determine when an event fires.
 pub fn rules(event: Event) -> &'static [&'static str] {
     match event {
         Event::HeartbeatsMissed(..) | Event::HeartbeatsMissedOneWay(..) => &["wsfc:W-HB-01", "wsfc:W-HB-02"],

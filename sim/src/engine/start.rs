@@ -21,19 +21,20 @@ use crate::world::links::{Links, NetworkState};
 use crate::world::queue::Queue;
 use crate::world::*;
 
-/// The state that an estate describes, for callers that simulate it many times. Building it takes longer than a short
-/// run of a large cluster, and a copy is cheap.
+/// The initial simulation state of an estate, for callers that simulate it many times. Building it takes
+/// longer than a short run of a large cluster, and a copy is cheap.
 #[derive(Debug, Clone)]
 pub struct InitialState(World);
 
 impl InitialState {
-    /// Builds the state of a scenario's estate. The script is not read.
-    pub fn of(scenario: &Scenario) -> InitialState {
-        InitialState(World::before_health_checks(scenario))
+    /// Builds the initial simulation state of a scenario's estate. The script is not read.
+    pub fn new(scenario: &Scenario) -> InitialState {
+        InitialState(World::without_health_checks(scenario))
     }
 
-    /// Schedules the script of a scenario that has the same estate.
-    pub(crate) fn start(self, scenario: &Scenario) -> World {
+    /// Returns the simulation state with a scenario's script scheduled. The scenario must have the estate
+    /// that this state was built from.
+    pub(crate) fn into_scripted_world(self, scenario: &Scenario) -> World {
         let InitialState(mut world) = self;
         world.schedule_script(scenario);
         schedule_health_checks(&scenario.estate, &mut world);
@@ -42,38 +43,41 @@ impl InitialState {
 }
 
 impl World {
-    /// The initial state of a scenario, with every script step scheduled.
+    /// Creates the initial simulation state of a scenario, with every script step scheduled.
     pub fn new(scenario: &Scenario) -> World {
-        InitialState::of(scenario).start(scenario)
+        InitialState::new(scenario).into_scripted_world(scenario)
     }
 
-    /// The initial state of a scenario, without scheduling its script. The caller schedules steps as needed.
+    /// Creates the initial simulation state of a scenario, without scheduling its script. The caller
+    /// schedules steps as needed.
     pub fn unscripted(scenario: &Scenario) -> World {
-        let mut world = World::before_health_checks(scenario);
+        let mut world = World::without_health_checks(scenario);
         schedule_health_checks(&scenario.estate, &mut world);
         world
     }
 
-    /// Like [`World::new`], but with every health check simulated. Tests compare it with a run that skips
-    /// checks.
+    /// Creates the initial state of a scenario like [`World::new`], but with every health check simulated.
+    /// Tests compare it with a run that skips checks.
     pub fn with_every_poll(scenario: &Scenario) -> World {
-        let mut world = World::before_health_checks(scenario);
+        let mut world = World::without_health_checks(scenario);
         world.schedule_script(scenario);
-        let seen =
-            |resource| PollResults { result: first_result(&scenario.estate, resource), stuck_since: None };
+        let seen = |resource| PollResults {
+            result: initial_diagnostics_result(&scenario.estate, resource),
+            stuck_since: None,
+        };
         world.polls = Polls::Every(world.resources.ids().map(seen).collect());
         schedule_health_checks(&scenario.estate, &mut world);
         world
     }
 
-    fn before_health_checks(scenario: &Scenario) -> World {
+    fn without_health_checks(scenario: &Scenario) -> World {
         let estate = &scenario.estate;
         let mut world = World {
             now: SimTime::START,
             estate: EstateId::from_index(0),
-            nodes: estate.cluster.nodes.iter().map(node_at_start).collect(),
-            groups: estate.groups.iter().map(group_at_start).collect(),
-            resources: estate.resources.iter().map(resource_at_start).collect(),
+            nodes: estate.cluster.nodes.iter().map(initial_node_state).collect(),
+            groups: estate.groups.iter().map(initial_group_state).collect(),
+            resources: estate.resources.iter().map(initial_resource_state).collect(),
             services: estate.services.iter().map(|_| None).collect(),
             view: estate.cluster.nodes.ids().filter(|node| estate.cluster.nodes[*node].starts_up).collect(),
             alive: NodeSet::EMPTY,
@@ -89,7 +93,7 @@ impl World {
             failovers: Sparse::default(),
             restarts: Sparse::default(),
             links: Links::default(),
-            networks: estate.cluster.networks.iter().map(|_| network_at_start()).collect(),
+            networks: estate.cluster.networks.iter().map(|_| initial_network_state()).collect(),
             leaving: NodeSet::EMPTY,
             waited_for: NodeSet::EMPTY,
             database: NodeSet::EMPTY,
@@ -98,7 +102,7 @@ impl World {
             witness_reachable: true,
             files: estate.file_contents.iter().copied().collect(),
             checkpoints: estate.checkpoints.iter().map(|_| None).collect(),
-            packages: Arc::new(stated_packages(estate)),
+            packages: Arc::new(initial_packages(estate)),
             running: Vec::new(),
             dns_lost: false,
             ad_lost: false,
@@ -117,10 +121,10 @@ impl World {
         }
         world.database = if world.view.is_empty() { estate.cluster.all_nodes() } else { world.view };
         start_automatic_services(estate, &mut world);
-        let lost_witness = lose_stated_witness(estate, &mut world);
-        fail_stated_resources(estate, &mut world, lost_witness);
-        bring_stated_resources_online(estate, &mut world);
-        crate::engine::resources::replicas::start::initialize(estate, &mut world);
+        let lost_witness = mark_witness_initially_lost(estate, &mut world);
+        mark_initially_failed_resources(estate, &mut world, lost_witness);
+        start_initially_online_resources(estate, &mut world);
+        crate::engine::resources::replicas::start::initialize_replicas(estate, &mut world);
         register_checkpoints(estate, &mut world);
         for node in estate.cluster.all_nodes().difference(world.database).iter() {
             world.nodes[node].old_copies = Some(world.checkpoints.clone());
@@ -138,12 +142,12 @@ impl World {
     }
 }
 
-fn stated_packages(estate: &Estate) -> BTreeSet<(StoreId, PackageId)> {
-    let each = estate.stores.pairs();
-    each.flat_map(|(store, info)| info.packages.iter().map(move |package| (store, *package))).collect()
+fn initial_packages(estate: &Estate) -> BTreeSet<(StoreId, PackageId)> {
+    let stores = estate.stores.pairs();
+    stores.flat_map(|(store, info)| info.packages.iter().map(move |package| (store, *package))).collect()
 }
 
-fn node_at_start(node: &crate::model::cluster::Node) -> NodeWorld {
+fn initial_node_state(node: &crate::model::cluster::Node) -> NodeWorld {
     let (machine, cluster) = match node.starts_up {
         true => (Machine::On, ClusterService::Member),
         false => (Machine::Off, ClusterService::Stopped),
@@ -167,11 +171,11 @@ fn node_at_start(node: &crate::model::cluster::Node) -> NodeWorld {
     }
 }
 
-fn network_at_start() -> NetworkWorld {
+fn initial_network_state() -> NetworkWorld {
     NetworkWorld { state: NetworkState::Up, failed: NodeSet::EMPTY }
 }
 
-fn group_at_start(group: &crate::model::group::Group) -> GroupWorld {
+fn initial_group_state(group: &crate::model::group::Group) -> GroupWorld {
     GroupWorld {
         owner: group.owner_node,
         moving: None,
@@ -185,9 +189,9 @@ fn group_at_start(group: &crate::model::group::Group) -> GroupWorld {
     }
 }
 
-/// The initial state of a resource. One that is meant to be online but is not waits for the next start of the
-/// Cluster service (`wsfc:W-RES-11`).
-fn resource_at_start(info: &Resource) -> ResourceWorld {
+/// Returns the initial state of a resource. One that is meant to be online but is not waits for the next
+/// start of the Cluster service (`wsfc:W-RES-11`).
+fn initial_resource_state(info: &Resource) -> ResourceWorld {
     let components = info.sql_health().map(|health| health.components).unwrap_or_default();
     ResourceWorld {
         state: ResourceState::Offline,
@@ -220,23 +224,23 @@ fn start_automatic_services(estate: &Estate, world: &mut World) {
     }
 }
 
-/// Marks the witness as lost from the start if the host of its share is down, or if the estate states it as
-/// Failed. In that case the fault lasts until `witness-return`. Returns the witness if it is lost.
-fn lose_stated_witness(estate: &Estate, world: &mut World) -> Option<ResourceId> {
+/// Marks the witness as lost from the start if the host of its share is down, or if the estate gives its
+/// state as Failed. In that case the fault lasts until `witness-return`. Returns the witness if it is lost.
+fn mark_witness_initially_lost(estate: &Estate, world: &mut World) -> Option<ResourceId> {
     let witness = estate.cluster.witness?.resource;
-    let is_host_down = estate.cluster.share_host().is_some() && {
+    let is_host_down = estate.cluster.witness_share_host().is_some() && {
         let mut running = world.clone();
-        bring_stated_resources_online(estate, &mut running);
-        quorum::share_host_is_down(estate, &running)
+        start_initially_online_resources(estate, &mut running);
+        quorum::is_share_host_down(estate, &running)
     };
     world.witness_reachable = is_host_down || !estate.resources[witness].starts_failed;
     world.witness_lost_at = (is_host_down || !world.witness_reachable).then_some(SimTime::START);
     world.witness_lost_at.map(|_| witness)
 }
 
-/// Fails the resources that the estate states as Failed, as if they had just reached their restart threshold,
-/// and schedules their retries (`wsfc:W-RST-09`).
-fn fail_stated_resources(estate: &Estate, world: &mut World, lost_witness: Option<ResourceId>) {
+/// Fails the resources that are Failed according to the estate, as if they had just reached their restart
+/// threshold, and schedules their retries (`wsfc:W-RST-09`).
+fn mark_initially_failed_resources(estate: &Estate, world: &mut World, lost_witness: Option<ResourceId>) {
     for (resource, info) in estate.resources.pairs() {
         let is_lost = lost_witness == Some(resource);
         let is_failed = info.starts_failed || is_lost && info.starts_online;
@@ -253,49 +257,50 @@ fn fail_stated_resources(estate: &Estate, world: &mut World, lost_witness: Optio
     }
 }
 
-/// Brings the resources online that the estate states as online, dependencies first, where that is possible.
+/// Starts the resources that are online according to the estate, dependencies first, where that is possible.
 /// A service that could not have started is Failed instead.
-fn bring_stated_resources_online(estate: &Estate, world: &mut World) {
+fn start_initially_online_resources(estate: &Estate, world: &mut World) {
     let mut waiting: IdVec<ResourceId, bool> =
         estate.resources.iter().map(|info| info.starts_online).collect();
-    let mut later = BTreeSet::new();
+    let mut next_round = BTreeSet::new();
     for resource in world.resources.ids() {
         if waiting[resource] {
-            bring_online_with_dependents(estate, world, resource, &mut waiting, &mut later);
+            start_and_queue_dependents(estate, world, resource, &mut waiting, &mut next_round);
         }
     }
     // A resource that is listed before its dependency waits for the next pass.
-    while !later.is_empty() {
-        let mut this_round = std::mem::take(&mut later);
+    while !next_round.is_empty() {
+        let mut this_round = std::mem::take(&mut next_round);
         while let Some(resource) = this_round.pop_first() {
-            let settled = bring_online_with_dependents(estate, world, resource, &mut waiting, &mut later);
+            let settled = start_and_queue_dependents(estate, world, resource, &mut waiting, &mut next_round);
             let dependents = estate.resources[resource].dependents.iter().copied();
-            let in_this = dependents.filter(|of| settled && *of > resource && waiting[*of]);
-            this_round.extend(in_this);
+            let ready_this_round =
+                dependents.filter(|dependent| settled && *dependent > resource && waiting[*dependent]);
+            this_round.extend(ready_this_round);
         }
     }
 }
 
 /// Initializes one resource, and returns whether its state is final. If so, its waiting dependents with lower
 /// ids are queued for the next pass.
-fn bring_online_with_dependents(
+fn start_and_queue_dependents(
     estate: &Estate,
     world: &mut World,
     resource: ResourceId,
     waiting: &mut IdVec<ResourceId, bool>,
-    later: &mut BTreeSet<ResourceId>,
+    next_round: &mut BTreeSet<ResourceId>,
 ) -> bool {
-    if !bring_stated_online(estate, world, resource) {
+    if !try_start_initially_online(estate, world, resource) {
         return false;
     }
     waiting[resource] = false;
     let dependents = estate.resources[resource].dependents.iter().copied();
-    later.extend(dependents.filter(|of| *of < resource && waiting[*of]));
+    next_round.extend(dependents.filter(|dependent| *dependent < resource && waiting[*dependent]));
     true
 }
 
-/// Whether a resource is an IP address that can't be online on a node, because the node is not in its network
-/// or the network is not for clients (`wsfc:W-IP-01`).
+/// Returns whether a resource is an IP address that can't be online on a node, because the node is not in its
+/// network or the network is not for clients (`wsfc:W-IP-01`).
 pub(crate) fn is_unusable_address(estate: &Estate, resource: ResourceId, node: NodeId) -> bool {
     let ResourceKind::IpAddress { network: Some(network) } = estate.resources[resource].kind else {
         return false;
@@ -304,9 +309,9 @@ pub(crate) fn is_unusable_address(estate: &Estate, resource: ResourceId, node: N
     network.role != NetworkRole::ClusterAndClient || !network.nodes.contains(node)
 }
 
-/// Sets the initial state of a resource that is stated as online. Returns `false` if it must wait for its
-/// dependencies.
-fn bring_stated_online(estate: &Estate, world: &mut World, resource: ResourceId) -> bool {
+/// Sets the initial state of a resource that is online according to the estate. Returns `false` if it must
+/// wait for its dependencies.
+fn try_start_initially_online(estate: &Estate, world: &mut World, resource: ResourceId) -> bool {
     let node = world.owner_of(estate, resource);
     let info = &estate.resources[resource];
     let has_failed = world.resources[resource].state == ResourceState::Failed;
@@ -349,7 +354,7 @@ fn schedule_health_checks(estate: &Estate, world: &mut World) {
     }
 }
 
-fn first_result(estate: &Estate, resource: ResourceId) -> ServerResult {
+fn initial_diagnostics_result(estate: &Estate, resource: ResourceId) -> ServerResult {
     let components = estate.resources[resource].sql_health().map(|health| health.components);
     ServerResult { at: SimTime::START, components: components.unwrap_or_default() }
 }

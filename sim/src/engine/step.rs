@@ -12,7 +12,11 @@ use crate::engine::resources::replicas::sessions;
 use crate::engine::resources::{
     checkpoints, health, lease, monitors, offline, online, packages, pending, restart, services,
 };
-pub use crate::history::record::Step;
+pub use crate::history::record::StepOutput;
+/// Former name of [`StepOutput`].
+#[deprecated(note = "renamed: `StepOutput`")]
+#[doc(hidden)]
+pub use crate::history::record::StepOutput as Step;
 use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
 use crate::world::World;
@@ -21,18 +25,18 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 
 /// Simulates the next scheduled event. Returns `None` if there is none before the scenario's time limit.
-pub fn step(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) -> Option<Step> {
-    let mut output = Step::default();
+pub fn step(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) -> Option<StepOutput> {
+    let mut output = StepOutput::default();
     step_into(scenario, world, choices, &mut output).then_some(output)
 }
 
-/// Like [`step`], but overwrites a reusable [`Step`] instead of allocating one. Returns whether there was an
-/// event.
+/// Simulates the next scheduled event like [`step`], but overwrites a reusable [`Step`] instead of allocating
+/// one. Returns whether there was an event.
 pub fn step_into(
     scenario: &Scenario,
     world: &mut World,
     choices: &mut impl Choices,
-    output: &mut Step,
+    output: &mut StepOutput,
 ) -> bool {
     if world.queue.next_due().is_none_or(|due| due > scenario.horizon) {
         return false;
@@ -44,13 +48,13 @@ pub fn step_into(
 }
 
 /// Simulates a script step at a given time, as if it were scheduled then. The caller must have simulated the
-/// health checks of that time, and nothing else of it.
+/// health checks of that time, and no other event of that time.
 pub fn simulate_line_at(
     scenario: &Scenario,
     world: &mut World,
     (line, at): (u16, SimTime),
     choices: &mut impl Choices,
-    output: &mut Step,
+    output: &mut StepOutput,
 ) {
     world.now = at;
     simulate_event(scenario, world, choices, output, Event::ScriptStepDue(line));
@@ -64,7 +68,7 @@ pub fn strike(
     world: &mut World,
     line_and_moment: (u16, SimTime),
     choices: &mut impl Choices,
-    output: &mut Step,
+    output: &mut StepOutput,
 ) {
     simulate_line_at(scenario, world, line_and_moment, choices, output);
 }
@@ -73,63 +77,65 @@ fn simulate_event(
     scenario: &Scenario,
     world: &mut World,
     choices: &mut impl Choices,
-    output: &mut Step,
+    output: &mut StepOutput,
     event: Event,
 ) {
     output.clear();
     let mut cx = StepContext::new(scenario, world, choices, output);
-    handle(&mut cx, event);
-    conclude(&mut cx);
+    dispatch_event(&mut cx, event);
+    apply_immediate_consequences(&mut cx);
 }
 
 /// Applies all immediate consequences of the event that was just handled.
-pub(crate) fn conclude(cx: &mut StepContext<'_>) {
+pub(crate) fn apply_immediate_consequences(cx: &mut StepContext<'_>) {
     deliver_notifications(cx);
-    if witness::follow_share_host(cx) {
+    if witness::sync_with_share_host(cx) {
         deliver_notifications(cx);
     }
-    forced::check_unaware_cluster(cx);
+    forced::stop_unaware_cluster_if_due(cx);
     regroup::start_missing_regroups(cx);
     deliver_notifications(cx);
-    cx.note_settled();
-    forming::observe_core_group(cx);
-    while groups::follow_up(cx) || witness::follow_share_host(cx) {
+    cx.record_settled_groups();
+    forming::finish_forming_if_settled(cx);
+    while groups::advance_groups(cx) || witness::sync_with_share_host(cx) {
         deliver_notifications(cx);
     }
     deliver_notifications(cx);
     // Replicas must also see the changes caused by the last notifications.
-    while !cx.world.replication.is_empty() && (groups::follow_up(cx) || cx.has_notifications()) {
+    while !cx.world.replication.is_empty() && (groups::advance_groups(cx) || cx.has_notifications()) {
         deliver_notifications(cx);
     }
-    cx.note_settled();
+    cx.record_settled_groups();
 }
 
-/// Delivers all queued notifications to the higher layers.
+/// Delivers all queued notifications to the higher layers of the engine.
 #[inline]
 fn deliver_notifications(cx: &mut StepContext<'_>) {
     while let Some(notification) = cx.next_notification() {
-        deliver(cx, notification);
+        deliver_notification(cx, notification);
     }
 }
 
-/// Delivers one notification. It is kept out of line, because most steps have none.
+/// Delivers one notification to its handler. It is never inlined, because most steps have none.
 #[inline(never)]
-fn deliver(cx: &mut StepContext<'_>, notification: Notification) {
+fn deliver_notification(cx: &mut StepContext<'_>, notification: Notification) {
     match notification {
         Notification::GroupDown(group) => moves::on_group_down(cx, group),
         // The same failure may have stopped the cluster, which then does not fail over.
         Notification::RestartThresholdReached(resource)
             if !cx.world.resources[resource].parked && cx.world.view.is_empty() => {}
-        Notification::RestartThresholdReached(resource) => failover::fail_over(cx, resource),
-        Notification::WitnessChanged => votes::recount(cx, Reason::WitnessChanged),
-        Notification::PeersFellSilent => heartbeats::start_heartbeat_timeouts(cx),
+        Notification::RestartThresholdReached(resource) => failover::fail_over_group(cx, resource),
+        Notification::WitnessChanged => votes::recount_votes(cx, Reason::WitnessChanged),
+        Notification::HeartbeatsStopped => heartbeats::start_heartbeat_timeouts(cx),
         Notification::WitnessFailed => votes::on_witness_failed(cx),
-        Notification::SettingsRestored(before) => settings::on_changed(cx, cx.scenario.in_force(before)),
-        Notification::NodeEmpty(node) => nodes::leave(cx, node),
+        Notification::SettingsRestored(before) => {
+            settings::on_settings_changed(cx, cx.scenario.estate_version(before))
+        }
+        Notification::NodeEmpty(node) => nodes::finish_clean_stop(cx, node),
     }
 }
 
-fn handle(cx: &mut StepContext<'_>, event: Event) {
+fn dispatch_event(cx: &mut StepContext<'_>, event: Event) {
     match event {
         Event::ScenarioStarted => {
             votes::on_scenario_started(cx);
@@ -141,7 +147,7 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::RegroupSettled(leader) => regroup::on_regroup_settled(cx, leader),
         Event::WitnessArbitrated(leader) => arbitration::on_witness_arbitrated(cx, leader),
         Event::NetworkNoticed(network) => network::on_network_noticed(cx, network),
-        Event::ClusterServiceHangSeen(node) => hangs::on_hang_seen(cx, node),
+        Event::ClusterServiceHangSeen(node) => hangs::on_hang_detected(cx, node),
         Event::RepliesTimedOut(node) => hangs::on_replies_timed_out(cx, node),
         Event::ResiliencyPeriodEnded(group) => isolation::on_resiliency_period_ended(cx, group),
         Event::QuarantineEnded(node) => quarantine::on_quarantine_ended(cx, node),
@@ -150,7 +156,7 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::NodeBooted(node) => nodes::on_node_booted(cx, node),
         Event::JoinSettled(node) => joining::on_join_settled(cx, node),
         Event::WitnessRetryDue => witness::on_witness_retry_due(cx),
-        Event::HelpArrived(group) => orders::on_help_arrived(cx, group),
+        Event::HelpArrived(group) => orders::on_administrator_arrived(cx, group),
         Event::GroupArrived(group) => moves::on_group_arrived(cx, group),
         Event::GroupWaitOver(group) => start_order::on_group_wait_over(cx, group),
         Event::GroupSetReady(set) => group_sets::on_group_set_ready(cx, set),
@@ -168,7 +174,7 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
             heartbeats::notice_missed_peers(cx, &[(observer, node)]);
         }
         Event::ClusterServiceRestartDue(node) => cluster_service::on_restart_due(cx, node),
-        Event::VotesDue => votes::recount(cx, Reason::WitnessChanged),
+        Event::VotesDue => votes::recount_votes(cx, Reason::WitnessChanged),
         Event::LeaseExpired(resource) => lease::on_lease_expired(cx, resource),
         Event::TerminateEnded(resource) => lease::on_terminate_ended(cx, resource),
         Event::InterruptionEnded(line) => script::on_interruption_ended(cx, line),

@@ -1,9 +1,9 @@
 //! Tracks the failovers of availability groups during a run, with their possible data loss and the changes to
 //! their listeners.
 
-use crate::decisions::availability::GroupView;
-use crate::decisions::availability::listener::{ClientDelay, Registration};
-use crate::decisions::availability::recovery::{Recovery, RecoveryAction};
+use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::availability::listener::{ClientDelay, DnsRegistration};
+use crate::decisions::availability::recovery::{RecoveryAction, RecoveryProcedure};
 use crate::history::record::{Record, RecordKind};
 use crate::model::availability_group::{DataLoss, FailoverKind};
 use crate::model::estate::Estate;
@@ -18,18 +18,18 @@ use crate::world::{MoveCause, ResourceState, World};
 pub struct Failover {
     /// The resource of the availability group.
     pub availability_group: ResourceId,
-    /// The node of the new primary.
+    /// The node of the new primary replica.
     pub to: NodeId,
-    /// The new primary; `None` where the estate states no replicas.
+    /// The new primary replica; `None` if the estate states no replicas.
     pub replica: Option<ReplicaId>,
-    /// Automatic, planned or forced. A move or a drain counts as planned.
+    /// Whether the failover is automatic, planned or forced. A move or a drain counts as planned.
     pub kind: FailoverKind,
     /// The time of the failover; `None` if it is waiting for a person.
     pub at: Option<SimTime>,
-    /// The committed data that it can lose.
+    /// The committed data that the failover can lose.
     pub loss: DataLoss,
-    /// The information that this result depends on and that the estate lacks, if any.
-    pub rests_on: Option<MissingFact>,
+    /// The fact that the estate lacks and on which the failover's success depends, if any.
+    pub missing_fact: Option<MissingFact>,
 }
 
 /// Information that the estate lacks, without which the success of a failover is unknown.
@@ -44,41 +44,41 @@ pub enum MissingFact {
 /// The DNS registration of a listener at the start and at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListenerChange {
-    /// The registration at the start of the run.
-    pub first: Registration,
-    /// The latest registration.
-    pub last: Registration,
+    /// The listener's DNS registration at the start of the run.
+    pub first: DnsRegistration,
+    /// The listener's latest DNS registration.
+    pub last: DnsRegistration,
 }
 
 impl ListenerChange {
-    /// The delay at the end of the run for a client that was connected at the start, with or without
-    /// `MultiSubnetFailover=True`.
+    /// Returns the reconnection delay at the end of the run for a client that was connected at the start,
+    /// with or without `MultiSubnetFailover=True`.
     pub fn delay(&self, multi_subnet_failover: bool) -> ClientDelay {
-        self.last.delay(&self.first, multi_subnet_failover)
+        self.last.client_delay(&self.first, multi_subnet_failover)
     }
 }
 
 /// How far a replica is behind the primary.
 #[derive(Debug, Clone, Copy)]
-struct Lag {
+struct ReplicaLag {
     /// The replica's lag when it last received the log.
-    connected: Option<Millis>,
+    while_connected: Option<Millis>,
     /// The time that the primary has since run without the replica.
-    missed: Millis,
-    is_missing: bool,
-    is_ready: bool,
+    time_disconnected: Millis,
+    is_disconnected: bool,
+    is_failover_ready: bool,
 }
 
 /// Collects failovers from the states and trace records of a run.
 #[derive(Debug, Default)]
 pub(crate) struct FailoverLog {
-    has_groups: bool,
+    has_availability_groups: bool,
     now: SimTime,
-    lags: IdVec<ReplicaId, Lag>,
+    lags: IdVec<ReplicaId, ReplicaLag>,
     /// The availability groups without replicas, each with the node on which it was last online.
-    unstated: Vec<(ResourceId, NodeId)>,
+    groups_without_replicas: Vec<(ResourceId, NodeId)>,
     /// The roles whose last move was planned: a command, a drain or a failback.
-    moved_by_order: Vec<GroupId>,
+    roles_moved_as_planned: Vec<GroupId>,
     /// The replicas that were forced online in a second cluster, which has not taken over yet.
     second_primaries: Vec<ReplicaId>,
     failovers: Vec<Failover>,
@@ -95,14 +95,20 @@ impl FailoverLog {
         let lag = |(replica, info): (ReplicaId, &crate::model::availability_group::Replica)| {
             let is_ready = world.replica(replica).is_failover_ready;
             let connected = info.estimated_data_loss.or(is_ready.then_some(Millis::ZERO));
-            Lag { connected, missed: Millis::ZERO, is_missing: false, is_ready }
+            ReplicaLag {
+                while_connected: connected,
+                time_disconnected: Millis::ZERO,
+                is_disconnected: false,
+                is_failover_ready: is_ready,
+            }
         };
-        let listeners = estate.listeners.iter().map(|listener| Registration::of(estate, world, *listener));
+        let listeners =
+            estate.listeners.iter().map(|listener| DnsRegistration::new(estate, world, *listener));
         let mut log = FailoverLog {
-            has_groups: !unstated.is_empty() || !estate.replicas.is_empty(),
+            has_availability_groups: !unstated.is_empty() || !estate.replicas.is_empty(),
             now: world.now,
             lags: estate.replicas.pairs().map(lag).collect(),
-            unstated,
+            groups_without_replicas: unstated,
             listeners: listeners.map(|first| ListenerChange { last: first.clone(), first }).collect(),
             ..FailoverLog::default()
         };
@@ -110,54 +116,57 @@ impl FailoverLog {
         log
     }
 
-    /// Updates the log after a simulation step.
+    /// Updates the log of availability group failovers after a simulation step.
     #[inline]
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World, records: &[Record]) {
-        if self.has_groups {
+        if self.has_availability_groups {
             let passed = world.now.since(std::mem::replace(&mut self.now, world.now));
             self.lags
                 .iter_mut()
-                .filter(|lag| lag.is_missing)
-                .for_each(|lag| lag.missed = lag.missed + passed);
-            records.iter().for_each(|record| self.note(estate, world, record));
-            GroupView::all(estate, world).for_each(|view| self.update_lags(view));
+                .filter(|lag| lag.is_disconnected)
+                .for_each(|lag| lag.time_disconnected = lag.time_disconnected + passed);
+            records.iter().for_each(|record| self.observe_record(estate, world, record));
+            AvailabilityGroupView::all(estate, world).for_each(|view| self.update_lags(view));
         }
     }
 
-    fn update_lags(&mut self, view: GroupView<'_>) {
+    fn update_lags(&mut self, view: AvailabilityGroupView<'_>) {
         let is_active = view.has_active_primary();
         for replica in view.group.replicas.iter().copied() {
             let (state, lag) = (view.world.replica(replica), &mut self.lags[replica]);
             let is_ready = view.has_all_commits(replica);
-            lag.is_missing = is_active && matches!(state.session, Session::Silent | Session::Disconnected);
-            if is_ready && (!lag.is_ready || replica == view.primary()) {
-                lag.connected = Some(Millis::ZERO);
+            lag.is_disconnected =
+                is_active && matches!(state.session, Session::Silent | Session::Disconnected);
+            if is_ready && (!lag.is_failover_ready || replica == view.primary()) {
+                lag.while_connected = Some(Millis::ZERO);
             }
             if is_active && state.session == Session::Connected {
-                lag.missed = Millis::ZERO;
+                lag.time_disconnected = Millis::ZERO;
                 if !is_ready {
-                    lag.connected = view.estate.replicas[replica].estimated_data_loss;
+                    lag.while_connected = view.estate.replicas[replica].estimated_data_loss;
                 }
             }
-            lag.is_ready = is_ready;
+            lag.is_failover_ready = is_ready;
         }
     }
 
-    fn loss(&self, replica: ReplicaId, is_possible: bool, is_unknown: bool) -> DataLoss {
+    fn estimate_data_loss(&self, replica: ReplicaId, is_possible: bool, is_unknown: bool) -> DataLoss {
         let lag = self.lags[replica];
         match is_possible {
-            true => DataLoss::Possible { estimate: lag.connected.map(|connected| connected + lag.missed) },
+            true => DataLoss::Possible {
+                estimate: lag.while_connected.map(|connected| connected + lag.time_disconnected),
+            },
             false if is_unknown => DataLoss::Unknown,
             false => DataLoss::None,
         }
     }
 
-    fn note(&mut self, estate: &Estate, world: &World, record: &Record) {
+    fn observe_record(&mut self, estate: &Estate, world: &World, record: &Record) {
         match (&record.what, record.node) {
             (RecordKind::GroupMoved { group, cause, .. }, _) => {
-                self.moved_by_order.retain(|role| role != group);
+                self.roles_moved_as_planned.retain(|role| role != group);
                 if matches!(cause, MoveCause::Operator | MoveCause::Drain | MoveCause::Failback) {
-                    self.moved_by_order.push(*group);
+                    self.roles_moved_as_planned.push(*group);
                 }
             }
             (&RecordKind::PrimaryChanged { to, kind, can_lose_data, state_is_unknown, .. }, Some(node)) => {
@@ -170,53 +179,67 @@ impl FailoverLog {
                 let is_second = record.reason == Reason::SecondPrimary;
                 self.second_primaries.extend(is_second.then_some(to));
                 let resource = estate.replicas[to].availability_group;
-                // SQL Server refuses any other failover to a replica that is not synchronized, so only a forced one loses data.
+                // SQL Server refuses any other failover to a replica that is not synchronized, so only a
+                // forced one loses data.
                 let is_forced = kind == FailoverKind::Forced;
                 self.failovers.push(Failover {
                     availability_group: resource,
                     to: node,
                     replica: Some(to),
                     kind: if kind == FailoverKind::Automatic {
-                        self.kind_of_move(estate, resource)
+                        self.failover_kind_of_move(estate, resource)
                     } else {
                         kind
                     },
                     at: Some(record.at),
-                    loss: self.loss(to, can_lose_data || is_second, state_is_unknown && is_forced),
-                    rests_on: state_is_unknown.then_some(MissingFact::SynchronizationState),
+                    loss: self.estimate_data_loss(
+                        to,
+                        can_lose_data || is_second,
+                        state_is_unknown && is_forced,
+                    ),
+                    missing_fact: state_is_unknown.then_some(MissingFact::SynchronizationState),
                 });
             }
             (&RecordKind::ResourceStateChanged { resource, to: ResourceState::Online, .. }, Some(node)) => {
-                self.note_online(estate, world, resource, node);
+                self.observe_resource_online(estate, world, resource, node);
             }
             _ => {}
         }
     }
 
-    fn kind_of_move(&self, estate: &Estate, resource: ResourceId) -> FailoverKind {
-        match self.moved_by_order.contains(&estate.resources[resource].group) {
+    fn failover_kind_of_move(&self, estate: &Estate, resource: ResourceId) -> FailoverKind {
+        match self.roles_moved_as_planned.contains(&estate.resources[resource].group) {
             true => FailoverKind::Planned,
             false => FailoverKind::Automatic,
         }
     }
 
-    fn note_online(&mut self, estate: &Estate, world: &World, resource: ResourceId, node: NodeId) {
+    fn observe_resource_online(
+        &mut self,
+        estate: &Estate,
+        world: &World,
+        resource: ResourceId,
+        node: NodeId,
+    ) {
         if let Some(change) =
             self.listeners.iter_mut().find(|change| change.first.listener.resource == resource)
             && let Some(listener) = estate.listeners.iter().find(|listener| listener.resource == resource)
         {
-            change.last = Registration::of(estate, world, *listener);
+            change.last = DnsRegistration::new(estate, world, *listener);
         }
-        let Ok(position) = self.unstated.binary_search_by_key(&resource, |(group, _)| *group) else { return };
-        if std::mem::replace(&mut self.unstated[position].1, node) != node {
+        let Ok(position) = self.groups_without_replicas.binary_search_by_key(&resource, |(group, _)| *group)
+        else {
+            return;
+        };
+        if std::mem::replace(&mut self.groups_without_replicas[position].1, node) != node {
             self.failovers.push(Failover {
                 availability_group: resource,
                 to: node,
                 replica: None,
-                kind: self.kind_of_move(estate, resource),
+                kind: self.failover_kind_of_move(estate, resource),
                 at: Some(world.now),
                 loss: DataLoss::Unknown,
-                rests_on: estate
+                missing_fact: estate
                     .unplaced_availability_groups
                     .contains(&resource)
                     .then_some(MissingFact::Replicas),
@@ -224,10 +247,10 @@ impl FailoverLog {
         }
     }
 
-    /// The failovers so far, followed by those that offline groups need in this state.
-    pub(crate) fn failovers(&self, estate: &Estate, world: &World) -> Vec<Failover> {
-        let awaited = GroupView::all(estate, world).filter_map(|view| {
-            let Recovery { replica, action, can_lose_data, .. } = view.recovery()?;
+    /// Returns the failovers so far, followed by those that offline availability groups still need.
+    pub(crate) fn completed_and_needed(&self, estate: &Estate, world: &World) -> Vec<Failover> {
+        let awaited = AvailabilityGroupView::all(estate, world).filter_map(|view| {
+            let RecoveryProcedure { replica, action, can_lose_data, .. } = view.recovery_procedure()?;
             let kind = match action {
                 RecoveryAction::StartRole => return None,
                 RecoveryAction::PlannedFailover => FailoverKind::Planned,
@@ -236,12 +259,16 @@ impl FailoverLog {
             let is_unknown = world.replica(replica).state_is_unknown;
             Some(Failover {
                 availability_group: view.group.resource,
-                to: view.node_of(replica),
+                to: view.replica_node(replica),
                 replica: Some(replica),
                 kind,
                 at: None,
-                loss: self.loss(replica, can_lose_data, is_unknown && kind == FailoverKind::Forced),
-                rests_on: is_unknown.then_some(MissingFact::SynchronizationState),
+                loss: self.estimate_data_loss(
+                    replica,
+                    can_lose_data,
+                    is_unknown && kind == FailoverKind::Forced,
+                ),
+                missing_fact: is_unknown.then_some(MissingFact::SynchronizationState),
             })
         });
         self.failovers.iter().copied().chain(awaited).collect()

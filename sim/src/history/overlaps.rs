@@ -12,9 +12,9 @@ use crate::world::{GroupState, World};
 pub struct Overlap {
     /// The time since which both nodes believe that they own the role.
     pub from: SimTime,
-    /// The role that both sides run.
+    /// The role that runs on both sides of the network split.
     pub role: GroupId,
-    /// The node outside the running cluster.
+    /// The node that still runs the role, although the cluster has removed it.
     pub node: NodeId,
     /// The time at which the role also came online in the running cluster, if it did.
     pub online_from: Option<SimTime>,
@@ -22,10 +22,10 @@ pub struct Overlap {
     pub to: Option<SimTime>,
 }
 
-/// Collects overlaps from the states of a run.
+/// Collects the periods of a run in which two nodes both ran the same role.
 #[derive(Default)]
 pub(crate) struct OverlapLog {
-    open: BTreeMap<(NodeId, GroupId), Overlap>,
+    ongoing: BTreeMap<(NodeId, GroupId), Overlap>,
     ended: Vec<Overlap>,
 }
 
@@ -35,7 +35,7 @@ impl OverlapLog {
         let outside = world.alive().difference(world.view).difference(world.links.frozen);
         let is_shared =
             |node, role: GroupId| outside.contains(node) && world.view.contains(world.groups[role].owner);
-        self.open.retain(|&(node, role), overlap| {
+        self.ongoing.retain(|&(node, role), overlap| {
             let goes_on = is_shared(node, role);
             if !goes_on && overlap.from < world.now {
                 self.ended.push(Overlap { to: Some(world.now), ..*overlap });
@@ -48,7 +48,7 @@ impl OverlapLog {
                 .iter()
                 .filter(|role| !estate.groups[**role].core && is_shared(node, **role))
             {
-                let overlap = self.open.entry((node, role)).or_insert(Overlap {
+                let overlap = self.ongoing.entry((node, role)).or_insert(Overlap {
                     from: world.now,
                     role,
                     node,
@@ -62,8 +62,8 @@ impl OverlapLog {
         }
     }
 
-    pub(crate) fn conclude(mut self) -> Vec<Overlap> {
-        self.ended.extend(self.open.into_values());
+    pub(crate) fn into_overlaps(mut self) -> Vec<Overlap> {
+        self.ended.extend(self.ongoing.into_values());
         self.ended.sort();
         self.ended
     }

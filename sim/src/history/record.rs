@@ -19,13 +19,13 @@ use crate::world::{GroupState, Loaded, MoveCause, NodeState, ResourceState, Star
 pub struct Record {
     /// The simulated time of the change.
     pub at: SimTime,
-    /// The node it happened on, when it happened on one.
+    /// The node on which the change happened; `None` if it concerns no single node.
     pub node: Option<NodeId>,
     /// The change that happened.
     pub what: RecordKind,
     /// The reason for the change, which also gives the rule ids.
     pub reason: Reason,
-    /// The events that Windows would log for it.
+    /// The events that Windows would log for the change.
     pub events: Vec<WindowsEvent>,
 }
 
@@ -39,47 +39,47 @@ impl Record {
     }
 }
 
-/// How much a step records. It does not affect the simulation.
+/// The level of detail that a simulation step records. It does not affect the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum Detail {
-    /// No trace records, only the assumptions that were used.
+    /// Records no trace, only the assumptions that were used.
     Nothing,
-    /// Trace records without Windows events.
+    /// Records the trace without Windows events.
     Facts,
-    /// Trace records with Windows events.
+    /// Records the trace with Windows events.
     #[default]
     Everything,
 }
 
 /// The output of one simulation step.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Step {
+pub struct StepOutput {
     /// The trace records of the step, in order.
     pub records: Vec<Record>,
     /// The assumptions that affected the step.
     pub assumptions: AssumptionSet,
     /// Whether the step consulted past failovers or membership losses.
     pub(crate) used_history: bool,
-    /// Whether it found any past failovers or membership losses.
+    /// Whether the step found any past failovers or membership losses.
     pub(crate) found_history: bool,
-    /// How much is recorded.
+    /// The level of detail that the step records.
     pub(crate) detail: Detail,
     /// Groups whose resources changed, with the state they had before.
-    pub(crate) touched: Vec<(GroupId, GroupState)>,
-    /// Services that ended, whether or not that is recorded.
+    pub(crate) changed_groups: Vec<(GroupId, GroupState)>,
+    /// The Windows services that stopped during the step, at any level of detail.
     pub(crate) services_ended: Vec<(ServiceId, Reason)>,
 }
 
-impl Step {
+impl StepOutput {
     /// Creates an empty step that records at the given level of detail.
-    pub fn with_detail(detail: Detail) -> Step {
-        Step { detail, ..Step::default() }
+    pub fn with_detail(detail: Detail) -> StepOutput {
+        StepOutput { detail, ..StepOutput::default() }
     }
 
     /// Former name of [`Self::with_detail`].
     #[deprecated(note = "renamed: `with_detail`")]
     #[doc(hidden)]
-    pub fn telling(detail: Detail) -> Step {
+    pub fn telling(detail: Detail) -> StepOutput {
         Self::with_detail(detail)
     }
 
@@ -110,40 +110,40 @@ pub enum RecordKind {
     Injected {
         /// The verb of the script step.
         verb: Verb,
-        /// The object that the step applies to.
+        /// The object that the script step applies to.
         object: Object,
     },
     /// A script step was refused; the record's reason says why.
     Refused {
         /// The verb of the script step.
         verb: Verb,
-        /// The object that the step applies to.
+        /// The object that the refused script step applies to.
         object: Object,
     },
     /// A persistent fault has ended.
     FaultEnded {
-        /// The verb of the script step.
+        /// The verb of the script step that started the fault.
         verb: Verb,
-        /// The object that the step applies to.
+        /// The object that had the fault.
         object: Object,
     },
-    /// Votes were counted or reassigned.
+    /// Quorum votes were counted or reassigned.
     VotesCounted {
         /// The votes of the nodes and the witness.
         votes: Votes,
-        /// The votes the members hold.
+        /// The number of votes that the current members hold.
         held: u32,
     },
     /// A node's state changed, as the cluster reports it.
     NodeStateChanged {
         /// The affected node.
         node: NodeId,
-        /// The previous state.
+        /// The node's previous state.
         from: NodeState,
-        /// The new state.
+        /// The node's new state.
         to: NodeState,
     },
-    /// Every remaining node missed the node's heartbeats.
+    /// All other nodes have missed a node's heartbeats.
     NodeUnreachable {
         /// The affected node.
         node: NodeId,
@@ -152,16 +152,16 @@ pub enum RecordKind {
     NetworkStateChanged {
         /// The affected network.
         network: NetworkId,
-        /// The previous state.
+        /// The network's previous state.
         from: NetworkState,
-        /// The new state.
+        /// The network's new state.
         to: NetworkState,
     },
     /// A node has no working adapter.
     NoNetwork {
         /// The affected node.
         node: NodeId,
-        /// Whether this was found when its Cluster service started, rather than while it ran.
+        /// Whether the lack of adapters was found when the Cluster service started, rather than while it ran.
         at_start: bool,
     },
     /// A member was removed and stopped, because it cannot reach all other members.
@@ -226,7 +226,7 @@ pub enum RecordKind {
         /// The affected node.
         node: NodeId,
     },
-    /// A member has missed several heartbeats of another, but not yet the threshold.
+    /// A cluster member has missed several heartbeats of another, but fewer than the threshold.
     HeartbeatsLate {
         /// The node whose heartbeats are missing.
         node: NodeId,
@@ -236,23 +236,23 @@ pub enum RecordKind {
         /// The affected node.
         node: NodeId,
     },
-    /// The checkpoint could not be written to a node.
+    /// A registry checkpoint could not be restored on a node.
     CheckpointNotRestored {
         /// The affected registry checkpoint.
         checkpoint: CheckpointId,
     },
     /// Members without a majority started arbitration for the witness.
     ArbitrationStarted {
-        /// How long arbitration takes.
+        /// The time that arbitration for the witness takes.
         wait: Millis,
     },
     /// Arbitration for the witness was won.
     WitnessTaken,
     /// The members hold no majority; their Cluster services stop.
     QuorumLost {
-        /// The number of votes that they hold.
+        /// The number of votes that the remaining members hold.
         held: u32,
-        /// Whether the whole cluster stops with them.
+        /// Whether the whole cluster stops, rather than only one partition.
         cluster_stops: bool,
         /// The votes of the nodes and the witness.
         votes: Votes,
@@ -262,7 +262,7 @@ pub enum RecordKind {
         /// The affected node.
         node: NodeId,
     },
-    /// A node may not form: others have a newer database.
+    /// A node may not form the cluster, because other nodes have a newer cluster database.
     StaleDatabase {
         /// The affected node.
         node: NodeId,
@@ -273,18 +273,18 @@ pub enum RecordKind {
     ResourceStateChanged {
         /// The affected resource.
         resource: ResourceId,
-        /// The previous state.
+        /// The resource's previous state.
         from: ResourceState,
-        /// The new state.
+        /// The resource's new state.
         to: ResourceState,
     },
     /// A group settled in a new state.
     GroupStateChanged {
         /// The affected group.
         group: GroupId,
-        /// The previous state.
+        /// The group's previous state.
         from: GroupState,
-        /// The new state.
+        /// The group's new state.
         to: GroupState,
     },
     /// A move began: the group's resources go offline first.
@@ -307,7 +307,7 @@ pub enum RecordKind {
         /// The cause of the move.
         cause: MoveCause,
     },
-    /// No node may take the group.
+    /// A group cannot fail over, because no node can own it.
     NowhereToGo {
         /// The affected group.
         group: GroupId,
@@ -333,12 +333,12 @@ pub enum RecordKind {
         /// The resource whose DLL hangs.
         resource: ResourceId,
     },
-    /// A monitor process was ended and started again.
+    /// A node's Resource Hosting Subsystem (RHS) process was terminated and restarted.
     MonitorRestarted {
-        /// The node that runs the process.
+        /// The node whose Resource Hosting Subsystem restarted.
         node: NodeId,
     },
-    /// A name came online although nothing could be registered in DNS.
+    /// A network name came online, although it could not be registered in DNS.
     NameNotRegistered {
         /// The affected resource.
         resource: ResourceId,
@@ -354,11 +354,11 @@ pub enum RecordKind {
     CheckpointRestored {
         /// The affected registry checkpoint.
         checkpoint: CheckpointId,
-        /// The value that changed.
+        /// The registry value that changed.
         entry: EntryId,
-        /// The previous value; `None` if it did not exist.
+        /// The previous registry data; `None` if the value did not exist.
         from: Option<DataId>,
-        /// The new value; `None` if it does not exist.
+        /// The new registry data; `None` if the value no longer exists.
         to: Option<DataId>,
     },
     /// A node's registry values were saved to a checkpoint.
@@ -366,20 +366,20 @@ pub enum RecordKind {
         /// The affected registry checkpoint.
         checkpoint: CheckpointId,
     },
-    /// A checkpoint was registered or removed.
+    /// A registry checkpoint was added or removed.
     CheckpointChanged {
         /// The affected registry checkpoint.
         checkpoint: CheckpointId,
-        /// Whether it was added, rather than removed.
+        /// Whether the checkpoint was added, rather than removed.
         added: bool,
     },
     /// A registry value was changed on a node.
     RegistryEdited {
         /// The affected registry value.
         entry: EntryId,
-        /// The previous value; `None` if it did not exist.
+        /// The previous registry data; `None` if the value did not exist.
         from: Option<DataId>,
-        /// The new value; `None` if it does not exist.
+        /// The new registry data; `None` if the value no longer exists.
         to: Option<DataId>,
     },
     /// A file was replaced, created or deleted.
@@ -401,40 +401,40 @@ pub enum RecordKind {
     ConfigurationRead {
         /// The affected service.
         service: ServiceId,
-        /// The configuration that it read.
+        /// The configuration that the service read.
         loaded: Loaded,
     },
-    /// A package began to run.
+    /// An SSIS package started to run.
     PackageStarted {
         /// The affected package.
         package: PackageId,
-        /// The SSIS service that runs it.
+        /// The SSIS service that runs the package.
         service: ServiceId,
     },
-    /// A package ran to its end.
+    /// An SSIS package finished normally.
     PackageFinished {
         /// The affected package.
         package: PackageId,
     },
-    /// A running package was lost; nothing restarts it.
+    /// A running SSIS package was interrupted, and nothing restarts it.
     PackageLost {
         /// The affected package.
         package: PackageId,
-        /// When it had started.
+        /// The time at which the package had started.
         since: SimTime,
     },
     /// The witness became unreachable, or reachable again.
     WitnessReachable {
-        /// Whether it is reachable now.
+        /// Whether the witness is reachable now.
         reachable: bool,
     },
-    /// A property was changed.
+    /// A property of a cluster object was changed.
     PropertySet {
         /// The object that has the property.
         object: Object,
         /// The property's key in estate files.
         property: String,
-        /// Its new value, as the file writes it.
+        /// The property's new value, in the syntax of estate files.
         value: String,
     },
     /// A client's request to the SSIS service was answered.
@@ -458,7 +458,7 @@ pub enum RecordKind {
     StartWaits {
         /// The affected group.
         group: GroupId,
-        /// The condition that it waits for.
+        /// The condition that the group waits for.
         stage: StartStage,
     },
     /// Groups of lower priority are waiting for those of higher priority.
@@ -513,7 +513,7 @@ pub enum RecordKind {
     },
     /// An availability group has come online by a failover.
     PrimaryChanged {
-        /// The previous primary.
+        /// The previous primary replica.
         from: ReplicaId,
         /// The new primary, which is the same replica if that was forced online.
         to: ReplicaId,
@@ -528,7 +528,7 @@ pub enum RecordKind {
     ReplicaConnected {
         /// The affected replica.
         replica: ReplicaId,
-        /// Whether it is connected now.
+        /// Whether the replica is connected to the primary now.
         connected: bool,
     },
     /// The primary has updated whether a secondary can take over without data loss.
@@ -542,7 +542,7 @@ pub enum RecordKind {
     DataMovementSuspended {
         /// The affected replica.
         replica: ReplicaId,
-        /// Whether it is suspended now.
+        /// Whether data movement is suspended now.
         suspended: bool,
     },
     /// An online availability group became unable to commit, or able again.
@@ -558,3 +558,8 @@ pub enum RecordKind {
 #[deprecated(note = "renamed: `RecordKind`")]
 #[doc(hidden)]
 pub use self::RecordKind as What;
+
+/// Former name of [`StepOutput`].
+#[deprecated(note = "renamed: `StepOutput`")]
+#[doc(hidden)]
+pub use self::StepOutput as Step;

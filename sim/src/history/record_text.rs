@@ -16,11 +16,11 @@ use crate::world::{Loaded, LoadedFrom, MoveCause, Votes};
 /// A trace record as text fields: its kind, its object, and the old and new value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordText {
-    /// The kind, in kebab case.
+    /// The kind of record in kebab case, such as `group-moved`.
     pub kind: &'static str,
     /// The object that the record concerns.
     pub about: Object,
-    /// The name of that object.
+    /// The name of the object that the record concerns.
     pub object: String,
     /// The previous value, if the record has one.
     pub from: Option<String>,
@@ -90,7 +90,7 @@ pub fn values_text(configuration: &Configuration) -> String {
     values.collect::<Vec<_>>().join(", ")
 }
 
-/// Where a configuration came from: a path, or the built-in defaults.
+/// Describes the source of an SSIS configuration: a file path, or the built-in defaults.
 pub fn source_text(estate: &Estate, loaded: Loaded) -> String {
     match loaded.source {
         LoadedFrom::Configured(file) => estate.files[file].path.clone(),
@@ -99,7 +99,7 @@ pub fn source_text(estate: &Estate, loaded: Loaded) -> String {
     }
 }
 
-/// A time of day: `22:30:00`, with milliseconds where there are any.
+/// Formats a time of day such as `22:30:00`, with milliseconds if there are any.
 fn clock_text(time: Millis) -> String {
     let (seconds, rest) = (time.0 / 1000, time.0 % 1000);
     let clock = format!("{:02}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
@@ -118,7 +118,7 @@ pub fn cause_text(cause: MoveCause) -> &'static str {
 
 /// Converts a trace record to text fields.
 pub fn describe(estate: &Estate, record: &Record) -> RecordText {
-    template(estate, record).text
+    record_template(estate, record).text
 }
 
 /// Former name of [`describe`].
@@ -130,7 +130,7 @@ pub fn tell(estate: &Estate, record: &Record) -> RecordText {
 
 /// Formats a trace record as one sentence, without its time, node and rules.
 pub fn sentence(estate: &Estate, record: &Record) -> String {
-    template(estate, record).sentence(record.reason)
+    record_template(estate, record).render_sentence(record.reason)
 }
 
 /// The text fields of a record, and a sentence template with the placeholders `{object}`, `{from}`, `{to}`,
@@ -138,27 +138,27 @@ pub fn sentence(estate: &Estate, record: &Record) -> String {
 struct RecordTemplate {
     text: RecordText,
     sentence: &'static str,
-    more: String,
+    extra_text: String,
 }
 
 impl RecordTemplate {
-    fn to(mut self, to: impl Into<String>) -> RecordTemplate {
+    fn with_new_value(mut self, to: impl Into<String>) -> RecordTemplate {
         self.text.to = Some(to.into());
         self
     }
 
-    fn from(mut self, from: impl Into<String>) -> RecordTemplate {
+    fn with_old_value(mut self, from: impl Into<String>) -> RecordTemplate {
         self.text.from = Some(from.into());
         self
     }
 
-    fn more(mut self, more: impl Into<String>) -> RecordTemplate {
-        self.more = more.into();
+    fn with_extra_text(mut self, more: impl Into<String>) -> RecordTemplate {
+        self.extra_text = more.into();
         self
     }
 
     /// Fills in the template. Inserted values are not scanned for placeholders, so names may contain braces.
-    fn sentence(&self, reason: Reason) -> String {
+    fn render_sentence(&self, reason: Reason) -> String {
         let mut sentence = String::new();
         let mut rest = self.sentence;
         while let Some((before, after)) = rest.split_once('{') {
@@ -168,7 +168,7 @@ impl RecordTemplate {
                 "object" => sentence.push_str(&self.text.object),
                 "from" => sentence.push_str(self.text.from.as_deref().unwrap_or_default()),
                 "to" => sentence.push_str(self.text.to.as_deref().unwrap_or_default()),
-                "more" => sentence.push_str(&self.more),
+                "more" => sentence.push_str(&self.extra_text),
                 "reason" => sentence.push_str(&reason.to_string()),
                 other => unreachable!("no fact has `{other}`"),
             }
@@ -178,26 +178,28 @@ impl RecordTemplate {
     }
 }
 
-/// Gives each kind of record its machine-readable name, its object and its sentence template.
-fn template(estate: &Estate, record: &Record) -> RecordTemplate {
+/// Returns the machine-readable name, the object and the sentence template of a trace record.
+fn record_template(estate: &Estate, record: &Record) -> RecordTemplate {
     let plain = |kind, about: Object, sentence| RecordTemplate {
         text: RecordText { kind, about, object: object_name(estate, about), from: None, to: None },
         sentence,
-        more: String::new(),
+        extra_text: String::new(),
     };
-    let change = |kind, about, from: &str, to: &str, sentence| plain(kind, about, sentence).from(from).to(to);
+    let change = |kind, about, from: &str, to: &str, sentence| {
+        plain(kind, about, sentence).with_old_value(from).with_new_value(to)
+    };
     let votes_held = |held: u32, votes: Votes| {
         format!("{held} of {}, {} needed", votes_text(estate, votes), votes.needed())
     };
     let server = |replica: ReplicaId| estate.replicas[replica].server_name.as_str();
     let of_replica = |kind, replica: ReplicaId, sentence| {
         plain(kind, Object::Resource(estate.replicas[replica].availability_group), sentence)
-            .to(server(replica))
+            .with_new_value(server(replica))
     };
     match &record.what {
         RecordKind::PrimaryChanged { from, to, .. } => {
             of_replica("primary-changed", *to, "{to} is the primary of {object}: {reason}")
-                .from(server(*from))
+                .with_old_value(server(*from))
         }
         RecordKind::ReplicaConnected { replica, connected: true } => {
             of_replica("replica-connected", *replica, "replica {to} of {object} is connected: {reason}")
@@ -228,16 +230,17 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
             plain("commits-possible", Object::Resource(*resource), "{object} can commit again: {reason}")
         }
         RecordKind::Injected { verb, object } => {
-            plain("injected", *object, "{to} {object}").to(verb.info().name)
+            plain("injected", *object, "{to} {object}").with_new_value(verb.info().name)
         }
         RecordKind::Refused { verb, object } => {
-            plain("refused", *object, "{to} {object} refused: {reason}").to(verb.info().name)
+            plain("refused", *object, "{to} {object} refused: {reason}").with_new_value(verb.info().name)
         }
         RecordKind::FaultEnded { verb, object } => {
-            plain("fault-ended", *object, "{to} {object} ends").to(verb.info().name)
+            plain("fault-ended", *object, "{to} {object} ends").with_new_value(verb.info().name)
         }
         RecordKind::VotesCounted { votes, held } => {
-            plain("votes-counted", Object::Cluster, "quorum votes: {to}").to(votes_held(*held, *votes))
+            plain("votes-counted", Object::Cluster, "quorum votes: {to}")
+                .with_new_value(votes_held(*held, *votes))
         }
         RecordKind::NodeStateChanged { node, from, to } => change(
             "node-state-changed",
@@ -284,7 +287,7 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
             Object::Node(*node),
             "the Cluster service on {object} hangs, and {to}: {reason}",
         )
-        .to(action.text()),
+        .with_new_value(action.text()),
         RecordKind::Unmonitored { group } => {
             plain("unmonitored", Object::Group(*group), "{object} keeps running unmonitored: {reason}")
         }
@@ -293,27 +296,27 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
         }
         RecordKind::NodeQuarantined { node, until } => {
             plain("node-quarantined", Object::Node(*node), "{object} is quarantined until {more}: {reason}")
-                .to(format!("until {until}"))
-                .more(until.spoken())
+                .with_new_value(format!("until {until}"))
+                .with_extra_text(until.human_readable())
         }
         RecordKind::JoinRefused { node, until } => {
             plain("join-refused", Object::Node(*node), "{object} cannot join until {more}: {reason}")
-                .to(format!("until {until}"))
-                .more(until.spoken())
+                .with_new_value(format!("until {until}"))
+                .with_extra_text(until.human_readable())
         }
         RecordKind::QuarantineEnded { node } => {
             plain("quarantine-ended", Object::Node(*node), "{object} can join again: {reason}")
         }
         RecordKind::FormingRefused { node, held, votes } if record.reason == Reason::MayOnlyJoin => {
             plain("forming-refused", Object::Node(*node), "{object} does not form the cluster: {reason}")
-                .to(votes_held(*held, *votes))
+                .with_new_value(votes_held(*held, *votes))
         }
         RecordKind::FormingRefused { node, held, votes } => plain(
             "forming-refused",
             Object::Node(*node),
             "{object} cannot form the cluster with {to}: {reason}",
         )
-        .to(votes_held(*held, *votes)),
+        .with_new_value(votes_held(*held, *votes)),
         RecordKind::ForcedQuorumEnded => {
             plain("forced-quorum-ended", Object::Cluster, "forced quorum ends: {reason}")
         }
@@ -324,14 +327,14 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
         ),
         RecordKind::ArbitrationStarted { wait } => {
             plain("arbitration-started", Object::Cluster, "arbitration for the witness: {reason}")
-                .to(format!("challenge, {wait}"))
+                .with_new_value(format!("challenge, {wait}"))
         }
         RecordKind::WitnessTaken => {
             plain("witness-taken", Object::Cluster, "arbitration for the witness won: {reason}")
         }
         RecordKind::QuorumLost { held, votes, .. } => {
             plain("quorum-lost", Object::Cluster, "quorum lost, the Cluster service stops: {to}")
-                .to(votes_held(*held, *votes))
+                .with_new_value(votes_held(*held, *votes))
         }
         RecordKind::ClusterServiceStopped { node } => {
             plain("cluster-service-stopped", Object::Node(*node), "{object} leaves the cluster: {reason}")
@@ -359,7 +362,7 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
         ),
         RecordKind::MoveStarted { group, to, .. } => {
             plain("move-started", Object::Group(*group), "{object} starts to move to {to}: {reason}")
-                .to(node_name(estate, *to))
+                .with_new_value(node_name(estate, *to))
         }
         RecordKind::GroupMoved { group, from, to, cause } => change(
             "group-moved",
@@ -368,21 +371,23 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
             &node_name(estate, *to),
             "{object} {more} {from} -> {to}: {reason}",
         )
-        .more(cause_text(*cause)),
+        .with_extra_text(cause_text(*cause)),
         RecordKind::NowhereToGo { group } => {
             plain("nowhere-to-go", Object::Group(*group), "{object} cannot fail over: {reason}")
         }
         RecordKind::FailoverRefused { group, count, limit } => {
             plain("failover-refused", Object::Group(*group), "{object} does not fail over: {reason}")
-                .to(format!("failover {count} refused, {limit} allowed"))
+                .with_new_value(format!("failover {count} refused, {limit} allowed"))
         }
         RecordKind::RestartsExhausted { resource, retry_at } => plain(
             "restarts-exhausted",
             Object::Resource(*resource),
             "{object} is not restarted{more}: {reason}",
         )
-        .more(retry_at.map(|at| format!(" (next try at {})", at.spoken())).unwrap_or_default())
-        .to(retry_at.map_or("left as it is".to_owned(), |at| format!("next try at {at}"))),
+        .with_extra_text(
+            retry_at.map(|at| format!(" (next try at {})", at.human_readable())).unwrap_or_default(),
+        )
+        .with_new_value(retry_at.map_or("left as it is".to_owned(), |at| format!("next try at {at}"))),
         RecordKind::CallDeadlocked { resource } => plain(
             "call-deadlocked",
             Object::Resource(*resource),
@@ -405,7 +410,7 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
                 Object::Resource(*resource),
                 "maintenance mode of {object} is {to}: {reason}",
             )
-            .to(to)
+            .with_new_value(to)
         }
         RecordKind::CheckpointRestored { entry, from, to, .. } => change(
             "checkpoint-restored",
@@ -449,7 +454,7 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
         RecordKind::ConfigurationRead { service, loaded } => {
             let values = values_text(estate.configuration(loaded.content));
             plain("configuration-read", Object::Service(*service), "{object} reads {to} ({reason})")
-                .to(format!("{}: {values}", source_text(estate, *loaded)))
+                .with_new_value(format!("{}: {values}", source_text(estate, *loaded)))
         }
         RecordKind::PackageStarted { package, .. } => {
             plain("package-started", Object::Package(*package), "package {object} started")
@@ -461,14 +466,16 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
             plain("package-lost", Object::Package(*package), "package {object} interrupted: {reason}")
         }
         RecordKind::WitnessReachable { reachable: false } if record.reason == Reason::ShareHostDown => {
-            plain("witness-reachable", Object::Cluster, "the witness is {to}: {reason}").to("unreachable")
+            plain("witness-reachable", Object::Cluster, "the witness is {to}: {reason}")
+                .with_new_value("unreachable")
         }
         RecordKind::WitnessReachable { reachable } => {
             let to = if *reachable { "reachable" } else { "unreachable" };
-            plain("witness-reachable", Object::Cluster, "the witness is {to}").to(to)
+            plain("witness-reachable", Object::Cluster, "the witness is {to}").with_new_value(to)
         }
         RecordKind::PropertySet { object, property, value } => {
-            plain("property-set", *object, "{object}: {to} ({reason})").to(format!("{property} = {value}"))
+            plain("property-set", *object, "{object}: {to} ({reason})")
+                .with_new_value(format!("{property} = {value}"))
         }
         RecordKind::OnlineAttempted { group } => {
             plain("online-attempted", Object::Group(*group), "{object} starts to come online")
@@ -493,7 +500,7 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
             Object::Group(*group),
             "{object} does not finish its move to {to}: {reason}",
         )
-        .to(node_name(estate, *to)),
+        .with_new_value(node_name(estate, *to)),
         RecordKind::DrainMoveFailed { group } => {
             plain("drain-move-failed", Object::Group(*group), "{object} cannot move off the node: {reason}")
         }
@@ -505,28 +512,29 @@ fn template(estate: &Estate, record: &Record) -> RecordTemplate {
             "{object} {from} -> {to}: {reason}",
         ),
         RecordKind::ClockSet { time_of_day } => {
-            plain("clock-set", Object::Cluster, "the local time of day is {to}").to(clock_text(*time_of_day))
+            plain("clock-set", Object::Cluster, "the local time of day is {to}")
+                .with_new_value(clock_text(*time_of_day))
         }
         RecordKind::ClientAnswered { answer, way } => {
             plain("client-answered", Object::Client(answer.client), "{object} {more}")
-                .to(answer.verdict.name())
-                .more(answer_text(answer, way.as_deref()))
+                .with_new_value(answer.verdict.name())
+                .with_extra_text(answer_text(answer, way.as_deref()))
         }
     }
 }
 
-/// A client's request and its answer, with the KDC's answer after an anonymous logon.
-fn answer_text(answer: &Answer, way: Option<&CredentialPath>) -> String {
+/// Describes a client's request and its result, adding the KDC's answer after an anonymous logon.
+fn answer_text(answer: &Answer, path: Option<&CredentialPath>) -> String {
     let action = match answer.request.action {
         RequestAction::List => "lists",
         RequestAction::Load => "loads from",
         RequestAction::Save => "saves to",
     };
-    let kdc = match way {
-        Some(way) if answer.anonymous => format!("; KDC: {}", words::kdc(way)),
+    let kdc = match path {
+        Some(path) if answer.anonymous => format!("; KDC: {}", words::describe_kdc_result(path)),
         _ => String::new(),
     };
-    format!("{action} {}: {}{kdc}", target_text(answer), answer.spoken())
+    format!("{action} {}: {}{kdc}", target_text(answer), answer.human_readable())
 }
 
 /// Formats the target of a request: the kind of store, and its location if the request got that far.

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::overload::{self, Overload};
 use super::risk::Risk;
 use super::roles::{is_used, wrong_configurations};
-use crate::decisions::ssis::{self, Effective, Gap};
+use crate::decisions::ssis::{self, EffectiveConfig, MissingInformation};
 use crate::engine::start::InitialState;
 use crate::engine::step::step_into;
-use crate::history::record::{Detail, RecordKind, Step};
+use crate::history::record::{Detail, RecordKind, StepOutput};
 use crate::judge::Judgement;
 use crate::judge::promise::PromiseWatch;
 use crate::model::estate::Estate;
@@ -20,22 +20,22 @@ use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 use crate::world::{ResourceState, World};
 
-/// How long after a run to wait for the cluster's own retries.
+/// The time for which the simulation continues after a run, to see whether the cluster's own retries succeed.
 const RETRY_TIMEOUT: Millis = Millis::hours(6);
 
-/// The results of observing every state of a run.
+/// The consequences of a run: broken promises, wrong configurations, overloads and later recovery.
 #[derive(Debug, Clone, Default)]
 pub struct Aftermath {
-    /// The results of the promises that cover the run's faults and are broken.
+    /// The results of the availability promises that the run broke.
     pub broken_promises: Vec<Judgement>,
     /// The indexes of the broken promises in the estate.
     pub broken: BTreeSet<usize>,
-    /// Each SSIS service that starts with a wrong configuration at any time, with the node and the kind of
-    /// error.
-    pub wrong_starts: BTreeMap<ResourceId, (NodeId, Effective)>,
+    /// The SSIS services that started with a wrong configuration at any time, each with its node and the kind
+    /// of error.
+    pub wrong_starts: BTreeMap<ResourceId, (NodeId, EffectiveConfig)>,
     /// Each SSIS service that starts with a configuration that the estate doesn't show.
-    pub unknown_starts: BTreeMap<ResourceId, Gap>,
-    /// The highest overload of each node and unit, with its moment.
+    pub unknown_starts: BTreeMap<ResourceId, MissingInformation>,
+    /// The highest overload of each node in CPU and in memory, with its time.
     pub overloads: Vec<(SimTime, Overload)>,
     /// The time at which each resource that is offline at the end comes back without help, if it does.
     pub back_later: BTreeMap<ResourceId, SimTime>,
@@ -51,7 +51,7 @@ impl Aftermath {
     /// Replays a run, given its script and choices equal to its own. It overwrites the scenario's time limit.
     ///
     /// Also returns the state before each script step and each node boot, and the final state.
-    pub(crate) fn observe(
+    pub(crate) fn from_replay(
         initial: InitialState,
         scenario: &mut Scenario,
         run: &Run,
@@ -71,15 +71,20 @@ impl Aftermath {
             }
         }
         scenario.horizon = run.last.now;
-        let states = aftermath.replay(initial.start(scenario), scenario, choices);
+        let states = aftermath.observe_every_step(initial.into_scripted_world(scenario), scenario, choices);
         (aftermath, states)
     }
 
-    fn replay(&mut self, mut world: World, scenario: &Scenario, choices: &mut impl Choices) -> Vec<World> {
-        let mut output = Step::with_detail(Detail::Nothing);
-        let mut promises = PromiseWatch::of(scenario);
+    fn observe_every_step(
+        &mut self,
+        mut world: World,
+        scenario: &Scenario,
+        choices: &mut impl Choices,
+    ) -> Vec<World> {
+        let mut output = StepOutput::with_detail(Detail::Nothing);
+        let mut promises = PromiseWatch::all_for_scenario(scenario);
         let mut wrong = wrong_configurations(&scenario.estate, &world);
-        let mut unknown = gaps(&scenario.estate, &world);
+        let mut unknown = configuration_gaps(&scenario.estate, &world);
         let (mut states, mut kept_at) = (Vec::new(), None);
         loop {
             if let Some((at, Event::ScriptStepDue(_) | Event::NodeBooted(_))) = world.queue.peek()
@@ -90,10 +95,10 @@ impl Aftermath {
             if !step_into(scenario, &mut world, choices, &mut output) {
                 break;
             }
-            let estate = scenario.in_force(world.estate);
+            let estate = scenario.estate_version(world.estate);
             promises.iter_mut().for_each(|watch| watch.observe(estate, &world));
-            overload::note_peaks(&mut self.overloads, estate, &world);
-            let earlier = std::mem::replace(&mut unknown, gaps(estate, &world));
+            overload::update_peak_overloads(&mut self.overloads, estate, &world);
+            let earlier = std::mem::replace(&mut unknown, configuration_gaps(estate, &world));
             self.unknown_starts.extend(unknown.iter().copied().filter(|one| !earlier.contains(one)));
             let earlier = std::mem::replace(&mut wrong, wrong_configurations(estate, &world));
             for (resource, effective) in wrong.iter().filter(|one| !earlier.contains(one)) {
@@ -101,7 +106,7 @@ impl Aftermath {
             }
         }
         for watch in promises {
-            let (position, judgement) = (watch.position, watch.conclude(world.now));
+            let (position, judgement) = (watch.promise_index, watch.into_judgement(world.now));
             if judgement.at.is_some() {
                 self.broken.insert(position);
                 self.broken_promises.push(judgement);
@@ -113,14 +118,14 @@ impl Aftermath {
 
     /// Continues a run to find which resources the cluster brings back by itself. It overwrites the
     /// scenario's time limit.
-    pub(crate) fn wait(&mut self, scenario: &mut Scenario, run: &Run) {
+    pub(crate) fn observe_later_recovery(&mut self, scenario: &mut Scenario, run: &Run) {
         if run.given_up {
             return;
         }
         scenario.horizon = run.last.now + RETRY_TIMEOUT;
-        let (mut world, mut output) = (run.last.clone(), Step::with_detail(Detail::Nothing));
+        let (mut world, mut output) = (run.last.clone(), StepOutput::with_detail(Detail::Nothing));
         world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
-        let estate = scenario.in_force(world.estate);
+        let estate = scenario.estate_version(world.estate);
         let offline: Vec<ResourceId> = run
             .outages
             .iter()
@@ -142,10 +147,10 @@ impl Aftermath {
     }
 }
 
-fn gaps(estate: &Estate, world: &World) -> Vec<(ResourceId, Gap)> {
+fn configuration_gaps(estate: &Estate, world: &World) -> Vec<(ResourceId, MissingInformation)> {
     estate
         .intended
         .iter()
-        .filter_map(|one| Some((one.resource, ssis::gap(estate, world, one.resource)?)))
+        .filter_map(|one| Some((one.resource, ssis::missing_information(estate, world, one.resource)?)))
         .collect()
 }

@@ -1,7 +1,7 @@
 //! Finds nodes whose load exceeds their capacity. The cluster ignores both, so everything stays Online.
 
 use crate::engine::step::step_into;
-use crate::history::record::{Detail, Step};
+use crate::history::record::{Detail, StepOutput};
 use crate::model::capacity::Units;
 use crate::model::estate::Estate;
 use crate::model::ids::{IdVec, NodeId, ResourceId};
@@ -26,7 +26,7 @@ pub struct Overload {
     pub resources: Vec<ResourceId>,
 }
 
-/// The overloads at one moment.
+/// Lists the nodes whose load currently exceeds their capacity.
 pub fn overloads(estate: &Estate, world: &World) -> Vec<Overload> {
     let nodes = &estate.cluster.nodes;
     if nodes.iter().all(|node| node.capacity == Units::default()) {
@@ -49,20 +49,20 @@ pub fn overloads(estate: &Estate, world: &World) -> Vec<Overload> {
     running.pairs().flat_map(of_node).flatten().collect()
 }
 
-/// The highest overload of each node and unit in the run of a scenario, with its moment.
+/// Simulates a scenario and returns the highest overload of each node in CPU and in memory, with its time.
 pub fn overloads_during(scenario: &Scenario) -> Vec<(SimTime, Overload)> {
-    let (mut world, mut output) = (World::new(scenario), Step::with_detail(Detail::Nothing));
+    let (mut world, mut output) = (World::new(scenario), StepOutput::with_detail(Detail::Nothing));
     let (mut choices, mut peaks) = (Stated::new(&scenario.choices), Vec::new());
     for _ in 0..step_limit(world.resources.len()) {
         if !step_into(scenario, &mut world, &mut choices, &mut output) {
             break;
         }
-        note_peaks(&mut peaks, scenario.in_force(world.estate), &world);
+        update_peak_overloads(&mut peaks, scenario.estate_version(world.estate), &world);
     }
     peaks
 }
 
-pub(super) fn note_peaks(peaks: &mut Vec<(SimTime, Overload)>, estate: &Estate, world: &World) {
+pub(super) fn update_peak_overloads(peaks: &mut Vec<(SimTime, Overload)>, estate: &Estate, world: &World) {
     for found in overloads(estate, world) {
         match peaks.iter_mut().find(|(_, peak)| (peak.node, peak.unit) == (found.node, found.unit)) {
             Some(peak) if peak.1.load < found.load => *peak = (world.now, found),

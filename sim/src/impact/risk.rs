@@ -10,7 +10,7 @@ use crate::model::verb::Action;
 pub struct Risk {
     /// The fault that would do the damage.
     pub fault: Action,
-    /// The nodes that are down or paused at that time, and are not before or after the run.
+    /// The nodes that are down or paused when the risk exists, but neither before nor after the run.
     pub away: NodeSet,
     /// The roles that would stay offline.
     pub offline: BTreeSet<GroupId>,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::decisions::clients::{self, Answer, RequestVerdict};
-use crate::decisions::ssis::{self, Effective};
+use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, ResourceId};
 use crate::model::resource::ResourceKind;
@@ -22,8 +22,8 @@ pub struct RoleImpact {
     pub resources: Vec<ResourceId>,
     /// Whether all of the role's services are interrupted.
     pub is_whole: bool,
-    /// The total time for which at least one of the resources is offline; `None` if they are not back at the
-    /// end.
+    /// The total time for which at least one of the role's resources is offline; `None` if one is still
+    /// offline at the end of the run.
     pub offline: Option<Millis>,
     /// The number of separate outages.
     pub outages: usize,
@@ -32,9 +32,9 @@ pub struct RoleImpact {
 /// Whether clients depend on a resource. They don't depend on the witness, the cluster's own name, or one of
 /// several alternatives.
 pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
-    let of = &estate.resources[resource];
-    match estate.groups[of.group].core {
-        true => matches!(of.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. }),
+    let info = &estate.resources[resource];
+    match estate.groups[info.group].core {
+        true => matches!(info.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. }),
         false => {
             !estate.is_alternative(resource)
                 && estate.cluster.witness.is_none_or(|witness| witness.resource != resource)
@@ -42,8 +42,8 @@ pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
     }
 }
 
-/// The main resources of a role, without its supporting disks, names and agents. If it has only supporting
-/// ones, it returns those.
+/// Returns the main resources of a role, without its supporting disks, names and agents. A role with only
+/// supporting resources returns those.
 pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
     let used = estate.groups[role].resources.iter().copied().filter(|resource| is_used(estate, *resource));
     let (services, others): (Vec<_>, Vec<_>) = used.partition(|resource| {
@@ -57,8 +57,10 @@ pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
 
 /// The roles that a run interrupts, the worst first.
 pub fn roles(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
-    let mut all: Vec<RoleImpact> =
-        by_role(estate, run).into_iter().map(|(role, outages)| of_role(estate, role, outages)).collect();
+    let mut all: Vec<RoleImpact> = outages_by_role(estate, run)
+        .into_iter()
+        .map(|(role, outages)| role_impact(estate, role, outages))
+        .collect();
     all.sort_by_key(|impact| impact.offline.map(std::cmp::Reverse));
     all
 }
@@ -83,12 +85,12 @@ pub fn role_outages(estate: &Estate, run: &Run) -> Vec<RoleOutage> {
         outages.retain(|outage| services.contains(&outage.resource));
         merge_overlapping(role, &outages)
     };
-    let mut all: Vec<RoleOutage> = by_role(estate, run).into_iter().flat_map(of_role).collect();
+    let mut all: Vec<RoleOutage> = outages_by_role(estate, run).into_iter().flat_map(of_role).collect();
     all.sort_by_key(|outage| outage.from);
     all
 }
 
-fn by_role(estate: &Estate, run: &Run) -> BTreeMap<GroupId, Vec<Outage>> {
+fn outages_by_role(estate: &Estate, run: &Run) -> BTreeMap<GroupId, Vec<Outage>> {
     let mut by_role: BTreeMap<GroupId, Vec<Outage>> = BTreeMap::new();
     for outage in run.outages.iter().filter(|outage| is_used(estate, outage.resource)) {
         by_role.entry(estate.resources[outage.resource].group).or_default().push(*outage);
@@ -113,7 +115,7 @@ fn merge_overlapping(role: GroupId, outages: &[Outage]) -> Vec<RoleOutage> {
     spans
 }
 
-fn of_role(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> RoleImpact {
+fn role_impact(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> RoleImpact {
     let services = services(estate, role);
     let mut prefer = |wanted: &dyn Fn(&Outage) -> bool| {
         if outages.iter().any(wanted) {
@@ -131,7 +133,7 @@ fn of_role(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> RoleImpa
 }
 
 /// The SSIS services that run with another configuration than the intended one.
-pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, Effective)> {
+pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, EffectiveConfig)> {
     let running = estate
         .intended
         .iter()
@@ -139,7 +141,7 @@ pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, 
     running.filter(|(_, effective)| effective.is_wrong()).collect()
 }
 
-/// The refusals for clients that could list a store's packages in `before`, and can't in `after`.
+/// Returns the refusals of the clients that could list a store's packages in `before`, but cannot in `after`.
 pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<Answer> {
     let requests = before.0.clients.ids().flat_map(|client| {
         [StoreName::Msdb, StoreName::FileSystem]

@@ -11,12 +11,12 @@ use crate::world::World;
 /// Watches for an expected Windows event, and keeps the occurrence closest to the expected time.
 pub(super) struct EventWatch<'a> {
     expected: &'a EventExpectation,
-    nearest: Option<SimTime>,
+    nearest_occurrence: Option<SimTime>,
 }
 
 impl<'a> EventWatch<'a> {
-    pub(super) fn of(expected: &'a EventExpectation) -> Self {
-        EventWatch { expected, nearest: None }
+    pub(super) fn new(expected: &'a EventExpectation) -> Self {
+        EventWatch { expected, nearest_occurrence: None }
     }
 
     pub(super) fn observe(&mut self, records: &[Record]) {
@@ -24,19 +24,21 @@ impl<'a> EventWatch<'a> {
         let logged = records
             .iter()
             .filter(|record| record.events.iter().any(|event| (event.id, event.node) == (*id, *node)));
-        self.nearest = self
-            .nearest
+        self.nearest_occurrence = self
+            .nearest_occurrence
             .into_iter()
             .chain(logged.map(|record| record.at))
             .min_by_key(|at| window.start().since(*at) + at.since(*window.end()));
     }
 
-    pub(super) fn conclude(&self) -> Judgement {
+    pub(super) fn judgement(&self) -> Judgement {
         Judgement {
             text: self.expected.text.clone(),
-            held: self.nearest.is_some_and(|at| self.expected.window.contains(&at)),
-            at: self.nearest,
-            detail: self.nearest.map_or("never logged".to_owned(), |at| format!("logged at {}", at.spoken())),
+            held: self.nearest_occurrence.is_some_and(|at| self.expected.window.contains(&at)),
+            at: self.nearest_occurrence,
+            detail: self
+                .nearest_occurrence
+                .map_or("never logged".to_owned(), |at| format!("logged at {}", at.human_readable())),
         }
     }
 }

@@ -5,7 +5,7 @@ pub mod promise;
 mod replicas;
 
 use crate::decisions::clients::Answer;
-use crate::decisions::ssis::{self, Effective};
+use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::decisions::status;
 use crate::history::failovers::Failover;
 use crate::history::record::{Record, RecordKind};
@@ -24,7 +24,7 @@ pub struct Judgement {
     pub text: String,
     /// Whether the expectation was met.
     pub held: bool,
-    /// The time that decided the result, if any.
+    /// The time that decided whether the expectation was met, if any.
     pub at: Option<SimTime>,
     /// A description of what the simulation showed.
     pub detail: String,
@@ -36,13 +36,13 @@ impl Judgement {
         self.text.split_once(": ")
     }
 
-    /// `detail` without its "at the end" prefix, for a sentence that already gives the time.
-    pub fn observed(&self) -> &str {
-        self.detail.strip_prefix(AT_THE_END).unwrap_or(&self.detail)
+    /// Returns `detail` without its "at the end" prefix, for a sentence that already gives the time.
+    pub fn observed_state(&self) -> &str {
+        self.detail.strip_prefix(FINAL_STATE_PREFIX).unwrap_or(&self.detail)
     }
 }
 
-const AT_THE_END: &str = "at the end: ";
+const FINAL_STATE_PREFIX: &str = "at the end: ";
 
 impl From<&JudgedFinding> for Judgement {
     fn from(judged: &JudgedFinding) -> Self {
@@ -55,13 +55,14 @@ impl From<&JudgedFinding> for Judgement {
 struct StateWatch<'a> {
     expected: &'a StateExpectation,
     intervals: Vec<(SimTime, Option<SimTime>)>,
-    open: bool,
+    holds_now: bool,
 }
 
-pub(crate) struct Judge<'a> {
+/// Observes every state of a run, and checks the scenario's expectations at its end.
+pub(crate) struct ExpectationChecker<'a> {
     scenario: &'a Scenario,
-    by: Vec<StateWatch<'a>>,
-    never: Vec<StateWatch<'a>>,
+    timed_states: Vec<StateWatch<'a>>,
+    forbidden_states: Vec<StateWatch<'a>>,
     answers: Vec<TimedAnswer>,
     outages: Vec<OutageLog>,
     events: Vec<log::EventWatch<'a>>,
@@ -75,18 +76,18 @@ struct OutageLog {
     intervals: Vec<(SimTime, Option<SimTime>)>,
 }
 
-impl<'a> Judge<'a> {
+impl<'a> ExpectationChecker<'a> {
     pub(crate) fn new(scenario: &'a Scenario, world: &World) -> Self {
         let expect = &scenario.expect;
         let watch =
-            |expected: &'a StateExpectation| StateWatch { expected, intervals: Vec::new(), open: false };
-        let mut judge = Judge {
+            |expected: &'a StateExpectation| StateWatch { expected, intervals: Vec::new(), holds_now: false };
+        let mut judge = ExpectationChecker {
             scenario,
-            by: expect.by.iter().map(|timed| watch(&timed.what)).collect(),
-            never: expect.never.iter().map(watch).collect(),
+            timed_states: expect.by.iter().map(|timed| watch(&timed.what)).collect(),
+            forbidden_states: expect.never.iter().map(watch).collect(),
             answers: Vec::new(),
-            events: expect.events.iter().map(log::EventWatch::of).collect(),
-            replicas: expect.replicas.iter().map(replicas::ReplicaWatch::of).collect(),
+            events: expect.events.iter().map(log::EventWatch::new).collect(),
+            replicas: expect.replicas.iter().map(replicas::ReplicaWatch::new).collect(),
             outages: expect
                 .outages
                 .iter()
@@ -96,28 +97,33 @@ impl<'a> Judge<'a> {
                     intervals: Vec::new(),
                 })
                 .collect(),
-            promises: expect.promises.map(|_| promise::PromiseWatch::of(scenario)).unwrap_or_default(),
+            promises: expect
+                .promises
+                .map(|_| promise::PromiseWatch::all_for_scenario(scenario))
+                .unwrap_or_default(),
         };
         judge.observe(world, &[]);
         judge
     }
 
     pub(crate) fn observe(&mut self, world: &World, records: &[Record]) {
-        let estate = self.scenario.in_force(world.estate);
-        for watch in self.by.iter_mut().chain(&mut self.never) {
-            let seen = matches(estate, world, watch.expected);
-            match (watch.open, seen) {
+        let estate = self.scenario.estate_version(world.estate);
+        for watch in self.timed_states.iter_mut().chain(&mut self.forbidden_states) {
+            let seen = is_in_expected_state(estate, world, watch.expected);
+            match (watch.holds_now, seen) {
                 (false, true) => watch.intervals.push((world.now, None)),
-                (true, false) => close(&mut watch.intervals, world.now),
+                (true, false) => close_last_interval(&mut watch.intervals, world.now),
                 _ => {}
             }
-            watch.open = seen;
+            watch.holds_now = seen;
         }
         for log in &mut self.outages {
             let serving = world.serving(estate, log.resource);
             match (log.serving, serving) {
                 (true, false) => log.intervals.push((world.now, None)),
-                (false, true) if !log.intervals.is_empty() => close(&mut log.intervals, world.now),
+                (false, true) if !log.intervals.is_empty() => {
+                    close_last_interval(&mut log.intervals, world.now)
+                }
                 _ => {}
             }
             log.serving = serving;
@@ -130,28 +136,32 @@ impl<'a> Judge<'a> {
         for record in records {
             if let RecordKind::ClientAnswered { answer, way } = &record.what {
                 let kdc = words::kdc_word(way.as_deref());
-                self.answers.push(TimedAnswer { at: record.at, answer: (**answer).clone(), kdc });
+                self.answers.push(TimedAnswer {
+                    at: record.at,
+                    answer: (**answer).clone(),
+                    kdc_keyword: kdc,
+                });
             }
         }
     }
 
-    pub(crate) fn conclude(self, world: &World, failovers: &[Failover]) -> Vec<Judgement> {
+    pub(crate) fn into_judgements(self, world: &World, failovers: &[Failover]) -> Vec<Judgement> {
         let expect = &self.scenario.expect;
-        let estate = self.scenario.in_force(world.estate);
+        let estate = self.scenario.estate_version(world.estate);
         let findings = expect.findings.iter().map(Judgement::from);
         let last = expect.last.iter().map(|expected| judge_final_state(estate, world, expected));
         let by = expect
             .by
             .iter()
-            .zip(&self.by)
+            .zip(&self.timed_states)
             .map(|(timed, watch)| judge_timed_state(estate, world, timed, watch));
-        let never = self.never.iter().map(judge_never);
+        let never = self.forbidden_states.iter().map(judge_never);
         let clients = expect.clients.iter().map(|client| judge_client(client, &self.answers));
         let outages = expect.outages.iter().zip(&self.outages).map(|(outage, log)| judge_outage(outage, log));
         let logged = self
             .events
             .iter()
-            .map(log::EventWatch::conclude)
+            .map(log::EventWatch::judgement)
             .chain(expect.votes.iter().map(|votes| log::judge_votes(estate, world, votes)));
         let promises = judge_promises(expect.promises, self.promises, self.scenario.horizon);
         findings
@@ -161,7 +171,7 @@ impl<'a> Judge<'a> {
             .chain(clients)
             .chain(outages)
             .chain(logged)
-            .chain(self.replicas.iter().map(replicas::ReplicaWatch::conclude))
+            .chain(self.replicas.iter().map(replicas::ReplicaWatch::judgement))
             .chain(expect.data_loss.iter().map(|expected| replicas::judge_data_loss(expected, failovers)))
             .chain(promises)
             .collect()
@@ -175,7 +185,7 @@ fn judge_promises(
     end: SimTime,
 ) -> Vec<Judgement> {
     let Some(expected) = expected else { return Vec::new() };
-    let judged: Vec<Judgement> = watches.into_iter().map(|watch| watch.conclude(end)).collect();
+    let judged: Vec<Judgement> = watches.into_iter().map(|watch| watch.into_judgement(end)).collect();
     let text = match expected {
         PromisesExpectation::Kept => "promises: kept",
         PromisesExpectation::Broken => "promises: one is broken",
@@ -199,10 +209,10 @@ struct TimedAnswer {
     at: SimTime,
     answer: Answer,
     /// The keyword for the Kerberos KDC's answer.
-    kdc: &'static str,
+    kdc_keyword: &'static str,
 }
 
-fn close(intervals: &mut Vec<(SimTime, Option<SimTime>)>, now: SimTime) {
+fn close_last_interval(intervals: &mut Vec<(SimTime, Option<SimTime>)>, now: SimTime) {
     match intervals.last_mut() {
         Some((from, to)) if *from < now => *to = Some(now),
         _ => {
@@ -220,15 +230,15 @@ pub fn state_text(estate: &Estate, world: &World, subject: Subject) -> String {
             let owner = &estate.cluster.nodes[world.owner_of(estate, resource)].name;
             let state = world.resources[resource].state.name();
             match ssis::effective(estate, world, resource) {
-                Some(Effective::AsIntended) | None => format!("{state}@{owner}"),
-                Some(Effective::Unknown) => format!("{state}@{owner} (configuration unknown)"),
+                Some(EffectiveConfig::AsIntended) | None => format!("{state}@{owner}"),
+                Some(EffectiveConfig::Unknown) => format!("{state}@{owner} (configuration unknown)"),
                 Some(wrong) => format!("{state}@{owner} (wrong configuration: {})", wrong.name()),
             }
         }
     }
 }
 
-pub(crate) fn matches(estate: &Estate, world: &World, expected: &StateExpectation) -> bool {
+pub(crate) fn is_in_expected_state(estate: &Estate, world: &World, expected: &StateExpectation) -> bool {
     let pattern = &expected.pattern;
     let (state, node) = match expected.subject {
         Subject::Node(node) => (world.node_state(node).name(), None),
@@ -251,11 +261,11 @@ pub(crate) fn matches(estate: &Estate, world: &World, expected: &StateExpectatio
         && configuration_matches(pattern.configuration, configuration)
 }
 
-fn configuration_matches(pattern: ConfigurationPattern, seen: Option<Effective>) -> bool {
+fn configuration_matches(pattern: ConfigurationPattern, seen: Option<EffectiveConfig>) -> bool {
     match (pattern, seen) {
         (ConfigurationPattern::Any, _) => true,
-        (ConfigurationPattern::AsIntended, seen) => !seen.is_some_and(Effective::is_wrong),
-        (ConfigurationPattern::Wrong, seen) => seen.is_some_and(Effective::is_wrong),
+        (ConfigurationPattern::AsIntended, seen) => !seen.is_some_and(EffectiveConfig::is_wrong),
+        (ConfigurationPattern::Wrong, seen) => seen.is_some_and(EffectiveConfig::is_wrong),
         (ConfigurationPattern::Exactly(name), seen) => seen.is_some_and(|seen| seen.name() == name),
     }
 }
@@ -263,9 +273,9 @@ fn configuration_matches(pattern: ConfigurationPattern, seen: Option<Effective>)
 fn judge_final_state(estate: &Estate, world: &World, expected: &StateExpectation) -> Judgement {
     Judgement {
         text: expected.text.clone(),
-        held: matches(estate, world, expected),
+        held: is_in_expected_state(estate, world, expected),
         at: Some(world.now),
-        detail: format!("{AT_THE_END}{}", state_text(estate, world, expected.subject)),
+        detail: format!("{FINAL_STATE_PREFIX}{}", state_text(estate, world, expected.subject)),
     }
 }
 
@@ -279,14 +289,18 @@ fn judge_timed_state(
         interval.0 <= at && interval.1.is_none_or(|to| to > at)
     };
     let decided = match timed.when {
-        When::At(at) => watch.intervals.iter().find(|interval| interval.0 == at),
-        When::Between(from, to) => watch.intervals.iter().find(|interval| (from..=to).contains(&interval.0)),
-        When::Within(at) => watch.intervals.iter().find(|interval| covers(interval, at)),
+        TimeConstraint::At(at) => watch.intervals.iter().find(|interval| interval.0 == at),
+        TimeConstraint::Between(from, to) => {
+            watch.intervals.iter().find(|interval| (from..=to).contains(&interval.0))
+        }
+        TimeConstraint::Within(at) => watch.intervals.iter().find(|interval| covers(interval, at)),
     };
     let detail = match (decided, watch.intervals.first()) {
-        (Some((from, _)), _) => format!("from {}", from.spoken()),
-        (None, Some((from, Some(to)))) => format!("seen from {} to {}", from.spoken(), to.spoken()),
-        (None, Some((from, None))) => format!("seen from {}", from.spoken()),
+        (Some((from, _)), _) => format!("from {}", from.human_readable()),
+        (None, Some((from, Some(to)))) => {
+            format!("seen from {} to {}", from.human_readable(), to.human_readable())
+        }
+        (None, Some((from, None))) => format!("seen from {}", from.human_readable()),
         (None, None) => format!("never seen; at the end: {}", state_text(estate, world, timed.what.subject)),
     };
     let at = decided.or(watch.intervals.first()).map(|interval| interval.0);
@@ -295,7 +309,7 @@ fn judge_timed_state(
 
 fn judge_never(watch: &StateWatch<'_>) -> Judgement {
     let seen = watch.intervals.first().map(|interval| interval.0);
-    let detail = seen.map_or("never seen".to_owned(), |at| format!("seen at {}", at.spoken()));
+    let detail = seen.map_or("never seen".to_owned(), |at| format!("seen at {}", at.human_readable()));
     Judgement { text: watch.expected.text.clone(), held: seen.is_none(), at: seen, detail }
 }
 
@@ -305,7 +319,7 @@ fn judge_client(expected: &ClientExpectation, answers: &[TimedAnswer]) -> Judgem
             && answer.client == expected.client
             && expected.store.is_none_or(|store| store == answer.request.store)
     };
-    let Some(TimedAnswer { at, answer, kdc }) = answers.iter().find(asked) else {
+    let Some(TimedAnswer { at, answer, kdc_keyword: kdc }) = answers.iter().find(asked) else {
         let detail = "the script has no such request".to_owned();
         return Judgement { text: expected.text.clone(), held: false, at: None, detail };
     };
@@ -318,16 +332,16 @@ fn judge_client(expected: &ClientExpectation, answers: &[TimedAnswer]) -> Judgem
     Judgement { text: expected.text.clone(), held, at: Some(*at), detail }
 }
 
-fn kdc_answer_matches(wanted: &str, came: &str) -> bool {
-    let is_refusal = ![words::ALLOWED, words::NOT_ASKED].contains(&came);
-    wanted == came || (wanted == words::REFUSED && is_refusal)
+fn kdc_answer_matches(wanted: &str, actual: &str) -> bool {
+    let is_refusal = ![words::ALLOWED, words::NOT_ASKED].contains(&actual);
+    wanted == actual || (wanted == words::REFUSED && is_refusal)
 }
 
 fn judge_outage(expected: &OutageExpectation, log: &OutageLog) -> Judgement {
     let shown = |intervals: &[(SimTime, Option<SimTime>)]| -> String {
         let each = intervals.iter().map(|(from, to)| match to {
-            Some(to) => format!("{} to {}", from.spoken(), to.spoken()),
-            None => format!("from {} on", from.spoken()),
+            Some(to) => format!("{} to {}", from.human_readable(), to.human_readable()),
+            None => format!("from {} on", from.human_readable()),
         });
         each.collect::<Vec<_>>().join(", ")
     };

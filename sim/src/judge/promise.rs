@@ -7,7 +7,7 @@
 use crate::decisions::clients;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::decisions::ssis;
-use crate::judge::{Judgement, matches, state_text};
+use crate::judge::{Judgement, is_in_expected_state, state_text};
 use crate::model::estate::Estate;
 use crate::model::expectation::{ConfigurationPattern, StateExpectation, Subject};
 use crate::model::fault_class::FaultClass;
@@ -21,10 +21,10 @@ use crate::world::event::Event;
 
 /// Whether all conditions of a promise hold in this state.
 pub fn holds(estate: &Estate, world: &World, promise: &Promise) -> bool {
-    promise.conditions.iter().all(|condition| is_met(estate, world, condition))
+    promise.conditions.iter().all(|condition| is_condition_met(estate, world, condition))
 }
 
-fn is_met(estate: &Estate, world: &World, condition: &Condition) -> bool {
+fn is_condition_met(estate: &Estate, world: &World, condition: &Condition) -> bool {
     match condition {
         Condition::Can { client, request } => {
             !clients::ask(estate, world, *client, *request).verdict.is_refusal()
@@ -34,13 +34,14 @@ fn is_met(estate: &Estate, world: &World, condition: &Condition) -> bool {
                 expected.pattern.node.is_none_or(|node| node == world.groups[role].owner)
                     && first_unavailable_resource(estate, world, role).is_none()
             }
-            None => matches(estate, world, expected),
+            None => is_in_expected_state(estate, world, expected),
         },
     }
 }
 
-/// The role that an expectation promises to be Online. That means usable by clients, which differs from the
-/// role's own state: that is PartialOnline with an address in each subnet, and Online with a hung service.
+/// Returns the role that an expectation promises to be Online. In a promise, Online means usable by clients.
+/// The role's own state can differ: it is PartialOnline with an address in each subnet, and Online with a
+/// hung service.
 fn promised_role(estate: &Estate, expected: &StateExpectation) -> Option<GroupId> {
     let Subject::Group(role) = expected.subject else { return None };
     (expected.pattern.state == GroupState::Online.name() && !estate.groups[role].resources.is_empty())
@@ -48,13 +49,13 @@ fn promised_role(estate: &Estate, expected: &StateExpectation) -> Option<GroupId
 }
 
 fn first_unavailable_resource(estate: &Estate, world: &World, role: GroupId) -> Option<ResourceId> {
-    estate.needed_in(role).find(|one| !world.serving(estate, *one))
+    estate.required_resources(role).find(|one| !world.serving(estate, *one))
 }
 
 /// Whether a promise depends on an SSIS configuration that the estate doesn't show. Such a promise can be
 /// found broken, but never kept.
 pub fn rests_on_unknown(estate: &Estate, world: &World, promise: &Promise) -> bool {
-    let has_gap = |resource| ssis::gap_on_any_owner(estate, world, resource).is_some();
+    let has_gap = |resource| ssis::missing_information_on_any_owner(estate, world, resource).is_some();
     promise.conditions.iter().any(|condition| match condition {
         Condition::Can { client, request } => {
             clients::ask(estate, world, *client, *request).verdict == clients::RequestVerdict::Unknown
@@ -69,12 +70,12 @@ pub fn rests_on_unknown(estate: &Estate, world: &World, promise: &Promise) -> bo
 
 /// Describes the conditions of a promise that do not hold in this state.
 pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> String {
-    let unmet = promise.conditions.iter().filter(|condition| !is_met(estate, world, condition));
+    let unmet = promise.conditions.iter().filter(|condition| !is_condition_met(estate, world, condition));
     let descriptions = unmet.map(|condition| match condition {
         Condition::Can { client, request } => {
             let answer = clients::ask(estate, world, *client, *request);
             let name = &estate.clients[*client].name;
-            format!("request of {name}: {}", answer.spoken())
+            format!("request of {name}: {}", answer.human_readable())
         }
         Condition::Is(expected) => {
             let name = expected.subject.name(estate);
@@ -94,11 +95,11 @@ pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> 
 pub struct ScriptFaults {
     /// The number of faults.
     pub count: usize,
-    /// Whether all of them are losses of nodes.
+    /// Whether every fault in the script is the loss of a node.
     pub only_losses: bool,
     /// The time of the last fault.
     pub last: SimTime,
-    /// Whether one of them is the loss of a site.
+    /// Whether any fault in the script is the loss of a site.
     pub site_loss: bool,
 }
 
@@ -120,31 +121,31 @@ impl ScriptFaults {
     /// Whether a promise covers these faults.
     pub fn are_covered_by(self, promise: &Promise) -> bool {
         match self.site_loss {
-            true => promise.after.site_loss && self.count == 1,
+            true => promise.after.is_site_loss && self.count == 1,
             false => promise.after.covers(self.count, self.only_losses),
         }
     }
 }
 
-/// Watches one promise after the faults of a run.
+/// Checks one availability promise of the estate during a run.
 #[derive(Debug, Clone)]
 pub(crate) struct PromiseWatch<'a> {
     promise: &'a Promise,
     /// The position of the promise in the estate.
-    pub(crate) position: usize,
+    pub(crate) promise_index: usize,
     scenario: &'a Scenario,
-    limit: Option<SimTime>,
+    deadline: Option<SimTime>,
     /// Whether the cluster has settled after the last fault.
     settled: bool,
-    /// While the promise does not hold: since when, and a description of the current violation.
-    missing: Option<(SimTime, String)>,
-    /// The first violation at or after the time limit, with its description.
-    broken: Option<(SimTime, String)>,
+    /// The start time and description of the current violation; `None` while the promise holds.
+    current_violation: Option<(SimTime, String)>,
+    /// The first violation at or after the promise's time limit, with its description.
+    first_breach: Option<(SimTime, String)>,
 }
 
 impl<'a> PromiseWatch<'a> {
     /// Creates a watch for each promise that covers the faults of a scenario.
-    pub(crate) fn of(scenario: &'a Scenario) -> Vec<PromiseWatch<'a>> {
+    pub(crate) fn all_for_scenario(scenario: &'a Scenario) -> Vec<PromiseWatch<'a>> {
         let faults = ScriptFaults::of(scenario);
         let covers = |(_, promise): &(usize, &Promise)| faults.are_covered_by(promise);
         let promises = scenario.estate.promises.iter().enumerate().filter(covers);
@@ -153,35 +154,36 @@ impl<'a> PromiseWatch<'a> {
                 let limit = promise.within.map(|within| faults.last + within);
                 PromiseWatch {
                     promise,
-                    position,
+                    promise_index: position,
                     scenario,
-                    limit,
+                    deadline: limit,
                     settled: false,
-                    missing: None,
-                    broken: None,
+                    current_violation: None,
+                    first_breach: None,
                 }
             })
             .collect()
     }
 
-    /// Updates the watch after a step. A violation in the previous state lasted until now.
+    /// Updates the state of the promise after a simulation step. A violation in the previous state lasted
+    /// until now.
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
-        self.settle(world.now);
-        self.missing = match holds(estate, world, self.promise) {
+        self.check_deadline(world.now);
+        self.current_violation = match holds(estate, world, self.promise) {
             true => None,
             false => {
-                let since = self.missing.take().map_or(world.now, |(since, _)| since);
+                let since = self.current_violation.take().map_or(world.now, |(since, _)| since);
                 Some((since, describe_violation(estate, world, self.promise)))
             }
         };
-        if self.limit.is_none() && !self.settled && self.is_at_rest(world) {
+        if self.deadline.is_none() && !self.settled && self.has_settled_after_faults(world) {
             self.settled = true;
-            self.broken = self.missing.clone().map(|(_, instead)| (world.now, instead));
+            self.first_breach = self.current_violation.clone().map(|(_, violation)| (world.now, violation));
         }
     }
 
     /// Whether the last fault has happened and the cluster has settled since.
-    fn is_at_rest(&self, world: &World) -> bool {
+    fn has_settled_after_faults(&self, world: &World) -> bool {
         let is_fault = |line: u16| FaultClass::of(&self.scenario.script[usize::from(line)].action).is_some();
         let is_to_come = |event| matches!(event, Event::ScriptStepDue(line) if is_fault(line) || self.ends_interruption(line));
         quiescence::of(world) <= Quiescence::Waiting
@@ -200,33 +202,37 @@ impl<'a> PromiseWatch<'a> {
         })
     }
 
-    fn settle(&mut self, until: SimTime) {
-        if let (Some((since, instead)), Some(limit), None) = (&self.missing, self.limit, &self.broken)
+    fn check_deadline(&mut self, until: SimTime) {
+        if let (Some((since, violation)), Some(limit), None) =
+            (&self.current_violation, self.deadline, &self.first_breach)
             && until > limit.max(*since)
         {
-            self.broken = Some((limit.max(*since), instead.clone()));
+            self.first_breach = Some((limit.max(*since), violation.clone()));
         }
     }
 
     /// Returns the result for the promise at the end of the run.
-    pub(crate) fn conclude(mut self, end: SimTime) -> Judgement {
-        self.settle(SimTime(u64::MAX));
-        let broken = match self.limit {
-            None if !self.settled => self.missing.map(|(since, instead)| (since.max(end), instead)),
-            _ => self.broken,
+    pub(crate) fn into_judgement(mut self, end: SimTime) -> Judgement {
+        self.check_deadline(SimTime(u64::MAX));
+        let broken = match self.deadline {
+            None if !self.settled => {
+                self.current_violation.map(|(since, violation)| (since.max(end), violation))
+            }
+            _ => self.first_breach,
         };
-        let is_open = rests_on_unknown(&self.scenario.estate, &World::new(self.scenario), self.promise);
-        let unbroken = if is_open {
+        let is_unknown = rests_on_unknown(&self.scenario.estate, &World::new(self.scenario), self.promise);
+        let unbroken = if is_unknown {
             "unknown, because the estate does not show the configuration of SSIS"
         } else {
             "kept"
         };
         Judgement {
             text: format!("promise: {}", self.promise.text),
-            held: broken.is_none() && !is_open,
+            held: broken.is_none() && !is_unknown,
             at: broken.as_ref().map(|(at, _)| *at),
-            detail: broken
-                .map_or(unbroken.to_owned(), |(at, instead)| format!("broken at {}: {instead}", at.spoken())),
+            detail: broken.map_or(unbroken.to_owned(), |(at, violation)| {
+                format!("broken at {}: {violation}", at.human_readable())
+            }),
         }
     }
 }

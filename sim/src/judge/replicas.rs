@@ -1,7 +1,7 @@
 //! Expectations about availability groups: the states of replicas, and data loss.
 
 use super::Judgement;
-use crate::decisions::availability::GroupView;
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::history::failovers::Failover;
 use crate::model::availability_group::{DataLoss, ReplicaRole, SynchronizationState};
 use crate::model::estate::Estate;
@@ -16,7 +16,7 @@ pub(super) struct ReplicaWatch<'a> {
 }
 
 impl<'a> ReplicaWatch<'a> {
-    pub(super) fn of(expected: &'a ReplicaExpectation) -> Self {
+    pub(super) fn new(expected: &'a ReplicaExpectation) -> Self {
         ReplicaWatch { expected, role: None, state: SynchronizationState::NotSynchronizing }
     }
 
@@ -24,12 +24,12 @@ impl<'a> ReplicaWatch<'a> {
         let replica = self.expected.replica;
         let group = estate.availability_group(estate.replicas[replica].availability_group);
         if let Some(group) = group.filter(|_| self.expected.at.is_none_or(|at| world.now <= at)) {
-            let view = GroupView { estate, world, group };
-            (self.role, self.state) = (view.role(replica), view.synchronization_state(replica));
+            let view = AvailabilityGroupView { estate, world, group };
+            (self.role, self.state) = (view.replica_role(replica), view.synchronization_state(replica));
         }
     }
 
-    pub(super) fn conclude(&self) -> Judgement {
+    pub(super) fn judgement(&self) -> Judgement {
         let ReplicaExpectation { role, synchronization_state, at, text, .. } = self.expected;
         Judgement {
             text: text.clone(),
@@ -49,10 +49,10 @@ pub(super) fn judge_data_loss(expected: &DataLossExpectation, failovers: &[Failo
         DataLoss::Possible { estimate } => estimate,
         DataLoss::None | DataLoss::Unknown => None,
     };
-    let about = estimate.map(|time| format!(", about {}", time.spoken())).unwrap_or_default();
+    let about = estimate.map(|time| format!(", about {}", time.human_readable())).unwrap_or_default();
     Judgement {
         text: expected.text.clone(),
-        held: loss.name() == expected.loss && expected.estimate.is_none_or(|time| estimate == Some(time)),
+        held: loss.name() == expected.category && expected.estimate.is_none_or(|time| estimate == Some(time)),
         at: worst.and_then(|failover| failover.at),
         detail: format!("{}{about}", loss.name()),
     }

@@ -23,16 +23,16 @@ pub enum Workload {
 }
 
 #[derive(Debug)]
-enum Provider {
+enum WorkloadProvider {
     Resource(ResourceId),
-    AnyOf(Vec<ServiceId>),
+    AnyService(Vec<ServiceId>),
 }
 
-impl Provider {
-    fn works(&self, estate: &Estate, world: &World) -> bool {
+impl WorkloadProvider {
+    fn is_available(&self, estate: &Estate, world: &World) -> bool {
         match self {
-            Provider::Resource(resource) => world.serving(estate, *resource),
-            Provider::AnyOf(services) => services
+            WorkloadProvider::Resource(resource) => world.serving(estate, *resource),
+            WorkloadProvider::AnyService(services) => services
                 .iter()
                 .filter_map(|service| world.services[*service])
                 .any(|running| running.by.is_none_or(|resource| world.serving(estate, resource))),
@@ -41,39 +41,46 @@ impl Provider {
 }
 
 #[derive(Debug, Clone, Default)]
-struct Outages {
-    past: Millis,
-    since: Option<SimTime>,
+struct WorkloadDowntime {
+    ended_total: Millis,
+    offline_since: Option<SimTime>,
 }
 
 /// The outages of every workload that has been available at some time.
 #[derive(Debug, Clone, Default)]
 pub struct WorkloadAvailability {
-    watched: Arc<Vec<(Workload, Provider)>>,
-    works: Vec<bool>,
-    outages: BTreeMap<Workload, Outages>,
+    watched: Arc<Vec<(Workload, WorkloadProvider)>>,
+    is_available: Vec<bool>,
+    outages: BTreeMap<Workload, WorkloadDowntime>,
 }
 
 impl WorkloadAvailability {
     /// The workloads that were available, still exist, and are unavailable now.
     pub fn offline(&self) -> impl Iterator<Item = &Workload> {
-        self.outages.iter().filter(|(_, outages)| outages.since.is_some()).map(|(workload, _)| workload)
+        self.outages
+            .iter()
+            .filter(|(_, outages)| outages.offline_since.is_some())
+            .map(|(workload, _)| workload)
     }
 
     /// The workloads that are available now.
     pub fn online(&self) -> impl Iterator<Item = &Workload> {
-        self.watched.iter().zip(&self.works).filter(|(_, works)| **works).map(|((workload, _), _)| workload)
+        self.watched
+            .iter()
+            .zip(&self.is_available)
+            .filter(|(_, works)| **works)
+            .map(|((workload, _), _)| workload)
     }
 
     /// The total downtime of each workload up to `now`.
     pub fn downtimes(&self, now: SimTime) -> impl Iterator<Item = (&Workload, Millis)> {
         self.outages.iter().map(move |(workload, outages)| {
-            (workload, outages.past + now.since(outages.since.unwrap_or(now)))
+            (workload, outages.ended_total + now.since(outages.offline_since.unwrap_or(now)))
         })
     }
 
     /// Switches to tracking the workloads of this estate.
-    pub(super) fn watch(&mut self, estate: &Estate, world: &World) {
+    pub(super) fn track_estate(&mut self, estate: &Estate, world: &World) {
         let mut installed: BTreeMap<String, Vec<ServiceId>> = BTreeMap::new();
         for (id, service) in estate.services.pairs() {
             installed.entry(service.name.to_lowercase()).or_default().push(id);
@@ -83,32 +90,43 @@ impl WorkloadAvailability {
         let mut watched: Vec<_> = used
             .iter()
             .copied()
-            .map(|id| (Workload::Resource(estate.resources[id].name.clone()), Provider::Resource(id)))
+            .map(|id| (Workload::Resource(estate.resources[id].name.clone()), WorkloadProvider::Resource(id)))
             .collect();
         let auxiliary = estate.resources.pairs().filter(|(id, one)| {
             matches!(one.kind, ResourceKind::NetworkName { .. } | ResourceKind::SqlServerAgent)
                 && !used.contains(id)
         });
         watched.extend(
-            auxiliary.map(|(id, one)| (Workload::Auxiliary(one.name.clone()), Provider::Resource(id))),
+            auxiliary
+                .map(|(id, one)| (Workload::Auxiliary(one.name.clone()), WorkloadProvider::Resource(id))),
         );
-        watched
-            .extend(installed.into_iter().map(|(name, all)| (Workload::Service(name), Provider::AnyOf(all))));
-        self.works = watched.iter().map(|(_, provider)| provider.works(estate, world)).collect();
+        watched.extend(
+            installed
+                .into_iter()
+                .map(|(name, all)| (Workload::Service(name), WorkloadProvider::AnyService(all))),
+        );
+        self.is_available =
+            watched.iter().map(|(_, provider)| provider.is_available(estate, world)).collect();
         for (workload, outages) in &mut self.outages {
-            if !watched.iter().zip(&self.works).any(|((known, _), works)| !works && known == workload) {
-                outages.end(world.now);
+            if !watched.iter().zip(&self.is_available).any(|((known, _), works)| !works && known == workload)
+            {
+                outages.end_outage(world.now);
             }
         }
         self.watched = Arc::new(watched);
     }
 
     pub(super) fn observe(&mut self, estate: &Estate, world: &World) {
-        for ((workload, provider), worked) in self.watched.iter().zip(&mut self.works) {
-            match (std::mem::replace(worked, provider.works(estate, world)), *worked) {
-                (true, false) => self.outages.entry(workload.clone()).or_default().since = Some(world.now),
+        for ((workload, provider), worked) in self.watched.iter().zip(&mut self.is_available) {
+            match (std::mem::replace(worked, provider.is_available(estate, world)), *worked) {
+                (true, false) => {
+                    self.outages.entry(workload.clone()).or_default().offline_since = Some(world.now)
+                }
                 (false, true) => {
-                    self.outages.get_mut(workload).into_iter().for_each(|outages| outages.end(world.now));
+                    self.outages
+                        .get_mut(workload)
+                        .into_iter()
+                        .for_each(|outages| outages.end_outage(world.now));
                 }
                 _ => {}
             }
@@ -116,8 +134,8 @@ impl WorkloadAvailability {
     }
 }
 
-impl Outages {
-    fn end(&mut self, now: SimTime) {
-        self.past = self.past + now.since(self.since.take().unwrap_or(now));
+impl WorkloadDowntime {
+    fn end_outage(&mut self, now: SimTime) {
+        self.ended_total = self.ended_total + now.since(self.offline_since.take().unwrap_or(now));
     }
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::containers::sparse::Sparse;
-use crate::engine::canonical::{forget_timers, timer_field};
+use crate::engine::canonical::{invalidate_timers, timer_field};
 use crate::engine::start::is_unusable_address;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -31,9 +31,9 @@ struct IdMapping {
 
 /// Lists the objects of one kind as (qualifier, name) pairs. The qualifier is an owner or type that makes the
 /// name unique.
-type Names = fn(&Estate) -> Vec<(&str, &str)>;
+type ListObjectNames = fn(&Estate) -> Vec<(&str, &str)>;
 
-fn new_ids<I: Id>(old: &Estate, new: &Estate, names: Names) -> NewIds<I> {
+fn map_ids_by_name<I: Id>(old: &Estate, new: &Estate, names: ListObjectNames) -> NewIds<I> {
     let known: BTreeMap<(&str, &str), usize> = names(new).into_iter().zip(0..).collect();
     names(old).iter().map(|name| known.get(name).copied().map(I::from_index)).collect()
 }
@@ -45,10 +45,10 @@ fn surviving_ids<I: Id>(ids: &NewIds<I>) -> impl Iterator<Item = (I, I)> {
 fn migrate_map<I: Id, T>(
     ids: &NewIds<I>,
     old: &Sparse<I, T>,
-    carry: impl Fn(&T) -> Option<T>,
+    migrate: impl Fn(&T) -> Option<T>,
 ) -> Sparse<I, T> {
     let mut new = Sparse::default();
-    for (id, value) in old.ids().filter_map(|id| Some((ids[id]?, carry(old.get(id)?)?))) {
+    for (id, value) in old.ids().filter_map(|id| Some((ids[id]?, migrate(old.get(id)?)?))) {
         new.set(id, value);
     }
     new
@@ -57,14 +57,16 @@ fn migrate_map<I: Id, T>(
 /// Converts a world of the estate `before` to one of `after`. Files that a running service has read but that
 /// `after` lacks are added to it.
 pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) -> World {
-    let map = IdMapping::between(before, &after.estate);
+    let map = IdMapping::between_estates(before, &after.estate);
     let services: Vec<_> = surviving_ids(&map.services)
         .map(|(from, to)| {
             (
                 to,
                 old.services[from].map(|running| RunningService {
                     by: running.by.and_then(|resource| map.resources[resource]),
-                    loaded: running.loaded.map(|loaded| map.loaded(before, loaded, &mut after.estate)),
+                    loaded: running
+                        .loaded
+                        .map(|loaded| map.migrate_loaded_config(before, loaded, &mut after.estate)),
                     ..running
                 }),
             )
@@ -95,9 +97,9 @@ pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) 
         new.resources[witness] = ResourceWorld { since: old.now, timer: None, ..stated };
     }
     map.migrate_replicas((before, &after.estate), old, &mut new);
-    forget_timers(&mut new);
+    invalidate_timers(&mut new);
     for (due, event) in old.queue.find(|_| true) {
-        let Some(event) = map.event(event) else { continue };
+        let Some(event) = map.migrate_event(event) else { continue };
         let timer = new.queue.schedule(due, event);
         if let Some(owned) = timer_field(&mut new, event) {
             *owned = Some(timer);
@@ -107,54 +109,69 @@ pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) 
 }
 
 impl IdMapping {
-    fn between(old: &Estate, new: &Estate) -> IdMapping {
+    fn between_estates(old: &Estate, new: &Estate) -> IdMapping {
         IdMapping {
-            nodes: new_ids(old, new, |of| of.cluster.nodes.iter().map(|one| ("", &*one.name)).collect()),
-            networks: new_ids(old, new, |of| {
-                of.cluster.networks.iter().map(|one| ("", &*one.name)).collect()
+            nodes: map_ids_by_name(old, new, |estate| {
+                estate.cluster.nodes.iter().map(|one| ("", &*one.name)).collect()
             }),
-            groups: new_ids(old, new, |of| of.groups.iter().map(|one| ("", &*one.name)).collect()),
-            sets: new_ids(old, new, |of| of.group_sets.iter().map(|one| ("", &*one.name)).collect()),
-            resources: new_ids(old, new, |of| {
-                of.resources.iter().map(|one| (&*one.type_name, &*one.name)).collect()
+            networks: map_ids_by_name(old, new, |estate| {
+                estate.cluster.networks.iter().map(|one| ("", &*one.name)).collect()
             }),
-            services: new_ids(old, new, |of| {
-                of.services.iter().map(|one| (&*of.cluster.nodes[one.node].name, &*one.name)).collect()
+            groups: map_ids_by_name(old, new, |estate| {
+                estate.groups.iter().map(|one| ("", &*one.name)).collect()
             }),
-            replicas: new_ids(old, new, |of| {
-                of.replicas
+            sets: map_ids_by_name(old, new, |estate| {
+                estate.group_sets.iter().map(|one| ("", &*one.name)).collect()
+            }),
+            resources: map_ids_by_name(old, new, |estate| {
+                estate.resources.iter().map(|one| (&*one.type_name, &*one.name)).collect()
+            }),
+            services: map_ids_by_name(old, new, |estate| {
+                estate
+                    .services
                     .iter()
-                    .map(|one| (&*of.resources[one.availability_group].name, &*one.server_name))
+                    .map(|one| (&*estate.cluster.nodes[one.node].name, &*one.name))
                     .collect()
             }),
-            checkpoints: new_ids(old, new, |of| {
-                of.checkpoints.iter().map(|one| (&*of.resources[one.resource].name, &*one.key)).collect()
+            replicas: map_ids_by_name(old, new, |estate| {
+                estate
+                    .replicas
+                    .iter()
+                    .map(|one| (&*estate.resources[one.availability_group].name, &*one.server_name))
+                    .collect()
+            }),
+            checkpoints: map_ids_by_name(old, new, |estate| {
+                estate
+                    .checkpoints
+                    .iter()
+                    .map(|one| (&*estate.resources[one.resource].name, &*one.key))
+                    .collect()
             }),
         }
     }
 
     fn keeps_witness(&self, old: &Estate, new: &Estate) -> bool {
-        let path = |of: &Estate| of.cluster.witness_share.as_ref().map(|share| share.path.clone());
+        let path = |estate: &Estate| estate.cluster.witness_share.as_ref().map(|share| share.path.clone());
         let surviving_ids = old.cluster.witness.and_then(|witness| self.resources[witness.resource]);
         surviving_ids.is_some()
             && surviving_ids == new.cluster.witness.map(|witness| witness.resource)
             && path(old) == path(new)
     }
 
-    fn node(&self, node: Option<NodeId>) -> Option<NodeId> {
+    fn map_node(&self, node: Option<NodeId>) -> Option<NodeId> {
         self.nodes[node?]
     }
 
-    fn set(&self, nodes: NodeSet) -> NodeSet {
+    fn map_node_set(&self, nodes: NodeSet) -> NodeSet {
         nodes.iter().filter_map(|node| self.nodes[node]).collect()
     }
 
-    fn votes(&self, votes: Votes) -> Votes {
-        Votes { nodes: self.set(votes.nodes), ..votes }
+    fn map_votes(&self, votes: Votes) -> Votes {
+        Votes { nodes: self.map_node_set(votes.nodes), ..votes }
     }
 
     fn migrate_membership(&self, old: &World, new: &mut World) {
-        let added = new.view.difference(self.set(self.nodes.ids().collect()));
+        let added = new.view.difference(self.map_node_set(self.nodes.ids().collect()));
         for (from, to) in surviving_ids(&self.nodes) {
             new.set_cluster_service(to, old.nodes[from].cluster);
             new.nodes[to] = NodeWorld {
@@ -170,28 +187,30 @@ impl IdMapping {
         }
         for (from, to) in surviving_ids(&self.networks) {
             new.networks[to] =
-                NetworkWorld { failed: self.set(old.networks[from].failed), ..old.networks[from] };
+                NetworkWorld { failed: self.map_node_set(old.networks[from].failed), ..old.networks[from] };
         }
-        new.view = self.set(old.view).union(added);
-        new.database = self.set(old.database).union(added);
-        new.leaving = self.set(old.leaving);
-        new.waited_for = self.set(old.waited_for);
-        new.votes = self.votes(old.votes);
+        new.view = self.map_node_set(old.view).union(added);
+        new.database = self.map_node_set(old.database).union(added);
+        new.leaving = self.map_node_set(old.leaving);
+        new.waited_for = self.map_node_set(old.waited_for);
+        new.votes = self.map_votes(old.votes);
         (new.forced, new.forming) = (old.forced, old.forming);
-        new.before_force = old.before_force.map(|(newest, votes)| (self.set(newest), self.votes(votes)));
+        new.before_force =
+            old.before_force.map(|(newest, votes)| (self.map_node_set(newest), self.map_votes(votes)));
         new.others = old
             .others
             .iter()
             .map(|side| Partition {
-                nodes: self.set(side.nodes),
-                view: self.set(side.view),
-                votes: self.votes(side.votes),
+                nodes: self.map_node_set(side.nodes),
+                view: self.map_node_set(side.view),
+                votes: self.map_votes(side.votes),
                 ..*side
             })
             .collect();
-        new.missed = migrate_map(&self.nodes, &old.missed, |nodes| Some(self.set(*nodes)));
-        new.drains =
-            migrate_map(&self.nodes, &old.drains, |drain| Some(Drain { to: self.node(drain.to), ..*drain }));
+        new.missed = migrate_map(&self.nodes, &old.missed, |nodes| Some(self.map_node_set(*nodes)));
+        new.drains = migrate_map(&self.nodes, &old.drains, |drain| {
+            Some(Drain { to: self.map_node(drain.to), ..*drain })
+        });
     }
 
     fn migrate_groups(&self, old: &World, new: &mut World) {
@@ -200,8 +219,8 @@ impl IdMapping {
             new.groups[to] = GroupWorld {
                 owner: self.nodes[group.owner].unwrap_or(new.groups[to].owner),
                 moving: group.moving.and_then(|moving| Some(Moving { to: self.nodes[moving.to]?, ..moving })),
-                default_owner: self.node(group.default_owner),
-                drained_from: self.node(group.drained_from),
+                default_owner: self.map_node(group.default_owner),
+                drained_from: self.map_node(group.drained_from),
                 ..*group
             };
         }
@@ -228,10 +247,11 @@ impl IdMapping {
         }
         for (from, to) in surviving_ids(&self.resources) {
             new.resources[to] = old.resources[from];
-            new.resources[to].faults.no_path = self.set(old.resources[from].faults.no_path);
+            new.resources[to].faults.no_path = self.map_node_set(old.resources[from].faults.no_path);
         }
         new.restarts = migrate_map(&self.resources, &old.restarts, |past| Some(past.clone()));
-        // Nobody can start an address of another subnet. The name that depends on it does, when it gets there.
+        // An address of another subnet cannot be started here. The network name that depends on it starts it
+        // after a move to that subnet.
         for (resource, info) in estate.resources.pairs() {
             if !new.resources[resource].wanted
                 && is_unusable_address(estate, resource, new.owner_of(estate, resource))
@@ -264,8 +284,8 @@ impl IdMapping {
                 owners.map(|node| estate.cluster.nodes[*node].name.clone()).collect()
             };
             let fresh = *new.availability_group(next.resource);
-            let same_possible =
-                group.stated_possible_owners.map(|nodes| self.set(nodes)) == next.stated_possible_owners;
+            let same_possible = group.stated_possible_owners.map(|nodes| self.map_node_set(nodes))
+                == next.stated_possible_owners;
             let same_preferred = preferred(before, group.resource) == preferred(after, next.resource);
             *new.availability_group_mut(next.resource) = AvailabilityGroupWorld {
                 primary,
@@ -280,24 +300,31 @@ impl IdMapping {
             };
         }
         new.replication.stopped_instances =
-            migrate_map(&self.resources, &old.replication.stopped_instances, |nodes| Some(self.set(*nodes)));
+            migrate_map(&self.resources, &old.replication.stopped_instances, |nodes| {
+                Some(self.map_node_set(*nodes))
+            });
     }
 
-    fn loaded(&self, old: &Estate, loaded: Loaded, new: &mut Estate) -> Loaded {
+    fn migrate_loaded_config(&self, old: &Estate, loaded: Loaded, new: &mut Estate) -> Loaded {
         let source = match loaded.source {
-            LoadedFrom::Configured(file) => LoadedFrom::Configured(self.file(&old.files[file], new)),
-            LoadedFrom::DefaultFile(file) => LoadedFrom::DefaultFile(self.file(&old.files[file], new)),
+            LoadedFrom::Configured(file) => {
+                LoadedFrom::Configured(self.find_or_add_file(&old.files[file], new))
+            }
+            LoadedFrom::DefaultFile(file) => {
+                LoadedFrom::DefaultFile(self.find_or_add_file(&old.files[file], new))
+            }
             LoadedFrom::BuiltIn { event, tried } => {
-                let tried = tried.map(|file| self.file(&old.files[file], new));
+                let tried = tried.map(|file| self.find_or_add_file(&old.files[file], new));
                 return Loaded { source: LoadedFrom::BuiltIn { event, tried }, content: built_in_defaults() };
             }
         };
-        let same =
-            new.contents.find(|content| locations(content) == locations(&old.contents[loaded.content]));
+        let same = new
+            .contents
+            .find(|content| store_locations(content) == store_locations(&old.contents[loaded.content]));
         Loaded { source, content: same.unwrap_or_else(|| new.contents.push(ServiceConfig::Unknown)) }
     }
 
-    fn file(&self, file: &File, new: &mut Estate) -> FileId {
+    fn find_or_add_file(&self, file: &File, new: &mut Estate) -> FileId {
         let volume = match file.volume {
             Volume::Local(node) => self.nodes[node].map(Volume::Local),
             Volume::Disk(disk) => self.resources[disk].map(Volume::Disk),
@@ -312,43 +339,47 @@ impl IdMapping {
             })
     }
 
-    fn event(&self, event: Event) -> Option<Event> {
+    fn migrate_event(&self, event: Event) -> Option<Event> {
         Some(match event {
-            Event::RegroupSettled(of) => Event::RegroupSettled(self.nodes[of]?),
-            Event::WitnessArbitrated(of) => Event::WitnessArbitrated(self.nodes[of]?),
-            Event::ClusterServiceHangSeen(of) => Event::ClusterServiceHangSeen(self.nodes[of]?),
-            Event::RepliesTimedOut(of) => Event::RepliesTimedOut(self.nodes[of]?),
-            Event::QuarantineEnded(of) => Event::QuarantineEnded(self.nodes[of]?),
-            Event::NodeLeft(of) => Event::NodeLeft(self.nodes[of]?),
-            Event::ShutdownTimeoutExpired(of) => Event::ShutdownTimeoutExpired(self.nodes[of]?),
-            Event::NodeBooted(of) => Event::NodeBooted(self.nodes[of]?),
-            Event::JoinSettled(of) => Event::JoinSettled(self.nodes[of]?),
-            Event::ClusterServiceRestartDue(of) => Event::ClusterServiceRestartDue(self.nodes[of]?),
-            Event::HeartbeatsMissed(by, of) => Event::HeartbeatsMissed(self.nodes[by]?, self.nodes[of]?),
-            Event::HeartbeatsLate(by, of) => Event::HeartbeatsLate(self.nodes[by]?, self.nodes[of]?),
-            Event::HeartbeatsMissedOneWay(by, of) => {
-                Event::HeartbeatsMissedOneWay(self.nodes[by]?, self.nodes[of]?)
+            Event::RegroupSettled(id) => Event::RegroupSettled(self.nodes[id]?),
+            Event::WitnessArbitrated(id) => Event::WitnessArbitrated(self.nodes[id]?),
+            Event::ClusterServiceHangSeen(id) => Event::ClusterServiceHangSeen(self.nodes[id]?),
+            Event::RepliesTimedOut(id) => Event::RepliesTimedOut(self.nodes[id]?),
+            Event::QuarantineEnded(id) => Event::QuarantineEnded(self.nodes[id]?),
+            Event::NodeLeft(id) => Event::NodeLeft(self.nodes[id]?),
+            Event::ShutdownTimeoutExpired(id) => Event::ShutdownTimeoutExpired(self.nodes[id]?),
+            Event::NodeBooted(id) => Event::NodeBooted(self.nodes[id]?),
+            Event::JoinSettled(id) => Event::JoinSettled(self.nodes[id]?),
+            Event::ClusterServiceRestartDue(id) => Event::ClusterServiceRestartDue(self.nodes[id]?),
+            Event::HeartbeatsMissed(observer, id) => {
+                Event::HeartbeatsMissed(self.nodes[observer]?, self.nodes[id]?)
             }
-            Event::ResiliencyPeriodEnded(of) => Event::ResiliencyPeriodEnded(self.groups[of]?),
-            Event::HelpArrived(of) => Event::HelpArrived(self.groups[of]?),
-            Event::GroupArrived(of) => Event::GroupArrived(self.groups[of]?),
-            Event::GroupWaitOver(of) => Event::GroupWaitOver(self.groups[of]?),
-            Event::FailbackWindowOpened(of) => Event::FailbackWindowOpened(self.groups[of]?),
-            Event::OnlineCompleted(of) => Event::OnlineCompleted(self.resources[of]?),
-            Event::OfflineCompleted(of) => Event::OfflineCompleted(self.resources[of]?),
-            Event::PendingExpired(of) => Event::PendingExpired(self.resources[of]?),
-            Event::CallDeadlocked(of) => Event::CallDeadlocked(self.resources[of]?),
-            Event::HealthCheckDue(of) => Event::HealthCheckDue(self.resources[of]?),
-            Event::RestartDue(of) => Event::RestartDue(self.resources[of]?),
-            Event::RetryDue(of) => Event::RetryDue(self.resources[of]?),
-            Event::LeaseExpired(of) => Event::LeaseExpired(self.resources[of]?),
-            Event::TerminateEnded(of) => Event::TerminateEnded(self.resources[of]?),
-            Event::SessionTimedOut(of) => Event::SessionTimedOut(self.replicas[of]?),
-            Event::CaughtUp(of) => Event::CaughtUp(self.replicas[of]?),
-            Event::NetworkNoticed(of) => Event::NetworkNoticed(self.networks[of]?),
-            Event::GroupSetReady(of) => Event::GroupSetReady(self.sets[of]?),
-            Event::ServiceRecoveryDue(of) => Event::ServiceRecoveryDue(self.services[of]?),
-            Event::CheckpointSaveDue(of) => Event::CheckpointSaveDue(self.checkpoints[of]?),
+            Event::HeartbeatsLate(observer, id) => {
+                Event::HeartbeatsLate(self.nodes[observer]?, self.nodes[id]?)
+            }
+            Event::HeartbeatsMissedOneWay(observer, id) => {
+                Event::HeartbeatsMissedOneWay(self.nodes[observer]?, self.nodes[id]?)
+            }
+            Event::ResiliencyPeriodEnded(id) => Event::ResiliencyPeriodEnded(self.groups[id]?),
+            Event::HelpArrived(id) => Event::HelpArrived(self.groups[id]?),
+            Event::GroupArrived(id) => Event::GroupArrived(self.groups[id]?),
+            Event::GroupWaitOver(id) => Event::GroupWaitOver(self.groups[id]?),
+            Event::FailbackWindowOpened(id) => Event::FailbackWindowOpened(self.groups[id]?),
+            Event::OnlineCompleted(id) => Event::OnlineCompleted(self.resources[id]?),
+            Event::OfflineCompleted(id) => Event::OfflineCompleted(self.resources[id]?),
+            Event::PendingExpired(id) => Event::PendingExpired(self.resources[id]?),
+            Event::CallDeadlocked(id) => Event::CallDeadlocked(self.resources[id]?),
+            Event::HealthCheckDue(id) => Event::HealthCheckDue(self.resources[id]?),
+            Event::RestartDue(id) => Event::RestartDue(self.resources[id]?),
+            Event::RetryDue(id) => Event::RetryDue(self.resources[id]?),
+            Event::LeaseExpired(id) => Event::LeaseExpired(self.resources[id]?),
+            Event::TerminateEnded(id) => Event::TerminateEnded(self.resources[id]?),
+            Event::SessionTimedOut(id) => Event::SessionTimedOut(self.replicas[id]?),
+            Event::CaughtUp(id) => Event::CaughtUp(self.replicas[id]?),
+            Event::NetworkNoticed(id) => Event::NetworkNoticed(self.networks[id]?),
+            Event::GroupSetReady(id) => Event::GroupSetReady(self.sets[id]?),
+            Event::ServiceRecoveryDue(id) => Event::ServiceRecoveryDue(self.services[id]?),
+            Event::CheckpointSaveDue(id) => Event::CheckpointSaveDue(self.checkpoints[id]?),
             Event::WitnessRetryDue | Event::VotesDue => event,
             Event::ScenarioStarted
             | Event::ScriptStepDue(_)
@@ -360,7 +391,7 @@ impl IdMapping {
 
 /// The server names and store paths of a configuration, for comparison across estates. The error is `true` if
 /// it is unknown and `false` if it is invalid.
-fn locations(content: &ServiceConfig) -> Result<Vec<&str>, bool> {
+fn store_locations(content: &ServiceConfig) -> Result<Vec<&str>, bool> {
     let ServiceConfig::Valid(configuration) = content else {
         return Err(matches!(content, ServiceConfig::Unknown));
     };

@@ -13,11 +13,11 @@ use crate::engine::context::StepContext;
 use crate::engine::membership::votes;
 use crate::engine::operator::{script, settings};
 use crate::engine::resources::{health, services};
-use crate::engine::step::{conclude, step_into};
-use crate::history::record::{RecordKind, Step, WindowsEvent};
+use crate::engine::step::{apply_immediate_consequences, step_into};
+use crate::history::record::{RecordKind, StepOutput, WindowsEvent};
 use crate::history::record_text::sentence;
 use crate::model::dependency::DependencyExpression;
-use crate::model::effect::Consequence;
+use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ResourceId, ServiceId};
 use crate::model::scenario::{Action, Scenario, Settable};
@@ -40,7 +40,7 @@ pub const SETTLE_TIMEOUT: Millis = Millis::hours(1);
 pub struct LoggedEvent {
     /// The simulated time of the entry.
     pub at: SimTime,
-    /// The name of the node.
+    /// The name of the node that logged the event.
     pub node: String,
     /// The event source.
     pub source: &'static str,
@@ -62,7 +62,7 @@ pub struct Simulation {
 }
 
 fn scenario_without_time_limit(estate: Estate) -> Arc<Scenario> {
-    Arc::new(Scenario { horizon: LAST, ..Scenario::of_nothing(estate) })
+    Arc::new(Scenario { horizon: LAST, ..Scenario::without_script(estate) })
 }
 
 impl Simulation {
@@ -73,7 +73,7 @@ impl Simulation {
         // A role that starts away from its preferred owner stays there, because no node has just joined.
         world.queue.cancel_all(|event| event == Event::ScenarioStarted);
         let mut availability = WorkloadAvailability::default();
-        availability.watch(&scenario.estate, &world);
+        availability.track_estate(&scenario.estate, &world);
         let mut simulation =
             Simulation { scenario, world, availability, log: None, transitions: 0, quorum_losses: 0 };
         simulation.run_handler(&votes::on_scenario_started);
@@ -95,7 +95,7 @@ impl Simulation {
         &self.availability
     }
 
-    /// A number that grows whenever anything but the time changes.
+    /// Returns a counter that increases whenever anything in the simulation changes, apart from the time.
     pub fn transitions(&self) -> u64 {
         self.transitions
     }
@@ -140,21 +140,22 @@ impl Simulation {
     pub fn stop_service(&mut self, service: ServiceId) {
         let resource = self.world.services[service].and_then(|running| running.by);
         self.run_handler(&|cx| {
-            services::end(cx, service, Reason::Script);
+            services::end_service_process(cx, service, Reason::Script);
             if let Some(resource) = resource {
                 health::mark_crashed(cx, resource);
             }
         });
     }
 
-    /// Whether a resource may get these dependencies and possible owners at this moment.
+    /// Checks whether a resource may get these dependencies and possible owners now, and returns the reason
+    /// if not.
     pub fn may_change(
         &self,
         resource: ResourceId,
         depends_on: &DependencyExpression,
         owners: NodeSet,
     ) -> Result<(), Reason> {
-        settings::refusal_to_change(self.estate(), &self.world, resource, depends_on, owners)
+        settings::resource_change_refusal_reason(self.estate(), &self.world, resource, depends_on, owners)
             .map_or(Ok(()), Err)
     }
 
@@ -172,35 +173,35 @@ impl Simulation {
         let mut scenario = scenario_without_time_limit(estate);
         self.world = migration::migrate_world(self.estate(), &self.world, Arc::make_mut(&mut scenario));
         self.scenario = scenario;
-        self.availability.watch(&self.scenario.estate, &self.world);
+        self.availability.track_estate(&self.scenario.estate, &self.world);
         self.run_handler(&|cx| {
             if votes_change && !cx.world.view.is_empty() {
-                votes::assign(cx, cx.world.view, Reason::SettingChanged);
-                votes::recount(cx, Reason::SettingChanged);
+                votes::reassign_votes(cx, cx.world.view, Reason::SettingChanged);
+                votes::recount_votes(cx, Reason::SettingChanged);
             }
-            cx.world.resources.ids().for_each(|resource| health::recheck(cx, resource));
+            cx.world.resources.ids().for_each(|resource| health::reschedule_health_check(cx, resource));
         });
     }
 
     /// Applies the side effects of changing one setting, as the verb `set` does. Call it after
     /// [`Simulation::reconfigure`].
-    pub fn apply_consequence(&mut self, of: Settable, consequence: Consequence) {
-        self.run_handler(&|cx| settings::apply_consequence(cx, of, consequence));
+    pub fn apply_consequence(&mut self, of: Settable, consequence: SettingSideEffects) {
+        self.run_handler(&|cx| settings::apply_side_effects(cx, of, consequence));
     }
 
     /// Advances the simulation by `time`.
     pub fn wait(&mut self, time: Millis) {
-        self.run(time, &|_| false);
+        self.advance_until(time, &|_| false);
     }
 
-    /// Advances the simulation until the cluster has settled, or by `most` if that comes first.
-    pub fn settle(&mut self, most: Millis) {
-        self.run(most, &|world| quiescence::of(world) < Quiescence::UnderWay);
+    /// Advances the simulation until the cluster has settled, but by no more than `timeout`.
+    pub fn settle(&mut self, timeout: Millis) {
+        self.advance_until(timeout, &|world| quiescence::of(world) < Quiescence::UnderWay);
     }
 
-    fn run(&mut self, most: Millis, is_done: &dyn Fn(&World) -> bool) {
-        let end = SimTime(self.world.now.0.saturating_add(most.0)).min(LAST);
-        let mut step = Step::default();
+    fn advance_until(&mut self, timeout: Millis, is_done: &dyn Fn(&World) -> bool) {
+        let end = SimTime(self.world.now.0.saturating_add(timeout.0)).min(LAST);
+        let mut step = StepOutput::default();
         for _ in 0..step_limit(self.world.resources.len()) {
             if is_done(&self.world) {
                 return;
@@ -209,25 +210,26 @@ impl Simulation {
                 self.world.now = end;
                 return;
             }
-            let ran = !self.world.view.is_empty();
+            let was_running = !self.world.view.is_empty();
             step_into(&self.scenario, &mut self.world, &mut Nominal, &mut step);
-            self.observe(&step, ran);
+            self.record_step(&step, was_running);
         }
     }
 
-    fn run_handler(&mut self, act: &dyn Fn(&mut StepContext<'_>)) -> Step {
-        let (mut step, mut choices, ran) = (Step::default(), Nominal, !self.world.view.is_empty());
+    fn run_handler(&mut self, act: &dyn Fn(&mut StepContext<'_>)) -> StepOutput {
+        let (mut step, mut choices, was_running) =
+            (StepOutput::default(), Nominal, !self.world.view.is_empty());
         let mut cx = StepContext::new(&self.scenario, &mut self.world, &mut choices, &mut step);
         act(&mut cx);
-        conclude(&mut cx);
-        self.observe(&step, ran);
+        apply_immediate_consequences(&mut cx);
+        self.record_step(&step, was_running);
         step
     }
 
-    fn observe(&mut self, step: &Step, ran: bool) {
+    fn record_step(&mut self, step: &StepOutput, was_running: bool) {
         let estate = &self.scenario.estate;
         self.transitions += 1;
-        self.quorum_losses += u32::from(ran && self.world.view.is_empty());
+        self.quorum_losses += u32::from(was_running && self.world.view.is_empty());
         self.availability.observe(estate, &self.world);
         let Some(log) = &mut self.log else { return };
         for record in &step.records {

@@ -52,7 +52,7 @@ pub enum Assumption {
 pub struct AssumptionSet(u64);
 
 impl AssumptionSet {
-    /// Adds an assumption.
+    /// Adds an assumption to the set.
     pub fn insert(&mut self, assumption: Assumption) {
         self.0 |= 1 << assumption as u32;
     }
@@ -62,7 +62,7 @@ impl AssumptionSet {
         self.0 |= others.0;
     }
 
-    /// Whether an assumption is in the set.
+    /// Returns whether an assumption is in the set.
     pub fn contains(self, assumption: Assumption) -> bool {
         self.0 >> assumption as u32 & 1 == 1
     }
@@ -73,32 +73,32 @@ impl AssumptionSet {
     }
 }
 
-/// The values an assumption can have.
+/// The values that an assumption can have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AllowedValues {
-    /// One of these words; the first is the default.
+    /// A list of allowed keywords, of which the first is the default.
     Words(&'static [&'static str]),
-    /// Any duration; the field is the default.
+    /// Any duration is allowed. The field is the default.
     Time(Millis),
 }
 
 /// One row of the assumption table: name, allowed values and meaning.
 #[derive(Debug, Clone, Copy)]
 pub struct AssumptionInfo {
-    /// The assumption that this row describes.
+    /// The assumption that this table row describes.
     pub knob: Assumption,
-    /// The name used in files and reports.
+    /// The assumption's name in files and reports.
     pub name: &'static str,
-    /// The allowed values and the default.
+    /// The assumption's allowed values and its default.
     pub domain: AllowedValues,
-    /// The id of the documented rule that leaves this behavior open.
+    /// The id of the documented Windows or SQL Server rule that leaves the assumed behavior open.
     pub rule: &'static str,
-    /// A description for users.
+    /// A description of the assumption for users.
     pub meaning: &'static str,
 }
 
-const BOOL_FALSE: AllowedValues = AllowedValues::Words(&["false", "true"]);
-const BOOL_TRUE: AllowedValues = AllowedValues::Words(&["true", "false"]);
+const BOOL_DEFAULT_FALSE: AllowedValues = AllowedValues::Words(&["false", "true"]);
+const BOOL_DEFAULT_TRUE: AllowedValues = AllowedValues::Words(&["true", "false"]);
 
 macro_rules! assumption_table {
     ($($assumption:ident $name:literal $domain:expr, $rule:literal, $meaning:literal;)*) => {
@@ -118,9 +118,9 @@ assumption_table! {
         "how long the other nodes take to detect that a node stopped cleanly";
     CoreGroupNext "core-group-next" AllowedValues::Words(&["next-node-id", "previous-node-id"]), "wsfc:W-Q-25",
         "which node takes over Cluster Group when its owner node is lost";
-    CountNodeDown "count-node-down" BOOL_FALSE, "wsfc:W-FO-08",
+    CountNodeDown "count-node-down" BOOL_DEFAULT_FALSE, "wsfc:W-FO-08",
         "whether a failover after the loss of a node counts toward the failover threshold";
-    CountOperatorMoves "count-operator-moves" BOOL_FALSE, "wsfc:W-FO-08",
+    CountOperatorMoves "count-operator-moves" BOOL_DEFAULT_FALSE, "wsfc:W-FO-08",
         "whether a move by an administrator counts toward the failover threshold";
     DeadOwnerGroup "dead-owner-group" AllowedValues::Words(&["offline-on-survivor"]), "wsfc:W-PLC-07",
         "what happens to a role when its owner node is lost and no possible owner is up";
@@ -128,27 +128,27 @@ assumption_table! {
         "how long disk arbitration takes after the owner node is lost";
     EvenVote2012 "even-vote-2012" AllowedValues::Words(&["two-nodes-only", "always", "never"]), "wsfc:W-Q-09",
         "when Windows Server 2012 removes a vote to make the total odd";
-    FailbackCounts "failback-counts" BOOL_FALSE, "wsfc:W-FB-08",
+    FailbackCounts "failback-counts" BOOL_DEFAULT_FALSE, "wsfc:W-FB-08",
         "whether a failback counts toward the failover threshold";
-    FailbackEndInclusive "failback-end-inclusive" BOOL_FALSE, "wsfc:W-FB-05",
+    FailbackEndInclusive "failback-end-inclusive" BOOL_DEFAULT_FALSE, "wsfc:W-FB-05",
         "whether the failback window includes the hour FailbackWindowEnd";
     FailoverWindow "failover-window" AllowedValues::Words(&["sliding", "since-last"]), "wsfc:W-FO-09",
         "how FailoverPeriod is measured";
-    IsolateAfterDeadlock "isolate-after-deadlock" BOOL_TRUE, "wsfc:W-HP-08",
+    IsolateAfterDeadlock "isolate-after-deadlock" BOOL_DEFAULT_TRUE, "wsfc:W-HP-08",
         "whether a resource gets its own RHS process after its DLL deadlocks";
-    ManualOnlineResetsCounter "manual-online-resets-counter" BOOL_TRUE, "wsfc:W-RST-12",
+    ManualOnlineResetsCounter "manual-online-resets-counter" BOOL_DEFAULT_TRUE, "wsfc:W-RST-12",
         "whether bringing a failed resource online by hand resets its restart count";
     OfflineTimeoutResult "offline-timeout-result" AllowedValues::Words(&["offline", "failed"]), "wsfc:W-RES-07",
         "the state of a resource that times out while it goes offline";
     OrWait "or-wait" AllowedValues::Words(&["settle", "first"]), "wsfc:W-DEP-04",
         "whether a resource with an OR dependency waits until every alternative is online or has failed";
-    PausedNodeAllowsRestart "paused-node-allows-restart" BOOL_FALSE, "wsfc:W-NODE-06m",
+    PausedNodeAllowsRestart "paused-node-allows-restart" BOOL_DEFAULT_FALSE, "wsfc:W-NODE-06m",
         "whether a resource that fails on a paused node is restarted there";
     PriorityRelease "priority-release" AllowedValues::Words(&["not-pending"]), "wsfc:W-START-02",
         "when roles of the next lower priority start (once no role of a higher priority is pending)";
     PrunePolicy "prune-policy" AllowedValues::Words(&["largest-clique"]), "wsfc:W-RG-05",
         "which nodes stay when some cannot reach each other (the largest fully connected set; in a tie, the lowest NodeIDs)";
-    ResetRestartCountOnMove "reset-restart-count-on-move" BOOL_TRUE, "wsfc:W-RST-08",
+    ResetRestartCountOnMove "reset-restart-count-on-move" BOOL_DEFAULT_TRUE, "wsfc:W-RST-08",
         "whether the restart count of a resource is reset on another node";
     RestartWindow "restart-window" AllowedValues::Words(&["sliding", "anchored"]), "wsfc:W-RST-07",
         "how RestartPeriod is measured";
@@ -192,7 +192,7 @@ impl Assumption {
         &ASSUMPTIONS[self as usize]
     }
 
-    /// Its name in files and reports.
+    /// Returns the assumption's name in files and reports.
     pub fn name(self) -> &'static str {
         self.info().name
     }
@@ -203,7 +203,7 @@ impl Assumption {
     }
 }
 
-/// A value for every assumption.
+/// The chosen value of every assumption about undocumented behavior.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Assumptions(Vec<u64>);
 
@@ -232,12 +232,12 @@ impl Assumptions {
         Ok(())
     }
 
-    /// The value of an assumption that is a duration.
+    /// Returns the value of an assumption that is a duration.
     pub fn time(&self, assumption: Assumption) -> Millis {
         Millis(self.0[assumption as usize])
     }
 
-    /// Whether an assumption with keyword values is set to `word`.
+    /// Returns whether an assumption with keyword values is set to `word`.
     pub fn is(&self, assumption: Assumption, word: &str) -> bool {
         match assumption.info().domain {
             AllowedValues::Words(words) => words[self.0[assumption as usize] as usize] == word,
@@ -245,7 +245,7 @@ impl Assumptions {
         }
     }
 
-    /// The value of an assumption as files and reports write it.
+    /// Returns the value of an assumption as files and reports write it.
     pub fn text(&self, assumption: Assumption) -> String {
         let value = self.0[assumption as usize];
         match assumption.info().domain {

@@ -14,9 +14,10 @@ pub const SSISDB: &str = "SSISDB";
 /// A SQL Server availability group whose replicas are listed in the estate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AvailabilityGroup {
-    /// Its cluster resource.
+    /// The cluster resource of the availability group.
     pub resource: ResourceId,
-    /// Its replicas, in the order in which they were added (`ag:AG-14`). Never empty.
+    /// The replicas of the availability group, in the order in which they were added (`ag:AG-14`). Never
+    /// empty.
     pub replicas: Vec<ReplicaId>,
     /// The primary replica when a scenario starts.
     pub primary: ReplicaId,
@@ -25,26 +26,27 @@ pub struct AvailabilityGroup {
     /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT`: how many secondaries must confirm each commit
     /// (`ag:AG-09`).
     pub required_synchronized_secondaries: u8,
-    /// The names of its databases, sorted; `None` where the estate does not state them.
+    /// The sorted names of the availability group's databases; `None` if the estate does not list them.
     pub databases: Option<Vec<String>>,
-    /// The possible owners of its resource, if the estate lists them. They apply only until SQL Server
-    /// overwrites them (`ag:AG-40`), so the resource itself lists every node that can ever be an owner.
+    /// The possible owner nodes of the availability group's resource, if the estate lists them. They apply
+    /// only until SQL Server overwrites them (`ag:AG-40`), so the resource itself lists every node that can
+    /// ever be an owner.
     pub stated_possible_owners: Option<NodeSet>,
 }
 
 impl AvailabilityGroup {
-    /// Whether the SSIS catalog is one of its databases (`ag:AG-110`).
-    pub fn has_ssisdb(&self) -> bool {
+    /// Returns whether the availability group contains SSISDB, the SSIS catalog database (`ag:AG-110`).
+    pub(crate) fn has_ssisdb(&self) -> bool {
         self.databases.iter().flatten().any(|name| name.eq_ignore_ascii_case(SSISDB))
     }
 }
 
-/// The network name of an availability group (`ag:AG-80`).
+/// An availability group listener: the network name that clients connect to (`ag:AG-80`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Listener {
-    /// Its cluster resource.
+    /// The listener's `Network Name` resource.
     pub resource: ResourceId,
-    /// The resource of its availability group.
+    /// The resource of the availability group that the listener belongs to.
     pub availability_group: ResourceId,
     /// `RegisterAllProvidersIP`: whether offline addresses are registered in DNS too (`ag:AG-81`).
     pub register_all_providers_ip: bool,
@@ -52,21 +54,21 @@ pub struct Listener {
     pub host_record_ttl: Millis,
 }
 
-/// An instance of SQL Server with its own copy of the databases (`ag:AG-01`).
+/// An availability group replica: a SQL Server instance with its own copy of the databases (`ag:AG-01`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Replica {
-    /// The resource of its availability group.
+    /// The resource of the availability group that the replica belongs to.
     pub availability_group: ResourceId,
-    /// `replica_server_name`, as the estate writes it.
+    /// `replica_server_name`: the name of the replica's SQL Server instance, as written in the estate.
     pub server_name: String,
     /// The SQL Server instance that hosts the replica.
-    pub instance: Instance,
-    /// The availability and failover modes when a scenario starts.
+    pub instance: ReplicaInstance,
+    /// The replica's availability and failover modes when a scenario starts.
     pub modes: ReplicaModes,
     /// `SESSION_TIMEOUT`: how long the primary waits for this replica before it continues without it
     /// (`ag:AG-06`).
     pub session_timeout: Millis,
-    /// The synchronization state when a scenario starts.
+    /// The replica's synchronization state when a scenario starts.
     pub synchronization_state: SynchronizationState,
     /// Whether the synchronization state was not imported, so that the default for the replica's mode is
     /// used.
@@ -74,18 +76,19 @@ pub struct Replica {
     /// The time that the replica needs to catch up with the primary; `None` is assumed to be zero
     /// (`ag:AG-08`).
     pub catch_up_time: Option<Millis>,
-    /// The measured lag behind the primary, if known.
+    /// The replica's measured lag behind the primary, if known.
     pub estimated_data_loss: Option<Millis>,
-    /// The service account of its instance, where it is known.
+    /// The service account of the replica's SQL Server instance, if known.
     pub account: Option<String>,
-    /// The permissions that `NT AUTHORITY\SYSTEM` lacks on the instance. If `None`, it is assumed to have
-    /// them all (`ag:AG-90`).
+    /// The permissions that `NT AUTHORITY\SYSTEM` lacks on the replica's SQL Server instance. If `None`, the
+    /// assumption `system-permissions` decides (`ag:AG-90`).
     pub missing_permissions: Option<Vec<SystemPermission>>,
 }
 
 impl Replica {
-    /// Whether the cluster can log on to its instance and bring the availability group online (`ag:AG-90`).
-    pub fn admits_cluster(&self, assumptions: &Assumptions) -> bool {
+    /// Returns whether the cluster can log on to the replica's SQL Server instance and bring the availability
+    /// group online (`ag:AG-90`).
+    pub fn grants_cluster_permissions(&self, assumptions: &Assumptions) -> bool {
         let by_default = || assumptions.is(Assumption::SystemPermissions, "granted");
         self.missing_permissions.as_ref().map_or_else(by_default, Vec::is_empty)
     }
@@ -93,10 +96,10 @@ impl Replica {
 
 /// The instance of SQL Server that hosts a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Instance {
-    /// A service of one node. The cluster neither starts nor stops it.
+pub enum ReplicaInstance {
+    /// A stand-alone SQL Server service on one node. The cluster neither starts nor stops it.
     StandAlone(ServiceId),
-    /// A failover cluster instance, by its `SQL Server` resource (`ag:AG-91`).
+    /// A failover cluster instance, identified by its `SQL Server` resource (`ag:AG-91`).
     Clustered(ResourceId),
 }
 
@@ -110,36 +113,36 @@ pub struct ReplicaModes {
 }
 
 impl ReplicaModes {
-    /// Whether the availability mode is `SYNCHRONOUS_COMMIT`.
+    /// Returns whether the availability mode is `SYNCHRONOUS_COMMIT`.
     pub fn is_synchronous(self) -> bool {
         self.availability == AvailabilityMode::SynchronousCommit
     }
 
-    /// Whether the failover mode is `AUTOMATIC`.
+    /// Returns whether the failover mode is `AUTOMATIC`.
     pub fn is_automatic(self) -> bool {
         self.failover == FailoverMode::Automatic
     }
 
-    /// Whether SQL Server accepts this combination of modes (`ag:AG-04`).
+    /// Returns whether SQL Server accepts this combination of modes (`ag:AG-04`).
     pub fn is_valid(self) -> bool {
         self.is_synchronous() || !self.is_automatic()
     }
 }
 
-/// A change of one mode of a replica.
+/// A change of a replica's availability mode or failover mode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ModeChange {
-    /// A new `AVAILABILITY_MODE`.
+    /// A change of a replica's `AVAILABILITY_MODE` to this value.
     Availability(AvailabilityMode),
-    /// A new `FAILOVER_MODE`.
+    /// A change of a replica's `FAILOVER_MODE` to this value.
     Failover(FailoverMode),
 }
 
 impl ModeChange {
-    /// The estate file keys of the two modes, in variant order.
+    /// The estate file keys for a replica's availability mode and failover mode, in variant order.
     pub const KEYS: [&'static str; 2] = ["availability-mode", "failover-mode"];
 
-    /// The change as an estate file key and value.
+    /// Returns the mode change as an estate file key and its value.
     pub fn key_and_value(self) -> (&'static str, &'static str) {
         match self {
             ModeChange::Availability(mode) => (Self::KEYS[0], mode.name()),
@@ -159,17 +162,17 @@ impl ModeChange {
 /// The maximum numbers of replicas in one availability group, including the primary (`ag:AG-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReplicaLimits {
-    /// Maximum replicas in total.
+    /// The maximum number of replicas in an availability group.
     pub replicas: usize,
-    /// Maximum replicas with `SYNCHRONOUS_COMMIT`.
+    /// The maximum number of replicas with `SYNCHRONOUS_COMMIT`.
     pub synchronous: usize,
-    /// Maximum replicas with `AUTOMATIC` failover.
+    /// The maximum number of replicas with `AUTOMATIC` failover.
     pub automatic: usize,
 }
 
 impl ReplicaLimits {
-    /// The limits of a SQL Server release, or of the latest release if it is unknown.
-    pub fn of(release: Option<SqlVersion>) -> ReplicaLimits {
+    /// Returns the replica limits of a SQL Server release, or of the latest release if it is unknown.
+    pub fn for_release(release: Option<SqlVersion>) -> ReplicaLimits {
         let (replicas, synchronous, automatic) = match release {
             Some(release) if release <= SqlVersion::Sql2012 => (5, 3, 2),
             Some(SqlVersion::Sql2014) => (9, 3, 2),
@@ -180,19 +183,19 @@ impl ReplicaLimits {
     }
 }
 
-/// The three kinds of failover (`ag:AG-10`, `AG-50`, `AG-51`).
+/// The kind of an availability group failover (`ag:AG-10`, `AG-50`, `AG-51`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FailoverKind {
-    /// The cluster moves the role to an automatic partner.
+    /// The cluster fails over by itself, to a replica whose failover mode is `AUTOMATIC`.
     Automatic,
-    /// A person fails over to a synchronized replica.
+    /// An administrator fails over to a synchronized replica.
     Planned,
-    /// A person forces the failover and accepts data loss.
+    /// An administrator forces the failover and accepts data loss.
     Forced,
 }
 
 impl FailoverKind {
-    /// The name used in output.
+    /// Returns the name of the failover kind in output.
     pub fn name(self) -> &'static str {
         match self {
             FailoverKind::Automatic => "automatic",
@@ -205,7 +208,7 @@ impl FailoverKind {
 /// The committed transactions that a failover loses. The order is from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DataLoss {
-    /// No transaction is lost.
+    /// The failover loses no committed transaction.
     None,
     /// The estate does not say whether the new primary has every transaction.
     Unknown,
@@ -218,7 +221,7 @@ pub enum DataLoss {
 }
 
 impl DataLoss {
-    /// The name used in files and output.
+    /// Returns the name of the data loss category in files and output.
     pub fn name(self) -> &'static str {
         match self {
             DataLoss::None => "none",
@@ -238,10 +241,10 @@ macro_rules! keywords {
         }
 
         impl $type {
-            /// Every value, with its name in SQL Server.
+            /// Every variant, paired with its T-SQL keyword.
             pub const NAMED: &'static [(&'static str, $type)] = &[$(($name, $type::$variant)),*];
 
-            /// Its name in SQL Server.
+            /// Returns the variant's T-SQL keyword.
             pub fn name(self) -> &'static str {
                 Self::NAMED[self as usize].0
             }
@@ -258,9 +261,9 @@ keywords! {
     SynchronizationState {
         Synchronized "SYNCHRONIZED", Synchronizing "SYNCHRONIZING", NotSynchronizing "NOT SYNCHRONIZING"
     }
-    /// The role of a replica (`ag:AG-70` to `AG-72`).
+    /// The role of a replica in its availability group (`ag:AG-70` to `AG-72`).
     ReplicaRole { Primary "PRIMARY", Secondary "SECONDARY", Resolving "RESOLVING" }
-    /// A permission that the cluster needs on an instance (`ag:AG-90`).
+    /// A permission that the cluster needs on the SQL Server instance of a replica (`ag:AG-90`).
     SystemPermission {
         AlterAnyAvailabilityGroup "ALTER ANY AVAILABILITY GROUP", ConnectSql "CONNECT SQL",
         ViewServerState "VIEW SERVER STATE"
@@ -268,43 +271,43 @@ keywords! {
 }
 
 impl Estate {
-    /// The availability group of a resource, if the estate states its replicas.
+    /// Returns the availability group that a resource stands for, if the estate lists its replicas.
     #[inline]
     pub fn availability_group(&self, resource: ResourceId) -> Option<&AvailabilityGroup> {
         let found = self.availability_groups.binary_search_by_key(&resource, |group| group.resource);
         found.ok().map(|position| &self.availability_groups[position])
     }
 
-    /// The availability group in a role, if the estate states its replicas.
+    /// Returns the availability group in a clustered role, if the estate lists its replicas.
     #[inline]
-    pub fn availability_group_in(&self, role: GroupId) -> Option<&AvailabilityGroup> {
+    pub fn availability_group_in_role(&self, role: GroupId) -> Option<&AvailabilityGroup> {
         if self.availability_groups.is_empty() {
             return None;
         }
         self.groups[role].resources.iter().find_map(|resource| self.availability_group(*resource))
     }
 
-    /// The stand-alone SQL Server instances on a node: database engine services that no cluster resource
-    /// controls.
-    pub fn instances_on(&self, node: NodeId) -> impl Iterator<Item = ServiceId> {
+    /// Returns the stand-alone SQL Server instances on a node: database engine services that no cluster
+    /// resource controls.
+    pub fn stand_alone_instances_on(&self, node: NodeId) -> impl Iterator<Item = ServiceId> {
         self.services_on(node).filter(move |service| {
             let ServiceKind::SqlServer { instance } = &self.services[*service].kind else { return false };
-            let runs_it = |resource: &Resource| match &resource.kind {
+            let controls_service = |resource: &Resource| match &resource.kind {
                 ResourceKind::SqlServer { instance_name, .. } => {
                     instance_name.eq_ignore_ascii_case(instance) && resource.possible_owners.contains(node)
                 }
                 ResourceKind::GenericService { installed, .. } => installed[node] == Some(*service),
                 _ => false,
             };
-            !self.resources.iter().any(runs_it)
+            !self.resources.iter().any(controls_service)
         })
     }
 
-    /// The nodes on which the instance of a replica can run.
+    /// Returns the nodes on which a replica's SQL Server instance can run.
     pub fn replica_nodes(&self, replica: ReplicaId) -> NodeSet {
         match self.replicas[replica].instance {
-            Instance::StandAlone(service) => NodeSet::of(self.services[service].node),
-            Instance::Clustered(instance) => {
+            ReplicaInstance::StandAlone(service) => NodeSet::of(self.services[service].node),
+            ReplicaInstance::Clustered(instance) => {
                 let members = self.groups[self.resources[instance].group].resources.iter();
                 members.fold(self.cluster.all_nodes(), |nodes, member| {
                     nodes.intersection(self.resources[*member].possible_owners)
@@ -313,10 +316,11 @@ impl Estate {
         }
     }
 
-    /// The replica of an availability group that can run on a node, preferring a stand-alone one.
-    pub fn replica_on(&self, group: &AvailabilityGroup, node: NodeId) -> Option<ReplicaId> {
-        let there =
+    /// Returns the replica of an availability group that can run on a node, preferring a stand-alone one.
+    pub fn possible_replica_on(&self, group: &AvailabilityGroup, node: NodeId) -> Option<ReplicaId> {
+        let candidates =
             group.replicas.iter().copied().filter(|replica| self.replica_nodes(*replica).contains(node));
-        there.min_by_key(|replica| matches!(self.replicas[*replica].instance, Instance::Clustered(_)))
+        candidates
+            .min_by_key(|replica| matches!(self.replicas[*replica].instance, ReplicaInstance::Clustered(_)))
     }
 }

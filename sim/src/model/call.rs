@@ -3,22 +3,23 @@
 use std::collections::BTreeSet;
 
 use super::ids::{GroupId, Id, NodeId, ResourceId};
-use super::service_type::{Accepts, ServiceType};
+use super::service_type::{AcceptedProtocols, ServiceType};
 use crate::delegation::hop;
 
-/// The most calls in one chain.
+/// The maximum number of calls in one chain from a client to a final service.
 pub const MAX_CHAIN_LENGTH: usize = 64;
-/// The most chains in one estate.
+/// The maximum number of call chains in one estate.
 pub const MAX_CHAINS: usize = 5_000;
 
-/// The calls of an estate. They form no circle, and stay within [`MAX_CHAIN_LENGTH`] and [`MAX_CHAINS`].
+/// The clients and services of an estate, and the calls between them. The calls form no cycle, and stay
+/// within [`MAX_CHAIN_LENGTH`] and [`MAX_CHAINS`].
 #[derive(Debug, Clone, Default)]
 pub struct CallGraph {
-    /// The clients that make a call, sorted by name.
+    /// The clients that call a service, sorted by name.
     pub clients: Vec<Caller>,
-    /// The services, sorted by name.
+    /// The services that take part in calls, sorted by name.
     pub services: Vec<CalledService>,
-    /// The calls, sorted by origin and target.
+    /// The calls between clients and services, sorted by origin and target.
     pub calls: Vec<Call>,
     /// The NetBIOS name of the domain, if the estate shows it.
     pub netbios_name: Option<String>,
@@ -29,162 +30,166 @@ pub struct CallGraph {
 pub struct Caller {
     /// The name of the client in the estate.
     pub name: String,
-    /// The client computer.
+    /// The name of the client computer.
     pub computer: String,
-    /// The user's account.
-    pub user: Identity,
-    /// Whether the client's `groups` include Protected Users.
-    pub is_protected: bool,
-    /// The settings that decide which credentials leave the computer.
-    pub credentials: hop::Client,
+    /// The Windows account of the user who starts the calls.
+    pub user: ProcessIdentity,
+    /// Whether the user is a member of the Active Directory group Protected Users.
+    pub is_protected_user: bool,
+    /// The authentication settings that decide which credentials leave the client computer.
+    pub credentials: hop::ClientSettings,
 }
 
-/// The account of a process.
+/// The Windows account that a process runs under.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Identity {
-    /// A domain account.
+pub enum ProcessIdentity {
+    /// An Active Directory domain account.
     Domain {
-        /// `sAMAccountName`.
+        /// `sAMAccountName`: the logon name of the domain account.
         name: String,
-        /// The NetBIOS name of its domain, if that was written with it.
+        /// The NetBIOS name of the account's domain, if the account was written as `DOMAIN\name`.
         domain: Option<String>,
     },
     /// LocalSystem, NETWORK SERVICE or a virtual account: other computers see the computer account
     /// (`chains:C-02`).
     Computer {
-        /// The name that services on the same computer see, if it was written.
+        /// The account name that services on the same computer see, if the estate gives it.
         local_name: Option<String>,
     },
-    /// LocalService, which is anonymous on the network.
+    /// The LocalService account, which is anonymous on the network.
     LocalService,
-    /// A user account of one computer, as it was written.
+    /// A local user account of one computer, as written in the estate.
     Local(String),
-    /// The account of a clustered SQL Server that the estate does not state, under a placeholder name.
+    /// A placeholder name for the account of a clustered SQL Server, where the estate gives none.
     NotStated(String),
 }
 
-impl Identity {
-    /// The computer's own identity.
-    pub const COMPUTER: Identity = Identity::Computer { local_name: None };
+impl ProcessIdentity {
+    /// The computer account as an identity, without a local account name.
+    pub const COMPUTER: ProcessIdentity = ProcessIdentity::Computer { local_name: None };
 
-    /// The account in the directory of a process on `computer`; `None` for a process without one.
-    pub fn account_on(&self, computer: &str) -> Option<String> {
+    /// Returns the Active Directory account that a process with this identity uses on `computer`; `None` if
+    /// it has no such account.
+    pub fn directory_account_on(&self, computer: &str) -> Option<String> {
         match self {
-            Identity::Domain { name, .. } | Identity::NotStated(name) => Some(name.clone()),
-            Identity::Computer { .. } => Some(computer_account(computer)),
-            Identity::LocalService | Identity::Local(_) => None,
+            ProcessIdentity::Domain { name, .. } | ProcessIdentity::NotStated(name) => Some(name.clone()),
+            ProcessIdentity::Computer { .. } => Some(computer_account(computer)),
+            ProcessIdentity::LocalService | ProcessIdentity::Local(_) => None,
         }
     }
 }
 
-/// The first label of a host name.
-pub fn short_name(host: &str) -> &str {
+/// Returns the part of a host name before the first dot.
+pub fn short_host_name(host: &str) -> &str {
     host.split('.').next().unwrap_or(host)
 }
 
-/// The `sAMAccountName` of a computer or network name.
+/// Returns the `sAMAccountName` of a computer or network name.
 pub fn computer_account(host: &str) -> String {
-    format!("{}$", short_name(host))
+    format!("{}$", short_host_name(host))
 }
 
 /// A service that clients or other services call. `None` in a setting stands for the default of its type.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CalledService {
-    /// Its name in the estate.
+    /// The name of the service in the estate.
     pub name: String,
-    /// Its row in the table of service types.
+    /// The kind of service, such as IIS or SQL Server.
     pub service_type: ServiceType,
-    /// Its computer, or the network name of its role.
+    /// The computer that runs the service, or the network name of its role if it is clustered.
     pub host: String,
-    /// The role that it runs in, if it is clustered.
+    /// The role that the service runs in, if it is clustered.
     pub role: Option<GroupId>,
-    /// The resource that runs it, if it is clustered.
+    /// The cluster resource that runs the service, if it is clustered.
     pub resource: Option<ResourceId>,
-    /// Whether `host` is the listener of an availability group, whose SPNs nobody registers automatically.
+    /// Whether the service's host is an availability group listener, whose service principal names (SPNs) are
+    /// not registered automatically.
     pub is_listener: bool,
-    /// Its account on each node, in the order of their ids; a single entry holds for every computer.
-    pub identities: Vec<Identity>,
-    /// Whether `identities` is only the default.
+    /// The service's account on each node, in the order of node ids. A single entry applies to every
+    /// computer.
+    pub identities: Vec<ProcessIdentity>,
+    /// Whether the service's account is a default, because the estate gives none.
     pub identity_is_assumed: bool,
-    /// The protocols that it accepts.
-    pub accepts: Option<Accepts>,
-    /// Its TCP port.
+    /// The authentication protocols that the service accepts.
+    pub accepted_protocols: Option<AcceptedProtocols>,
+    /// The TCP port of the service.
     pub port: Option<u16>,
-    /// The name of its instance, unless that is the default instance.
+    /// The instance name of the service, unless it is the default instance.
     pub instance: Option<String>,
-    /// The class of its SPN.
+    /// The first part of the service principal name (SPN), such as `HTTP` or `MSSQLSvc`.
     pub service_class: String,
-    /// `useKernelMode` of IIS.
+    /// `useKernelMode`: whether IIS authenticates callers in kernel mode.
     pub use_kernel_mode: Option<bool>,
-    /// `useAppPoolCredentials` of IIS.
+    /// `useAppPoolCredentials`: whether IIS decrypts Kerberos tickets with the application pool's account.
     pub use_app_pool_credentials: Option<bool>,
 }
 
 impl CalledService {
-    /// Its account while it runs on a node, or on its own computer.
-    pub fn identity(&self, node: Option<NodeId>) -> &Identity {
+    /// Returns the service's account on a node, or on its own computer if `node` is `None`.
+    pub fn identity(&self, node: Option<NodeId>) -> &ProcessIdentity {
         node.and_then(|node| self.identities.get(node.index())).unwrap_or(&self.identities[0])
     }
 }
 
-/// The start of a call, as an index into the lists of a [`CallGraph`].
+/// The client or service that makes a call, as an index into the lists of a [`CallGraph`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Origin {
-    /// An index into [`CallGraph::clients`].
+pub enum CallOrigin {
+    /// A calling client, as an index into [`CallGraph::clients`].
     Client(usize),
-    /// An index into [`CallGraph::services`].
+    /// A calling service, as an index into [`CallGraph::services`].
     Service(usize),
 }
 
 /// A connection from a client or service to a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Call {
-    /// Its position among the `[[call]]` tables of the file, from 0.
+    /// The zero-based position of the call among the `[[call]]` tables of the estate file.
     pub position: usize,
-    /// The client or service that connects.
-    pub from: Origin,
-    /// An index into [`CallGraph::services`].
+    /// The client or service that makes the call.
+    pub from: CallOrigin,
+    /// The called service, as an index into [`CallGraph::services`].
     pub to: usize,
-    /// The name or address that is typed; `None` is the full name of the service's host.
+    /// The host name or address that the caller connects to; `None` is the full name of the service's host.
     pub host: Option<String>,
-    /// The canonical name, if `host` is a CNAME.
+    /// The canonical DNS name, if the caller connects to an alias (CNAME).
     pub cname_of: Option<String>,
-    /// The account that connects; `None` is the default of the origin.
-    pub acts_as: Option<ActsAs>,
-    /// The protocol that is offered; `None` is that of the client, or Negotiate from a service.
+    /// The account under which the call is made; `None` is the default for the calling client or service.
+    pub acts_as: Option<CallAccount>,
+    /// The authentication protocol that the caller offers; `None` is the client's own setting, or Negotiate
+    /// for a service.
     pub authentication: Option<Authentication>,
-    /// Whether the port is part of an `HTTP` SPN (`chains:C-10`, `C-41`).
+    /// Whether the caller includes the port in an `HTTP` service principal name (`chains:C-10`, `C-41`).
     pub include_port_in_spn: bool,
 }
 
 /// The account under which a call is made.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ActsAs {
-    /// The user of a client, or whoever called the service.
+pub enum CallAccount {
+    /// The call is made as the client's user, or as whoever called the calling service.
     Caller,
-    /// The service's own account.
+    /// The call is made under the calling service's own account.
     Service,
     /// A Windows account whose password is stored or typed in.
-    WindowsLogin(Identity),
-    /// A login that only the target knows.
+    WindowsLogin(ProcessIdentity),
+    /// A SQL Server login, which only the called service knows.
     SqlLogin(String),
 }
 
-/// The protocol that a caller offers.
+/// The authentication protocol that a caller offers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Authentication {
-    /// Kerberos, else NTLM.
+    /// Kerberos authentication, with a fallback to NTLM.
     Negotiate,
-    /// Kerberos without a fallback.
+    /// Kerberos authentication, without a fallback to NTLM.
     Kerberos,
-    /// NTLM only.
+    /// NTLM authentication only.
     Ntlm,
-    /// CredSSP, which sends the password (`chains:C-45`).
+    /// CredSSP authentication, which sends the password to the service (`chains:C-45`).
     CredSsp,
 }
 
 impl Authentication {
-    /// The words of an estate, in the order of the variants.
+    /// Every authentication protocol with its keyword in estate files, in variant order.
     pub const NAMED: [(&'static str, Authentication); 4] = [
         ("negotiate", Authentication::Negotiate),
         ("kerberos", Authentication::Kerberos),
@@ -192,34 +197,35 @@ impl Authentication {
         ("credssp", Authentication::CredSsp),
     ];
 
-    /// Its word in an estate.
+    /// Returns the protocol's keyword in estate files.
     pub fn name(self) -> &'static str {
         Self::NAMED[self as usize].0
     }
 }
 
 impl CallGraph {
-    /// The calls that a client or service makes.
-    pub fn calls_from(&self, origin: Origin) -> &[Call] {
+    /// Returns the calls that a client or service makes.
+    pub fn calls_from(&self, origin: CallOrigin) -> &[Call] {
         let start = self.calls.partition_point(|call| call.from < origin);
         &self.calls[start..self.calls.partition_point(|call| call.from <= origin)]
     }
 
-    /// For each clustered service, its role and those of all services that it calls, directly or not.
-    pub fn roles_on_one_chain(&self) -> impl Iterator<Item = Vec<GroupId>> {
+    /// Returns one list for each clustered service: its own role, and the roles of all services that it calls
+    /// directly or indirectly.
+    pub(crate) fn roles_per_call_chain(&self) -> impl Iterator<Item = Vec<GroupId>> {
         let downstream = |start: usize| {
-            let (mut reached, mut open) = (BTreeSet::from([start]), vec![start]);
-            while let Some(service) = open.pop() {
-                let targets = self.calls_from(Origin::Service(service)).iter().map(|call| call.to);
-                open.extend(targets.filter(|target| reached.insert(*target)));
+            let (mut reached, mut to_visit) = (BTreeSet::from([start]), vec![start]);
+            while let Some(service) = to_visit.pop() {
+                let targets = self.calls_from(CallOrigin::Service(service)).iter().map(|call| call.to);
+                to_visit.extend(targets.filter(|target| reached.insert(*target)));
             }
             reached.into_iter().filter_map(|service| self.services[service].role).collect()
         };
         (0..self.services.len()).filter(|service| self.services[*service].role.is_some()).map(downstream)
     }
 
-    /// The roles that run a service, possibly repeated.
-    pub fn roles(&self) -> impl Iterator<Item = GroupId> {
+    /// Returns the role of each clustered service. A role can occur more than once.
+    pub fn service_roles(&self) -> impl Iterator<Item = GroupId> {
         self.services.iter().filter_map(|service| service.role)
     }
 }

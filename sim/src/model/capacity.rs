@@ -3,17 +3,17 @@
 /// Amounts of CPU and memory; `None` where the estate gives none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Units {
-    /// Processing power.
+    /// The amount of processing power, in a unit of the user's choice.
     pub cpu: Option<u32>,
-    /// Memory.
+    /// The amount of memory, in a unit of the user's choice.
     pub memory: Option<u32>,
 }
 
-/// An accessor for one field of [`Units`].
+/// A function that reads the CPU or the memory amount from [`Units`].
 pub type UnitOf = fn(&Units) -> Option<u32>;
 
 impl Units {
-    /// The estate file key and the accessor of each field.
+    /// The estate file keys `cpu` and `memory`, each with the function that reads its amount.
     pub const NAMED: [(&'static str, UnitOf); 2] =
         [("cpu", |units| units.cpu), ("memory", |units| units.memory)];
 }

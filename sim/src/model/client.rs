@@ -6,11 +6,11 @@ use crate::delegation::hop;
 /// Whether a client has a permission, according to the estate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Access {
-    /// The estate grants it to this client.
+    /// The estate grants the permission to this client.
     Granted,
-    /// The estate grants it only to other clients.
+    /// The estate grants the permission only to other clients.
     Denied,
-    /// The estate does not say who has it.
+    /// The estate does not say who has the permission.
     NotStated,
 }
 
@@ -28,36 +28,37 @@ pub struct Rights {
 /// A user who runs Management Studio on a client computer.
 #[derive(Debug, Clone)]
 pub struct Client {
-    /// Its name in the estate.
+    /// The name of the client in the estate.
     pub name: String,
-    /// The client computer.
+    /// The name of the client computer.
     pub computer: String,
-    /// The cluster node, if the client computer is one.
+    /// The cluster node that is also the client computer, if any.
     pub node: Option<NodeId>,
-    /// The user's account name.
+    /// The Windows account name of the client's user.
     pub user: String,
-    /// The server name typed in Management Studio, and what it resolves to.
+    /// The server name typed in Management Studio, and the computer that it resolves to.
     pub connects_to: Option<ConnectName>,
     /// The user's account and authentication settings.
-    pub credentials: hop::Client,
+    pub credentials: hop::ClientSettings,
 }
 
 /// A server name typed in Management Studio, with what it resolves to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConnectName {
-    /// The name as written in the estate.
+    /// The server name as written in the estate.
     pub name: String,
-    /// The computer that the name resolves to.
+    /// The computer that the server name resolves to.
     pub target: NameTarget,
 }
 
 /// The computer that a server name resolves to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NameTarget {
-    /// A node.
+    /// The server name resolves to this cluster node.
     Node(NodeId),
-    /// A `Network Name` resource.
+    /// The server name resolves to this `Network Name` resource.
     NetworkName(ResourceId),
-    /// The client's own computer, outside the cluster. Its local SSIS service is not part of the estate.
+    /// The server name resolves to the client's own computer, outside the cluster. Its local SSIS service is
+    /// not part of the estate.
     Nothing,
 }

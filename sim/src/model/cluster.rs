@@ -8,20 +8,21 @@ use super::registry::Values;
 use super::time::{Millis, Timing};
 use super::version::WindowsVersion;
 
-/// Cluster-wide settings.
+/// A Windows failover cluster: its nodes, networks, quorum and cluster-wide settings.
 #[derive(Debug, Clone)]
 pub struct Cluster {
-    /// The cluster's name; the name of its `Cluster Group` network name.
+    /// The name of the cluster, which is also the network name in `Cluster Group`.
     pub name: String,
     /// The Windows Server release, which is the same on all nodes.
     pub windows: WindowsVersion,
-    /// The nodes, ascending by NodeID.
+    /// The nodes of the cluster, in ascending NodeID order.
     pub nodes: IdVec<NodeId, Node>,
-    /// Heartbeats between nodes of one subnet.
+    /// The heartbeat settings between nodes in the same subnet.
     pub same_subnet: Heartbeat,
-    /// Heartbeats between nodes of different subnets.
+    /// The heartbeat settings between nodes in different subnets.
     pub cross_subnet: Heartbeat,
-    /// Heartbeats between nodes of different sites, 2016 and later (`wsfc:W-HB-03`).
+    /// The heartbeat settings between nodes in different sites, on Windows Server 2016 and later
+    /// (`wsfc:W-HB-03`).
     pub cross_site: Heartbeat,
     /// The cluster networks, sorted by name. An estate that lists none gets one that connects all nodes.
     pub networks: IdVec<NetworkId, Network>,
@@ -31,10 +32,11 @@ pub struct Cluster {
     /// `ClusSvcRegroupOpeningTimeout` + `ClusSvcRegroupStageTimeout`: the delay that an unresponsive member
     /// adds to a membership change (`wsfc:W-RG-03`).
     pub regroup_stage_limits: Millis,
-    /// `ClusSvcRegroupPruningTimeout`: the further delay when only some members can reach each other
-    /// (`wsfc:W-RG-03`, `W-RG-04`).
+    /// `ClusSvcRegroupPruningTimeout`: the further delay of a membership change when only some members can
+    /// reach each other (`wsfc:W-RG-03`, `W-RG-04`).
     pub regroup_pruning_timeout: Millis,
-    /// `QuorumArbitrationTimeMax`: the time limit for winning the witness (`wsfc:W-RG-07`).
+    /// `QuorumArbitrationTimeMax`: the time limit for winning arbitration for the quorum witness
+    /// (`wsfc:W-RG-07`).
     pub quorum_arbitration_time_max: Millis,
     /// `WitnessRestartInterval`: the time between retries of a failed witness, 5 to 1440 min (`wsfc:W-Q-20`).
     pub witness_restart_interval: Millis,
@@ -46,46 +48,47 @@ pub struct Cluster {
     /// `RequestReplyTimeout`: how long a member may ignore cluster database updates before it is removed, 5
     /// to 1440 min (`wsfc:W-NODE-13`).
     pub request_reply_timeout: Millis,
-    /// `ResiliencyLevel`: when an unreachable node keeps its virtual machines; `None` below 2016
-    /// (`wsfc:W-NODE-09`).
+    /// `ResiliencyLevel`: when an unreachable node keeps its virtual machines; `None` before Windows Server
+    /// 2016 (`wsfc:W-NODE-09`).
     pub resiliency_level: Option<ResiliencyLevel>,
     /// `ResiliencyDefaultPeriod`: how long virtual machines stay on an isolated node by default
     /// (`wsfc:W-NODE-09`).
     pub resiliency_default_period: Millis,
-    /// `QuarantineThreshold`: how often a node must drop out within an hour to be quarantined; `None` below
-    /// 2016 (`wsfc:W-NODE-10`).
+    /// `QuarantineThreshold`: how often a node must lose cluster membership within an hour to be quarantined;
+    /// `None` before Windows Server 2016 (`wsfc:W-NODE-10`).
     pub quarantine_threshold: Option<u32>,
     /// `QuarantineDuration`: how long a quarantined node may not join (`wsfc:W-NODE-10`).
     pub quarantine_duration: Millis,
     /// `DiskArbInterval`: the time between renewals of a disk reservation (`wsfc:W-DISK-02`).
     pub disk_arb_interval: Millis,
-    /// `DynamicQuorum`: whether votes are reassigned as nodes leave and join; false below 2012
-    /// (`wsfc:W-Q-04`, `W-Q-05`).
+    /// `DynamicQuorum`: whether votes are reassigned as nodes leave and join; false before Windows Server
+    /// 2012 (`wsfc:W-Q-04`, `W-Q-05`).
     pub dynamic_quorum: bool,
-    /// `DrainOnShutdown`: whether a stopping node moves its groups away first; false below 2012 R2
-    /// (`wsfc:W-NODE-07`).
+    /// `DrainOnShutdown`: whether a stopping node moves its groups away first; false before Windows Server
+    /// 2012 R2 (`wsfc:W-NODE-07`).
     pub drain_on_shutdown: bool,
     /// `ShutdownTimeoutInMinutes`: how long a stopping node waits for its resources (`wsfc:W-NODE-07`).
     pub shutdown_timeout: Millis,
     /// `DisableGroupPreferredOwnerRandomization`: whether a group without preferred owners fails over in node
-    /// order, not at random; 2008 and 2008 R2 only (`wsfc:W-PLC-06`).
+    /// order, not at random; Windows Server 2008 and 2008 R2 only (`wsfc:W-PLC-06`).
     pub disable_preferred_owner_randomization: bool,
     /// `LowerQuorumPriorityNodeID`: the node that loses its vote in a tie break (`wsfc:W-Q-10`).
     pub lower_quorum_priority_node: Option<NodeId>,
-    /// The witness, if one is configured.
+    /// The quorum witness, if one is configured.
     pub witness: Option<Witness>,
-    /// The share of a file share witness, if its path is stated.
+    /// The file share that serves as the quorum witness, if the estate gives its path.
     pub witness_share: Option<WitnessShare>,
     /// The sites that have nodes, sorted by name.
     pub sites: IdVec<SiteId, FaultDomain>,
     /// Whether the quorum type is "disk only", in which nodes have no votes (`wsfc:W-Q-02`).
     pub disk_only: bool,
-    /// The time from power-on until the Cluster service runs.
+    /// The time from a node's power-on until its Cluster service runs.
     pub node_boot: Timing,
     /// `ClusterEnforcedAntiAffinity`: whether a group stays offline rather than share a node with a
     /// conflicting one (`wsfc:W-PLC-10`).
     pub enforced_anti_affinity: bool,
-    /// `PreferredSite`, in lower case; always `None` below 2016 (`wsfc:W-PLC-12`).
+    /// `PreferredSite`: the site in which groups start by preference, in lower case; always `None` before
+    /// Windows Server 2016 (`wsfc:W-PLC-12`).
     pub preferred_site: Option<String>,
     /// `IgnorePersistentStateOnStartup`: whether all groups stay offline when the cluster starts
     /// (`wsfc:W-START-06`).
@@ -96,7 +99,8 @@ pub struct Cluster {
     /// `GroupDependencyTimeout`: how long a group waits for the group sets that it depends on
     /// (`wsfc:W-START-10`).
     pub group_dependency_timeout: Millis,
-    /// Whether a heartbeat threshold depends on the assumption `kb3153887`.
+    /// Whether a heartbeat threshold is a default that depends on the assumption `kb3153887`, a Windows
+    /// update that raises it.
     pub thresholds_are_assumed: bool,
 }
 
@@ -110,13 +114,13 @@ pub struct Heartbeat {
 }
 
 impl Heartbeat {
-    /// The number of consecutive missed heartbeats that logs a warning: 40 % of the threshold
+    /// Returns the number of consecutive missed heartbeats that logs a warning: 40 % of the threshold
     /// (`wsfc:W-HB-04`, `observed:O-011`).
     pub fn warning(self) -> u64 {
         (self.threshold * 2).div_ceil(5)
     }
 
-    /// The longest time until a crashed node is detected (`wsfc:W-HB-02`).
+    /// Returns the longest time until a crashed node is detected (`wsfc:W-HB-02`).
     pub fn detection(self) -> Millis {
         self.delay.times(self.threshold)
     }
@@ -126,27 +130,27 @@ impl Heartbeat {
 /// (`wsfc:W-NODE-09`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ResiliencyLevel {
-    /// 1: isolate a node only if it announced that it is disconnected.
+    /// Resiliency level 1: isolate a node only if it announced that it is disconnected.
     IsolateOnSpecialHeartbeat,
-    /// 2: always isolate the node.
+    /// Resiliency level 2: always isolate an unreachable node.
     AlwaysIsolate,
 }
 
 /// `HangRecoveryAction`: what the kernel does when the Cluster service hangs (`wsfc:W-NODE-12`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HangRecoveryAction {
-    /// 0: do nothing.
+    /// Action 0: do nothing about a hung Cluster service.
     Nothing,
-    /// 1: log an event.
+    /// Action 1: log an event about a hung Cluster service.
     Log,
-    /// 2, 4, 5, 6: terminate the process, with or without a dump.
+    /// Actions 2, 4, 5 and 6: terminate the hung Cluster service, with or without a dump.
     EndProcess,
-    /// 3: stop the machine with bugcheck 0x9E and reboot.
+    /// Action 3: stop the machine of a hung Cluster service with bugcheck 0x9E, and reboot it.
     Bugcheck,
 }
 
 impl HangRecoveryAction {
-    /// Describes the action for users.
+    /// Describes the response to a hung Cluster service for users.
     pub fn text(self) -> &'static str {
         match self {
             HangRecoveryAction::Nothing => "nothing is done",
@@ -157,51 +161,53 @@ impl HangRecoveryAction {
     }
 }
 
-/// The quorum witness.
+/// The quorum witness: a disk, file share or cloud resource that has a vote.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Witness {
-    /// The quorum resource, which is in the core group.
+    /// The cluster resource of the witness, which is in `Cluster Group`.
     pub resource: ResourceId,
-    /// Disk, file share or cloud.
+    /// The kind of witness: disk, file share or cloud.
     pub kind: WitnessKind,
-    /// How long arbitration for the witness takes.
+    /// The duration of arbitration for the witness.
     pub challenge: Millis,
 }
 
-/// The share of a file share witness.
+/// The network share that a file share witness uses.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WitnessShare {
-    /// `SharePath`, normalized for comparison.
+    /// `SharePath`: the path of the witness share, normalized for comparison.
     pub path: String,
-    /// The part of this cluster that serves it; `None` for a server outside the cluster.
-    pub host: Option<ShareHost>,
+    /// The node or role of this cluster that serves the witness share; `None` for a server outside the
+    /// cluster.
+    pub host: Option<WitnessShareHost>,
 }
 
-/// A part of the cluster that serves the witness share, which is lost whenever that part is down (`wsfc:W-Q-26`).
+/// The node or role of the cluster that serves the witness share. The witness is lost whenever that host is
+/// down (`wsfc:W-Q-26`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ShareHost {
-    /// The machine of a node, whether its Cluster service runs or not.
+pub enum WitnessShareHost {
+    /// The witness share is on this node's machine, whether or not its Cluster service runs.
     Node(NodeId),
-    /// The file server, network name or address of a role.
+    /// The witness share is served through this file server, network name or IP address resource.
     Resource(ResourceId),
-    /// The node that currently owns the witness. The path names `localhost`, or a cluster name that has no
-    /// resource in the estate.
+    /// The witness share is on the node that currently owns the witness. The path names `localhost`, or a
+    /// cluster name that has no resource in the estate.
     WitnessOwner,
 }
 
 /// A site: a set of nodes that can lose power together.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FaultDomain {
-    /// The site name.
+    /// The name of the site.
     pub name: String,
     /// The nodes in the site.
     pub nodes: NodeSet,
     /// Whether the file server with the witness share is in this site; `None` if the estate doesn't say where
     /// it is.
-    pub has_witness: Option<bool>,
+    pub hosts_witness_share: Option<bool>,
 }
 
-/// Kinds of witness (`wsfc:W-Q-02`).
+/// The kind of a quorum witness (`wsfc:W-Q-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are Microsoft's words")]
 pub enum WitnessKind {
@@ -213,7 +219,7 @@ pub enum WitnessKind {
 /// A server in the cluster.
 #[derive(Debug, Clone)]
 pub struct Node {
-    /// Computer name.
+    /// The computer name of the node.
     pub name: String,
     /// `NodeID`: the node's number, assigned in join order (`wsfc:W-NODE-16`).
     pub number: u16,
@@ -221,9 +227,10 @@ pub struct Node {
     pub node_weight: bool,
     /// An index for the subnet of the node's cluster address. Nodes with the same index share a subnet.
     pub subnet: u16,
-    /// Its site, in lower case; always `None` below 2016 (`wsfc:W-HB-03`, `W-PLC-12`).
+    /// The name of the node's site, in lower case; always `None` before Windows Server 2016 (`wsfc:W-HB-03`,
+    /// `W-PLC-12`).
     pub site: Option<String>,
-    /// The node's capacity, or the default for all nodes if it has none.
+    /// The node's CPU and memory capacity, or the default for all nodes if it has none of its own.
     pub capacity: Units,
     /// Whether the node is part of the cluster when the scenario starts.
     pub starts_up: bool,
@@ -232,7 +239,7 @@ pub struct Node {
     /// Whether the estate has an export of the node's registry. Without one, the values that a service reads
     /// there are unknown.
     pub registry_known: bool,
-    /// The registry values in the node's export.
+    /// The values in the node's registry export.
     pub registry: Values,
     /// Registry keys, relative to HKLM, that a process of the node keeps open (`wsfc:W-CHK-07`).
     pub open_keys: Vec<String>,
@@ -241,22 +248,22 @@ pub struct Node {
 }
 
 impl Cluster {
-    /// The set of all nodes.
+    /// Returns the set of all nodes.
     pub fn all_nodes(&self) -> NodeSet {
         self.nodes.ids().collect()
     }
 
-    /// The part of this cluster that serves the witness share, if any.
-    pub fn share_host(&self) -> Option<ShareHost> {
+    /// Returns the node or role of this cluster that serves the witness share, if any.
+    pub(crate) fn witness_share_host(&self) -> Option<WitnessShareHost> {
         self.witness_share.as_ref()?.host
     }
 
-    /// The nodes whose `NodeWeight` is 1.
+    /// Returns the nodes that are configured to have a quorum vote (`NodeWeight` 1).
     pub fn weighted_nodes(&self) -> NodeSet {
         self.nodes.ids().filter(|node| self.nodes[*node].node_weight).collect()
     }
 
-    /// The heartbeat settings that apply between two nodes (`wsfc:W-HB-03`).
+    /// Returns the heartbeat settings that apply between two nodes (`wsfc:W-HB-03`).
     pub fn heartbeat_between(&self, a: NodeId, b: NodeId) -> Heartbeat {
         let sites = (&self.nodes[a].site, &self.nodes[b].site);
         match sites {
@@ -272,22 +279,22 @@ impl Cluster {
         self.networks.iter().any(|network| network.nodes.contains(a) && network.nodes.contains(b))
     }
 
-    /// The routes between two nodes (`wsfc:W-HB-01`).
+    /// Returns the heartbeat routes between two nodes (`wsfc:W-HB-01`).
     pub fn routes(&self, one: NodeId, other: NodeId) -> Vec<Route> {
         let (a, b) = (one.min(other), one.max(other));
-        let shared = |(_, network): &(NetworkId, &Network)| {
+        let is_shared = |(_, network): &(NetworkId, &Network)| {
             network.role != NetworkRole::None && network.nodes.contains(a) && network.nodes.contains(b)
         };
         let direct: Vec<Route> =
-            self.networks.pairs().filter(shared).map(|(via, _)| Route { via: Some(via), a, b }).collect();
+            self.networks.pairs().filter(is_shared).map(|(via, _)| Route { via: Some(via), a, b }).collect();
         if direct.is_empty() { vec![Route { via: None, a, b }] } else { direct }
     }
 
-    /// The networks that a node has an adapter in and that carry heartbeats.
+    /// Returns the networks that a node has an adapter in and that carry heartbeats.
     pub fn networks_of(&self, node: NodeId) -> impl Iterator<Item = NetworkId> {
-        let of_node = move |(_, network): &(NetworkId, &Network)| {
+        let carries_heartbeats = move |(_, network): &(NetworkId, &Network)| {
             network.role != NetworkRole::None && network.nodes.contains(node)
         };
-        self.networks.pairs().filter(of_node).map(|(id, _)| id)
+        self.networks.pairs().filter(carries_heartbeats).map(|(id, _)| id)
     }
 }

@@ -5,28 +5,28 @@ use super::time::Millis;
 /// A place in the simulation where a random choice is made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ChoicePoint {
-    /// When, within its heartbeat interval, a node crashed (`wsfc:W-HB-02`).
+    /// The random moment within its heartbeat interval at which a node crashed (`wsfc:W-HB-02`).
     HeartbeatPhase,
-    /// Which node loses its vote to make the total odd (`wsfc:W-Q-10`).
+    /// The random choice of which node loses its vote to make the total odd (`wsfc:W-Q-10`).
     TieBreakerVote,
-    /// Which eligible node takes a group (`wsfc:W-PLC-05`, `W-PLC-08`).
+    /// The random choice of which eligible node takes a group (`wsfc:W-PLC-05`, `W-PLC-08`).
     Placement,
-    /// How long a resource takes to come online.
+    /// The random time that a resource takes to come online.
     OnlineTime,
-    /// How long a resource takes to go offline.
+    /// The random time that a resource takes to go offline.
     OfflineTime,
-    /// How long a node takes to boot.
+    /// The random time that a node takes to boot.
     NodeBoot,
-    /// Whether a group whose owner is lost fails over without an administrator.
+    /// The random choice of whether a group whose owner node is lost fails over without an administrator.
     Failover,
-    /// How long an administrator takes to bring a group online.
+    /// The random time that an administrator takes to bring a group online.
     ManualRestart,
-    /// Whether a restart on the same node succeeds.
+    /// The random choice of whether a failed resource restarts successfully on the same node.
     Restart,
 }
 
 impl ChoicePoint {
-    /// Every choice point, with its name in files.
+    /// Every kind of random choice, with its name in scenario files.
     pub const NAMED: [(&'static str, ChoicePoint); 9] = [
         ("heartbeat-phase", ChoicePoint::HeartbeatPhase),
         ("tie-breaker-vote", ChoicePoint::TieBreakerVote),
@@ -39,9 +39,9 @@ impl ChoicePoint {
         ("restart", ChoicePoint::Restart),
     ];
 
-    /// The name used in scenario files.
+    /// Returns the name of this kind of random choice in scenario files.
     pub fn name(self) -> &'static str {
-        let named = Self::NAMED.iter().find(|(_, site)| *site == self);
+        let named = Self::NAMED.iter().find(|(_, point)| *point == self);
         named.expect("every site has a name").0
     }
 }
@@ -49,18 +49,18 @@ impl ChoicePoint {
 /// The outcome of one random choice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Decision {
-    /// The option with this index was picked.
+    /// A random choice among options, with the index of the option that was picked.
     Picked(ChoicePoint, usize),
-    /// This duration was drawn.
+    /// A random duration, with the value that was drawn.
     Lasted(ChoicePoint, Millis),
 }
 
-/// An outcome that a scenario fixes with `[[choice]]`, instead of the typical one.
+/// The outcome of a random choice that a scenario fixes with `[[choice]]`, instead of the typical one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Chosen {
-    /// The zero-based position among all random choices of the run.
+    /// The zero-based position of the choice among all random choices of the run.
     pub number: usize,
-    /// The outcome to use.
+    /// The outcome that the random choice is forced to have.
     pub decision: Decision,
 }
 

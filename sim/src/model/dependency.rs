@@ -5,29 +5,29 @@ use super::ids::ResourceId;
 /// The resources that must be online before a resource can start. An empty expression is always true.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct DependencyExpression {
-    /// The AND terms.
+    /// The terms of the dependency expression, all of which must be satisfied.
     pub parts: Vec<DependencyPart>,
 }
 
-/// One AND term: at least one of its resources must be online.
+/// One AND term of a dependency expression: at least one of its resources must be online.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DependencyPart {
-    /// The alternatives. Never empty; a single one is a plain dependency.
+    /// The resources of which at least one must be online. Never empty; a single one is a plain dependency.
     pub any_of: Vec<ResourceId>,
 }
 
 impl DependencyExpression {
-    /// Evaluates the expression, given which resources are online (`wsfc:W-DEP-03`).
+    /// Evaluates the dependency expression, given which resources are online (`wsfc:W-DEP-03`).
     pub fn satisfied(&self, online: impl Fn(ResourceId) -> bool) -> bool {
         self.parts.iter().all(|part| part.any_of.iter().any(|provider| online(*provider)))
     }
 
-    /// Every resource that the expression names, in order.
+    /// Returns every resource that the dependency expression names, in order.
     pub fn providers(&self) -> impl Iterator<Item = ResourceId> {
         self.parts.iter().flat_map(|part| part.any_of.iter().copied())
     }
 
-    /// The terms with more than one alternative.
+    /// Returns the OR terms of the dependency expression: those with more than one resource.
     pub fn alternatives(&self) -> impl Iterator<Item = &DependencyPart> {
         self.parts.iter().filter(|part| part.any_of.len() > 1)
     }

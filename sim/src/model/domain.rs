@@ -11,13 +11,13 @@ use crate::delegation::policy::DomainPolicy;
 /// The Active Directory domain of the estate.
 #[derive(Debug, Clone, Default)]
 pub struct Domain {
-    /// Its DNS name; without one, hosts have short names only.
+    /// The DNS name of the domain. Without one, hosts have short names only.
     pub dns_name: Option<String>,
-    /// The accounts that the estate states.
+    /// The domain accounts that the estate file lists.
     pub stated: Vec<StatedAccount>,
-    /// The settings of its domain controllers.
+    /// The settings of the domain controllers.
     pub policy: DomainPolicy,
-    known: OnceLock<Known>,
+    directory_cache: OnceLock<FullDirectory>,
 }
 
 /// The Active Directory attributes that the estate gives for an account.
@@ -25,7 +25,7 @@ pub struct Domain {
 pub struct StatedAccount {
     /// `sAMAccountName`: the logon name of the account.
     pub name: String,
-    /// The account type, if stated.
+    /// The type of the account, if the estate gives it.
     pub kind: Option<AccountKind>,
     /// The `userAccountControl` flags, other than those for the account type.
     pub flags: UserAccountControl,
@@ -35,40 +35,60 @@ pub struct StatedAccount {
     pub allowed_to_delegate_to: Vec<String>,
     /// `msDS-AllowedToActOnBehalfOfOtherIdentity`: the accounts that may call this one in a user's name.
     pub allowed_to_act: Vec<String>,
-    /// Member of Protected Users.
+    /// Whether the account is a member of the group Protected Users.
     pub protected: bool,
-    /// The other groups that the account is a member of.
+    /// The Active Directory groups of the account, other than Protected Users.
     pub groups: Vec<String>,
-    /// `msDS-SupportedEncryptionTypes`, when stated; 0 means that it is not set.
-    pub enc_types: Option<EncTypes>,
-    /// Whether it has AES keys, when stated.
+    /// `msDS-SupportedEncryptionTypes`: the account's Kerberos encryption types, if the estate gives them; 0
+    /// means that the attribute is not set.
+    pub encryption_types: Option<EncTypes>,
+    /// Whether the account has AES keys, if the estate says so.
     pub has_aes_keys: Option<bool>,
-    /// Whether any service may read its group list, when stated.
+    /// Whether any service may read the account's group memberships, if the estate says so.
     pub token_groups_readable: Option<bool>,
 }
 
-/// The stated and the implied accounts of a domain.
+/// All accounts of a domain: those that the estate lists, and those that it implies.
 #[derive(Debug, Clone, Default)]
-pub struct Known {
-    /// The stated accounts, plus the default ones for nodes, network names and users.
+pub struct FullDirectory {
+    /// The accounts that the estate lists, plus default ones for nodes, network names and users.
     pub directory: Directory,
-    /// Sentences that describe what was assumed where the estate is silent.
+    /// Sentences that describe what was assumed about accounts where the estate is silent.
     pub assumed: Vec<String>,
 }
 
 impl Domain {
     /// Creates a domain with the given accounts.
     pub fn new(dns_name: Option<String>, stated: Vec<StatedAccount>) -> Self {
-        Domain { dns_name, stated, policy: DomainPolicy::default(), known: OnceLock::new() }
+        Domain { dns_name, stated, policy: DomainPolicy::default(), directory_cache: OnceLock::new() }
     }
 
-    /// Returns the full directory, calling `make` to build it on first use.
-    pub fn known(&self, make: impl FnOnce() -> Known) -> &Known {
-        self.known.get_or_init(make)
+    /// Returns all listed and implied accounts of the domain, calling `make` to build them on first use.
+    pub fn full_directory(&self, make: impl FnOnce() -> FullDirectory) -> &FullDirectory {
+        self.directory_cache.get_or_init(make)
     }
 
-    /// Discards the cached directory. Call it after the estate has changed.
+    /// Former name of [`Self::full_directory`].
+    #[deprecated(note = "renamed: `full_directory`")]
+    #[doc(hidden)]
+    pub fn known(&self, make: impl FnOnce() -> FullDirectory) -> &FullDirectory {
+        self.full_directory(make)
+    }
+
+    /// Discards the cached directory of accounts. Call it after the estate has changed.
+    pub fn clear_directory_cache(&mut self) {
+        self.directory_cache = OnceLock::new();
+    }
+
+    /// Former name of [`Self::clear_directory_cache`].
+    #[deprecated(note = "renamed: `clear_directory_cache`")]
+    #[doc(hidden)]
     pub fn forget(&mut self) {
-        self.known = OnceLock::new();
+        self.clear_directory_cache();
     }
 }
+
+/// Former name of [`FullDirectory`].
+#[deprecated(note = "renamed: `FullDirectory`")]
+#[doc(hidden)]
+pub use self::FullDirectory as Known;

@@ -1,13 +1,13 @@
 //! The effect of a changed setting on a running cluster.
 
-/// When a new value of a setting takes effect.
+/// The moment at which the new value of a cluster setting takes effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
-pub enum Effect {
-    /// The value applies immediately, and nothing has to restart.
+pub enum SettingEffect {
+    /// The new value of the setting applies immediately, and nothing has to restart.
     AtOnce,
-    /// Windows stores it (code 5024), and the resource reads it when it next comes online.
+    /// Windows stores the new value (code 5024), and the resource reads it when it next comes online.
     NextStart,
-    /// The change takes the resource offline, and nothing starts it again.
+    /// Changing the setting takes the resource offline, and nothing starts it again.
     StopsResource,
     /// The simulation continues with the new value, but does not model any interruption that the change
     /// causes.
@@ -15,17 +15,17 @@ pub enum Effect {
     NotSimulated,
 }
 
-impl Effect {
-    /// Whether the resource must go offline once before the new value applies.
+impl SettingEffect {
+    /// Returns whether the resource must go offline once before the new value applies.
     pub fn needs_restart(self) -> bool {
-        matches!(self, Effect::NextStart | Effect::StopsResource)
+        matches!(self, SettingEffect::NextStart | SettingEffect::StopsResource)
     }
 }
 
-/// A property that the cluster or SQL Server also writes while it runs.
+/// A cluster property that the cluster or SQL Server also overwrites at runtime.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are the names of properties")]
-pub enum Maintained {
+pub enum RuntimeProperty {
     PersistentState,
     DefaultOwner,
     PreferredOwners,
@@ -34,9 +34,9 @@ pub enum Maintained {
 
 /// The side effects of changing a setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Consequence {
-    /// When the value takes effect.
-    pub effect: Effect,
+pub struct SettingSideEffects {
+    /// The moment at which the new value of the setting takes effect.
+    pub effect: SettingEffect,
     /// The property whose runtime value is overwritten, even if the estate already had the new value.
-    pub replaces: Option<Maintained>,
+    pub overwritten_property: Option<RuntimeProperty>,
 }

@@ -16,7 +16,7 @@ use super::rates::Rates;
 use super::registry::{Checkpoint, Entry};
 use super::resource::{Resource, ResourceKind};
 use super::service::{Service, ServiceKind};
-use super::ssis::{Configuration, Intended, ServiceConfig, SqlTarget};
+use super::ssis::{Configuration, IntendedConfig, ServiceConfig, SqlTarget};
 use super::storage::{File, FilePath, Store};
 use super::transfer::Transfer;
 use super::unknown::UnknownFact;
@@ -25,7 +25,7 @@ use super::version::SqlVersion;
 /// A cluster with its roles, services, files and clients. A run reads it and never changes it.
 #[derive(Debug, Clone)]
 pub struct Estate {
-    /// The name of the estate.
+    /// The name of the estate, which describes one cluster.
     pub name: String,
     /// The SQL Server release of the SSIS service.
     pub sql_server: Option<SqlVersion>,
@@ -33,13 +33,13 @@ pub struct Estate {
     pub cluster: Cluster,
     /// The groups (clustered roles), sorted by name.
     pub groups: IdVec<GroupId, Group>,
-    /// Every group but the core group, highest priority first.
+    /// Every group except the core group `Cluster Group`, highest priority first.
     pub by_priority: Vec<GroupId>,
-    /// Groups that are virtual machines.
+    /// The groups that contain a virtual machine.
     pub virtual_machines: Vec<GroupId>,
-    /// The group sets, sorted by name; empty below 2016.
+    /// The group sets, which order the start of groups, sorted by name; empty before Windows Server 2016.
     pub group_sets: IdVec<GroupSetId, GroupSet>,
-    /// Enabled affinity rules; none below 2022.
+    /// The enabled affinity rules; empty before Windows Server 2022.
     pub affinity_rules: Vec<AffinityRule>,
     /// The cluster resources, sorted by name.
     pub resources: IdVec<ResourceId, Resource>,
@@ -49,15 +49,16 @@ pub struct Estate {
     pub clients: IdVec<ClientId, Client>,
     /// The names of the registry values that the simulation tracks.
     pub entries: IdVec<EntryId, Entry>,
-    /// The interned contents of all registry values.
+    /// The interned data strings of all registry values.
     pub data: IdVec<DataId, String>,
     /// Each registry string, resolved as the path of a configuration file; `None` for an empty string.
     pub configuration_paths: IdVec<DataId, Option<FilePath>>,
     /// The registry checkpoints that exist at the start, followed by those that the script adds.
     pub checkpoints: IdVec<CheckpointId, Checkpoint>,
-    /// The files that exist at the start or that the script creates.
+    /// The SSIS configuration files that exist at the start or that the script creates.
     pub files: IdVec<FileId, File>,
-    /// Each file's content when the scenario starts.
+    /// The content of each SSIS configuration file when the scenario starts; `None` if the file does not
+    /// exist.
     pub file_contents: IdVec<FileId, Option<ContentId>>,
     /// Every SSIS configuration that a file can hold. The first is the built-in default.
     pub contents: IdVec<ContentId, ServiceConfig>,
@@ -68,56 +69,57 @@ pub struct Estate {
     /// For each service, the registry values that can point to its configuration file. The first that exists
     /// is used.
     pub configuration_entries: IdVec<ServiceId, Vec<EntryId>>,
-    /// The file an SSIS service falls back to when the registry has no entry (event 274).
+    /// For each SSIS service, the configuration file that it falls back to when the registry names none
+    /// (event 274).
     pub default_files: IdVec<ServiceId, Option<FileId>>,
     /// The intended configuration of each clustered SSIS service.
-    pub intended: Vec<Intended>,
+    pub intended: Vec<IntendedConfig>,
     /// The cost of transferring a package between SSIS and msdb.
     pub transfer: Transfer,
     /// The availability guarantees that the estate claims.
     pub promises: Vec<Promise>,
-    /// The values used for undocumented behavior.
+    /// The values that are assumed for undocumented behavior of Windows and SQL Server.
     pub assumptions: Assumptions,
     /// The Active Directory domain and its relevant accounts.
     pub domain: Domain,
-    /// Failure rates and repair times, for sampling.
+    /// The failure rates and repair times from which downtime is estimated.
     pub rates: Rates,
     /// The SQL Server instance that non-clustered SSIS services should use, if the estate names one.
     pub stand_alone_sql: Option<SqlTarget>,
     /// The settings that could not be imported from the real cluster.
     pub unknown: Vec<UnknownFact>,
-    /// The availability groups whose replicas are stated, in the order of their resources.
+    /// The availability groups whose replicas the estate lists, in the order of their resource ids.
     pub availability_groups: Vec<AvailabilityGroup>,
     /// The replicas of all availability groups, sorted by group.
     pub replicas: IdVec<ReplicaId, Replica>,
-    /// The listeners of all availability groups, with or without replicas.
+    /// The listeners of all availability groups, whether or not the estate lists their replicas.
     pub listeners: Vec<Listener>,
-    /// The availability groups with neither replicas nor possible owners, whose failover targets are
-    /// therefore unknown.
+    /// The availability groups for which the estate lists neither replicas nor possible owners, whose
+    /// failover targets are therefore unknown.
     pub unplaced_availability_groups: Vec<ResourceId>,
-    /// The services that clients reach through chains of calls.
-    pub calls: CallGraph,
+    /// The clients and services that call each other, for checking credential delegation.
+    pub call_graph: CallGraph,
 }
 
-/// Every group but the core group, highest priority first (`wsfc:W-START-01`).
+/// Returns every group except the core group `Cluster Group`, highest priority first (`wsfc:W-START-01`).
 pub fn in_priority_order(groups: &IdVec<GroupId, Group>) -> Vec<GroupId> {
     let mut order: Vec<GroupId> = groups.ids().filter(|group| !groups[*group].core).collect();
     order.sort_by_key(|group| Reverse(groups[*group].priority));
     order
 }
 
-/// The groups that are virtual machines.
+/// Returns the groups that contain a virtual machine.
 pub fn virtual_machines(groups: &IdVec<GroupId, Group>) -> Vec<GroupId> {
     groups.ids().filter(|group| groups[*group].virtual_machine).collect()
 }
 
 impl Estate {
-    /// The core group, if the estate has one.
+    /// Returns the core group `Cluster Group`, if the estate has one.
     pub fn core_group(&self) -> Option<GroupId> {
         self.groups.find(|group| group.core)
     }
 
-    /// The `Network Name` resources of a group, by name.
+    /// Returns the `Network Name` resources of a group, sorted by name.
     pub fn network_names(&self, group: GroupId) -> impl Iterator<Item = ResourceId> {
         self.groups[group]
             .resources
@@ -126,22 +128,35 @@ impl Estate {
             .filter(|resource| matches!(self.resources[*resource].kind, ResourceKind::NetworkName { .. }))
     }
 
-    /// The intended configuration of a resource, if it is a clustered SSIS service.
-    pub fn intended(&self, resource: ResourceId) -> Option<&Intended> {
+    /// Returns the intended configuration of a resource, if it is a clustered SSIS service.
+    pub fn intended_config(&self, resource: ResourceId) -> Option<&IntendedConfig> {
         self.intended.iter().find(|intended| intended.resource == resource)
     }
 
-    /// Whether a resource is only ever one of several OR alternatives for its dependents (`wsfc:W-DEP-06`).
+    /// Former name of [`Self::intended_config`].
+    #[deprecated(note = "renamed: `intended_config`")]
+    #[doc(hidden)]
+    pub fn intended(&self, resource: ResourceId) -> Option<&IntendedConfig> {
+        self.intended_config(resource)
+    }
+
+    /// Returns whether a resource is only ever one of several OR alternatives for its dependents
+    /// (`wsfc:W-DEP-06`).
     pub fn is_alternative(&self, resource: ResourceId) -> bool {
-        let alone = |dependent: &ResourceId| {
+        let needs_it_alone = |dependent: &ResourceId| {
             self.resources[*dependent].depends_on.parts.iter().any(|part| part.any_of == [resource])
         };
         let dependents = &self.resources[resource].dependents;
-        if dependents.is_empty() { self.may_be_alternative(resource) } else { !dependents.iter().any(alone) }
+        if dependents.is_empty() {
+            self.is_assumed_alternative(resource)
+        } else {
+            !dependents.iter().any(needs_it_alone)
+        }
     }
 
-    /// Whether an IP address is the standby address of an online network name: it is in another subnet than
-    /// the role's owner node. Windows shows it as Offline, and starts it when the role moves to that subnet.
+    /// Returns whether an IP address is the standby address of an online network name: it is in another
+    /// subnet than the role's owner node. Windows shows it as Offline, and starts it when the role moves to
+    /// that subnet.
     pub fn is_standby_address(&self, resource: ResourceId) -> bool {
         let address = &self.resources[resource];
         let ResourceKind::IpAddress { network: Some(network) } = address.kind else { return false };
@@ -150,9 +165,9 @@ impl Estate {
             && address.dependents.iter().any(|name| self.resources[*name].starts_online)
     }
 
-    /// If a role's dependencies were not imported, its addresses in different networks are assumed to be
-    /// alternatives for one name.
-    fn may_be_alternative(&self, resource: ResourceId) -> bool {
+    /// Returns whether an IP address is assumed to be one of several alternatives for a network name, because
+    /// its role's dependencies were not imported and the role has addresses in different networks.
+    fn is_assumed_alternative(&self, resource: ResourceId) -> bool {
         let (kind, role) = (&self.resources[resource].kind, self.resources[resource].group);
         let is_address = |kind: &ResourceKind| matches!(kind, ResourceKind::IpAddress { .. });
         !self.unknown.is_empty()
@@ -165,48 +180,66 @@ impl Estate {
             && self.unknown.iter().any(|fact| fact.key == "depends-on" && fact.role(self) == Some(role))
     }
 
-    /// The resources that must work for clients to use a role. This excludes alternative addresses, and
-    /// helpers of a database (such as its agent) that the estate keeps offline.
-    pub fn needed_in(&self, role: GroupId) -> impl Iterator<Item = ResourceId> {
+    /// Returns the resources that must work for clients to use a role. This excludes alternative addresses,
+    /// and helpers of a database (such as its agent) that the estate keeps offline.
+    pub fn required_resources(&self, role: GroupId) -> impl Iterator<Item = ResourceId> {
         let members = &self.groups[role].resources;
-        let is_switched_off = |one: ResourceId| {
-            !self.resources[one].starts_online
-                && !self.resources[one].is_database()
-                && self.intended(one).is_none()
+        let is_switched_off = |resource: ResourceId| {
+            !self.resources[resource].starts_online
+                && !self.resources[resource].is_database()
+                && self.intended_config(resource).is_none()
                 && members.iter().any(|other| self.resources[*other].is_database())
         };
-        members.iter().copied().filter(move |one| !self.is_alternative(*one) && !is_switched_off(*one))
+        members
+            .iter()
+            .copied()
+            .filter(move |resource| !self.is_alternative(*resource) && !is_switched_off(*resource))
     }
 
-    /// The dependency path from `dependent` (exclusive) down to `provider`. It is empty if `dependent` can be
-    /// online without `provider`.
-    pub fn requirement(&self, dependent: ResourceId, provider: ResourceId) -> Vec<ResourceId> {
-        let mut by: IdVec<ResourceId, Option<ResourceId>> = self.resources.iter().map(|_| None).collect();
-        by[provider] = Some(provider);
-        let mut open = vec![provider];
-        while let Some(known) = open.pop() {
-            for above in &self.resources[known].dependents {
-                let mut parts = self.resources[*above].depends_on.parts.iter();
-                let needs = parts.any(|part| part.any_of.iter().all(|one| by[*one].is_some()));
-                if by[*above].is_none() && needs {
-                    by[*above] = Some(known);
-                    open.push(*above);
+    /// Former name of [`Self::required_resources`].
+    #[deprecated(note = "renamed: `required_resources`")]
+    #[doc(hidden)]
+    pub fn needed_in(&self, role: GroupId) -> impl Iterator<Item = ResourceId> {
+        self.required_resources(role)
+    }
+
+    /// Returns the dependency path from `dependent` (exclusive) down to `provider`. It is empty if
+    /// `dependent` can be online without `provider`.
+    pub fn dependency_path(&self, dependent: ResourceId, provider: ResourceId) -> Vec<ResourceId> {
+        let mut requires_via: IdVec<ResourceId, Option<ResourceId>> =
+            self.resources.iter().map(|_| None).collect();
+        requires_via[provider] = Some(provider);
+        let mut to_visit = vec![provider];
+        while let Some(current) = to_visit.pop() {
+            for candidate in &self.resources[current].dependents {
+                let mut parts = self.resources[*candidate].depends_on.parts.iter();
+                let needs = parts.any(|part| part.any_of.iter().all(|one| requires_via[*one].is_some()));
+                if requires_via[*candidate].is_none() && needs {
+                    requires_via[*candidate] = Some(current);
+                    to_visit.push(*candidate);
                 }
             }
         }
-        let next = |resource: &ResourceId| by[*resource].filter(|_| *resource != provider);
+        let next = |resource: &ResourceId| requires_via[*resource].filter(|_| *resource != provider);
         std::iter::successors(Some(dependent), next).skip(1).collect()
     }
 
-    /// The services of a node.
-    pub fn services_on(&self, node: NodeId) -> impl Iterator<Item = ServiceId> + use<> {
-        let position = |first: fn(NodeId, NodeId) -> bool| {
-            self.services.as_slice().partition_point(|service| first(service.node, node))
-        };
-        (position(|of, node| of < node)..position(|of, node| of <= node)).map(ServiceId::from_index)
+    /// Former name of [`Self::dependency_path`].
+    #[deprecated(note = "renamed: `dependency_path`")]
+    #[doc(hidden)]
+    pub fn requirement(&self, dependent: ResourceId, provider: ResourceId) -> Vec<ResourceId> {
+        self.dependency_path(dependent, provider)
     }
 
-    /// The service behind a generic service resource on a node.
+    /// Returns the Windows services that are installed on a node.
+    pub fn services_on(&self, node: NodeId) -> impl Iterator<Item = ServiceId> + use<> {
+        let position = |comes_before: fn(NodeId, NodeId) -> bool| {
+            self.services.as_slice().partition_point(|service| comes_before(service.node, node))
+        };
+        (position(|host, node| host < node)..position(|host, node| host <= node)).map(ServiceId::from_index)
+    }
+
+    /// Returns the Windows service that a Generic Service resource controls on a node.
     pub fn service_of(&self, resource: ResourceId, node: NodeId) -> Option<ServiceId> {
         match &self.resources[resource].kind {
             ResourceKind::GenericService { installed, .. } => installed[node],
@@ -214,13 +247,13 @@ impl Estate {
         }
     }
 
-    /// Whether a service is an SSIS service.
+    /// Returns whether a service is an SSIS service.
     pub fn is_ssis(&self, service: ServiceId) -> bool {
         matches!(self.services[service].kind, ServiceKind::Ssis(_))
     }
 
-    /// The effective configuration for a file content: the content itself if valid, no folders if unknown,
-    /// and the built-in defaults if invalid.
+    /// Returns the SSIS configuration that results from a file's content: the content itself if it is valid,
+    /// no folders if it is unknown, and the built-in defaults if it is invalid.
     pub fn configuration(&self, content: ContentId) -> &Configuration {
         static NO_FOLDERS: Configuration =
             Configuration { stop_executing_packages_on_shutdown: true, folders: Vec::new() };

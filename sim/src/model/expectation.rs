@@ -9,11 +9,11 @@ use super::time::{Millis, SimTime};
 /// An expectation that a node logs a Windows event.
 #[derive(Debug, Clone)]
 pub struct EventExpectation {
-    /// The event id.
+    /// The id of the expected Windows event.
     pub id: u16,
-    /// The node that must log it.
+    /// The node that must log the event.
     pub node: NodeId,
-    /// The period in which it must be logged.
+    /// The period in which the event must be logged.
     pub window: std::ops::RangeInclusive<SimTime>,
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
@@ -22,9 +22,9 @@ pub struct EventExpectation {
 /// An expectation about the quorum votes at the end of a run.
 #[derive(Debug, Clone)]
 pub struct VotesExpectation {
-    /// The nodes that have a vote.
+    /// The nodes that are expected to have a quorum vote.
     pub nodes: NodeSet,
-    /// Whether the witness has a vote.
+    /// Whether the witness is expected to have a quorum vote.
     pub witness: bool,
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
@@ -33,40 +33,40 @@ pub struct VotesExpectation {
 /// The `[expect]` table of a scenario file.
 #[derive(Debug, Clone, Default)]
 pub struct Expectations {
-    /// Expected validator findings. They are checked before the run, and count toward its verdict.
+    /// The expected validator findings. They are checked before the run, and count toward its verdict.
     pub findings: Vec<JudgedFinding>,
-    /// Expected states at the end of the run.
+    /// The states that nodes, groups and resources are expected to have at the end of the run.
     pub last: Vec<StateExpectation>,
-    /// Expected states at given times.
+    /// The states that nodes, groups and resources are expected to have at given times.
     pub by: Vec<TimedExpectation>,
-    /// States that must never occur.
+    /// The states that nodes, groups and resources must never have during the run.
     pub never: Vec<StateExpectation>,
-    /// Expected results of client requests.
+    /// The expected results of clients' requests to the SSIS service.
     pub clients: Vec<ClientExpectation>,
-    /// Expected outages.
+    /// The expected outages of resources.
     pub outages: Vec<OutageExpectation>,
     /// Whether the estate's promises are expected to be kept.
     pub promises: Option<PromisesExpectation>,
-    /// Expected Windows events.
+    /// The Windows events that nodes are expected to log.
     pub events: Vec<EventExpectation>,
-    /// Expected quorum votes at the end of the run.
+    /// The quorum votes that are expected at the end of the run.
     pub votes: Option<VotesExpectation>,
-    /// Expected states of replicas.
+    /// The expected states of availability group replicas.
     pub replicas: Vec<ReplicaExpectation>,
     /// The expected worst data loss of any failover.
     pub data_loss: Option<DataLossExpectation>,
 }
 
-/// An expectation about the state of a replica.
+/// An expectation about the state of an availability group replica.
 #[derive(Debug, Clone)]
 pub struct ReplicaExpectation {
-    /// The replica to check.
+    /// The replica whose state is checked.
     pub replica: ReplicaId,
-    /// The expected role, if any.
+    /// The role that the replica is expected to have, if it is checked.
     pub role: Option<ReplicaRole>,
-    /// The expected synchronization state, if any.
+    /// The synchronization state that the replica is expected to have, if it is checked.
     pub synchronization_state: Option<SynchronizationState>,
-    /// The time to check at; `None` is the end of the run.
+    /// The time at which the replica's state is checked; `None` is the end of the run.
     pub at: Option<SimTime>,
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
@@ -75,9 +75,10 @@ pub struct ReplicaExpectation {
 /// An expectation about the data that the failovers of a run can lose.
 #[derive(Debug, Clone)]
 pub struct DataLossExpectation {
-    /// The expected [`DataLoss::name`](super::availability_group::DataLoss::name).
-    pub loss: &'static str,
-    /// The expected estimate of the loss, if any.
+    /// The expected category of data loss, as returned by
+    /// [`DataLoss::name`](super::availability_group::DataLoss::name).
+    pub category: &'static str,
+    /// The expected estimate of the data loss, as a span of time, if it is checked.
     pub estimate: Option<Millis>,
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
@@ -88,23 +89,23 @@ pub struct DataLossExpectation {
 pub struct JudgedFinding {
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
-    /// Whether the expectation was met.
+    /// Whether the expectation about the validator finding was met.
     pub held: bool,
-    /// A description of the actual findings.
+    /// A description of the findings that the validator actually reported.
     pub detail: String,
 }
 
-/// The expected result of the promises that cover a scenario's faults.
+/// The expected result of the estate's promises (availability guarantees) that cover a scenario's faults.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PromisesExpectation {
-    /// All promises are kept.
+    /// Every availability guarantee of the estate is expected to hold.
     Kept,
-    /// At least one promise is broken.
+    /// At least one availability guarantee of the estate is expected to be broken.
     Broken,
 }
 
 impl PromisesExpectation {
-    /// Each value, with its keyword in scenario files.
+    /// The expected results `kept` and `broken`, each with its keyword in scenario files.
     pub const NAMED: [(&'static str, PromisesExpectation); 2] =
         [("kept", PromisesExpectation::Kept), ("broken", PromisesExpectation::Broken)];
 }
@@ -112,16 +113,16 @@ impl PromisesExpectation {
 /// A node, group or resource whose state can be checked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
-    /// A node.
+    /// A node whose state is checked.
     Node(NodeId),
-    /// A group.
+    /// A group whose state is checked.
     Group(GroupId),
-    /// A resource.
+    /// A resource whose state is checked.
     Resource(ResourceId),
 }
 
 impl Subject {
-    /// The name of the node, group or resource.
+    /// Returns the name of the node, group or resource.
     pub fn name(self, estate: &Estate) -> &str {
         match self {
             Subject::Node(node) => &estate.cluster.nodes[node].name,
@@ -134,72 +135,72 @@ impl Subject {
 /// An expected state, such as `Online@N2`, `Online (wrong-file)` or `Failed`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatePattern {
-    /// Microsoft's state name.
+    /// The name that Windows gives the expected state, such as `Online`.
     pub state: String,
-    /// The expected owner node, if any.
+    /// The expected owner node, if it is checked.
     pub node: Option<NodeId>,
     /// The expected configuration of a clustered SSIS service that is Online.
     pub configuration: ConfigurationPattern,
-    /// The expected status of a node, if any.
+    /// The expected `StatusInformation` of a node, if it is checked.
     pub status: Option<&'static str>,
 }
 
 /// The configuration that an SSIS service is expected to run with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ConfigurationPattern {
-    /// `Online`: the intended configuration.
+    /// `Online`: the SSIS service must run with the intended configuration.
     AsIntended,
-    /// `Online (wrong configuration)`: any but the intended one.
+    /// `Online (wrong configuration)`: the SSIS service must run with any configuration but the intended one.
     Wrong,
-    /// `Online (wrong-file)` and similar: exactly this kind of configuration.
+    /// `Online (wrong-file)` and similar: the SSIS service must run with exactly this kind of configuration.
     Exactly(&'static str),
-    /// `Online (any configuration)`: the configuration is not checked.
+    /// `Online (any configuration)`: the configuration of the SSIS service is not checked.
     Any,
 }
 
 /// An expectation that a node, group or resource is in a state.
 #[derive(Debug, Clone)]
 pub struct StateExpectation {
-    /// The object to check.
+    /// The node, group or resource whose state is checked.
     pub subject: Subject,
-    /// The expected state.
+    /// The state that the node, group or resource is expected to have.
     pub pattern: StatePattern,
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
 
-/// An expectation that an object is in a state at a given time.
+/// An expectation that a node, group or resource is in a state at a given time.
 #[derive(Debug, Clone)]
 pub struct TimedExpectation {
-    /// The object and its expected state.
+    /// The node, group or resource, and its expected state.
     pub what: StateExpectation,
-    /// The time constraint.
-    pub when: When,
+    /// The time at which the expected state must begin or hold.
+    pub when: TimeConstraint,
 }
 
-/// The time constraint of a [`TimedExpectation`].
+/// The time at which the state of a [`TimedExpectation`] must begin or hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum When {
-    /// The state begins at exactly this moment.
+pub enum TimeConstraint {
+    /// The expected state must begin at exactly this time.
     At(SimTime),
-    /// The state holds at this moment.
+    /// The expected state must hold at this time.
     Within(SimTime),
-    /// The state begins between these moments, both included.
+    /// The expected state must begin between these two times, inclusive.
     Between(SimTime, SimTime),
 }
 
 /// An expectation about the result of a client's request.
 #[derive(Debug, Clone)]
 pub struct ClientExpectation {
-    /// The time of the request.
+    /// The time of the client's request.
     pub at: SimTime,
     /// The client that makes the request.
     pub client: ClientId,
-    /// The package store, to tell apart several requests at the same time.
+    /// The package store of the request, to tell apart several requests at the same time.
     pub store: Option<super::scenario::StoreName>,
-    /// The name of the expected result.
+    /// The name of the request's expected result, such as `allowed`.
     pub verdict: String,
-    /// The expected result of connecting, if any.
+    /// The expected result of connecting to the SSIS service, if it is checked.
     pub connect: Option<String>,
     /// The expected answer of the Kerberos KDC, if any; `refused` matches every refusal.
     pub kdc: Option<String>,
@@ -210,10 +211,15 @@ pub struct ClientExpectation {
 /// An expectation about the outage of a resource.
 #[derive(Debug, Clone)]
 pub struct OutageExpectation {
-    /// The resource to check.
+    /// The resource whose outage is checked.
     pub resource: ResourceId,
-    /// The expected start and end; `None` expects no outage.
+    /// The expected start and end of the outage; `None` expects no outage.
     pub interval: Option<(SimTime, Option<SimTime>)>,
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
+
+/// Former name of [`TimeConstraint`].
+#[deprecated(note = "renamed: `TimeConstraint`")]
+#[doc(hidden)]
+pub use self::TimeConstraint as When;

@@ -2,33 +2,33 @@
 
 use super::scenario::{Action, Fault};
 
-/// A class of faults, as a sweep selects them.
+/// A category of faults, by which users select the faults that a sweep tries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FaultClass {
-    /// A node loses power.
+    /// Faults in which a node loses power.
     Nodes,
-    /// A resource fails.
+    /// Faults in which a cluster resource fails.
     Resources,
-    /// A service process ends.
+    /// Faults in which a service's process crashes.
     Services,
-    /// A service, a resource DLL or a Cluster service does not answer.
+    /// Faults in which a machine, a service, a resource DLL or a Cluster service stops responding.
     Hangs,
-    /// A node loses its path to a disk, or a file system is damaged.
+    /// Faults in which a node loses its path to a disk, or a file system is damaged.
     Disks,
-    /// Another host uses the same IP address.
+    /// Faults in which another host uses the same IP address as a resource.
     Addresses,
-    /// A cluster network is cut, or a node is cut off from all networks.
+    /// Faults in which a cluster network is cut, or a node is cut off from all networks.
     Networks,
-    /// The witness cannot be reached.
+    /// Faults in which the quorum witness cannot be reached.
     Witness,
-    /// No DNS server, or no domain controller, answers.
+    /// Faults in which no DNS server, or no domain controller, answers.
     Directory,
-    /// A site loses power.
+    /// Faults in which a whole site loses power.
     Sites,
 }
 
 impl FaultClass {
-    /// Every class except [`FaultClass::Sites`]. The length is part of the public API.
+    /// Every fault class except [`FaultClass::Sites`]. The length is part of the public API.
     pub const ALL: [FaultClass; 9] = [
         FaultClass::Nodes,
         FaultClass::Resources,
@@ -41,13 +41,13 @@ impl FaultClass {
         FaultClass::Directory,
     ];
 
-    /// Every class.
-    pub const WITH_SITES: [FaultClass; 10] = {
+    /// Every fault class, including [`FaultClass::Sites`].
+    pub const ALL_WITH_SITES: [FaultClass; 10] = {
         let [a, b, c, d, e, f, g, h, i] = Self::ALL;
         [a, b, c, d, e, f, g, h, i, FaultClass::Sites]
     };
 
-    /// Its name in options and reports.
+    /// Returns the name of the fault class in options and reports.
     pub fn name(self) -> &'static str {
         match self {
             FaultClass::Nodes => "nodes",
@@ -63,12 +63,12 @@ impl FaultClass {
         }
     }
 
-    /// Looks up a class by name.
+    /// Looks up a fault class by name.
     pub fn named(name: &str) -> Option<FaultClass> {
-        Self::WITH_SITES.into_iter().find(|class| class.name() == name)
+        Self::ALL_WITH_SITES.into_iter().find(|class| class.name() == name)
     }
 
-    /// The ids of the documented rules that describe a fault.
+    /// Returns the ids of the documented rules that describe a fault.
     pub fn rules(action: &Action) -> &'static [&'static str] {
         match action {
             Action::Fault(Fault::ClusterServiceHang(_)) | Action::ClusterServiceKill(_) => {
@@ -78,7 +78,7 @@ impl FaultClass {
         }
     }
 
-    /// The class of a fault; `None` for an action of an administrator or client.
+    /// Returns the class of a fault; `None` for an action of an administrator or client.
     pub fn of(action: &Action) -> Option<FaultClass> {
         Self::from_verb_table(action).map(|(class, _)| class)
     }

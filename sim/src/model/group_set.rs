@@ -3,14 +3,15 @@
 use super::ids::{GroupId, GroupSetId};
 use super::time::Millis;
 
-/// A group set, 2016 and later: it starts after the sets it depends on (`wsfc:W-START-09`).
+/// A set of groups that starts after the sets that it depends on; Windows Server 2016 and later
+/// (`wsfc:W-START-09`).
 #[derive(Debug, Clone)]
 pub struct GroupSet {
-    /// The name of the set.
+    /// The name of the group set.
     pub name: String,
     /// The groups in the set, sorted by name.
     pub groups: Vec<GroupId>,
-    /// The sets that must be ready before it starts.
+    /// The group sets that must be ready before this one starts.
     pub providers: Vec<GroupSetId>,
     /// `StartupSetting`: the state in which a group counts as started.
     pub startup_setting: StartupSetting,
@@ -23,16 +24,16 @@ pub struct GroupSet {
 /// `StartupSetting`: the state in which a group of a set counts as started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StartupSetting {
-    /// The group has begun to come online.
+    /// A group counts as started once it has begun to come online.
     Delay,
-    /// The group is online.
+    /// A group counts as started once it is online.
     Online,
 }
 
-/// An affinity rule that is enabled, 2022 and later (`wsfc:W-PLC-11`).
+/// An enabled rule that keeps groups together or apart; Windows Server 2022 and later (`wsfc:W-PLC-11`).
 #[derive(Debug, Clone)]
 pub struct AffinityRule {
-    /// Whether the groups are kept together or apart.
+    /// Whether the rule keeps its groups together or apart, by node or by site.
     pub kind: AffinityKind,
     /// The groups that the rule applies to, sorted by name.
     pub groups: Vec<GroupId>,
@@ -49,12 +50,12 @@ pub enum AffinityKind {
 }
 
 impl AffinityKind {
-    /// Whether it keeps groups apart rather than together.
+    /// Returns whether the affinity rule keeps groups apart rather than together.
     pub fn separates(self) -> bool {
         matches!(self, AffinityKind::DifferentNode | AffinityKind::DifferentFaultDomain)
     }
 
-    /// Whether it applies to fault domains rather than nodes.
+    /// Returns whether the affinity rule applies to fault domains (sites) rather than nodes.
     pub fn is_about_fault_domains(self) -> bool {
         matches!(self, AffinityKind::SameFaultDomain | AffinityKind::DifferentFaultDomain)
     }

@@ -6,9 +6,9 @@ use std::ops::{Index, IndexMut};
 
 /// A typed index into an [`IdVec`].
 pub trait Id: Copy + Eq + Ord {
-    /// The position in the vector.
+    /// Returns the id's position in an [`IdVec`].
     fn index(self) -> usize;
-    /// The id for a position in the vector.
+    /// Returns the id for a position in an [`IdVec`].
     fn from_index(index: usize) -> Self;
 }
 
@@ -31,39 +31,39 @@ macro_rules! ids {
 }
 
 ids! {
-    /// A cluster node; ascending in NodeID order (`wsfc:W-NODE-16`).
+    /// The id of a cluster node. The ids are in the order of Windows' NodeIDs (`wsfc:W-NODE-16`).
     NodeId
-    /// A site.
+    /// The id of a site.
     SiteId
-    /// A cluster network.
+    /// The id of a cluster network.
     NetworkId
-    /// A group (clustered role).
+    /// The id of a group (clustered role).
     GroupId
-    /// A group set.
+    /// The id of a group set.
     GroupSetId
-    /// A resource.
+    /// The id of a cluster resource.
     ResourceId
-    /// A Windows service on one node, clustered or not.
+    /// The id of a Windows service on one node, clustered or not.
     ServiceId
-    /// A client.
+    /// The id of a client of the SSIS service.
     ClientId
-    /// The name of a registry value (key and value name), which is the same on every node.
+    /// The id of a registry value's location (key and value name), which is the same on every node.
     EntryId
-    /// Interned registry data.
+    /// The id of the interned data of a registry value.
     DataId
-    /// A registry checkpoint that exists at some time in a scenario.
+    /// The id of a registry checkpoint that exists at some time in a scenario.
     CheckpointId
-    /// A file on one volume.
+    /// The id of a file on one volume.
     FileId
-    /// Interned content of a service configuration file.
+    /// The id of the interned content of an SSIS configuration file.
     ContentId
-    /// A folder or msdb database that holds SSIS packages.
+    /// The id of a folder or msdb database that holds SSIS packages.
     StoreId
-    /// An SSIS package.
+    /// The id of an SSIS package.
     PackageId
-    /// A version of a scenario's estate: the initial one, or one after a property change.
+    /// The id of a version of a scenario's estate: the initial one, or one after a property change.
     EstateId
-    /// A replica of an availability group.
+    /// The id of a replica of an availability group.
     ReplicaId
 }
 
@@ -75,7 +75,7 @@ pub struct IdVec<I, T> {
 }
 
 impl<I: Id, T> IdVec<I, T> {
-    /// An empty vector.
+    /// Creates an empty vector.
     pub fn new() -> Self {
         Self::from_vec(Vec::new())
     }
@@ -91,42 +91,42 @@ impl<I: Id, T> IdVec<I, T> {
         I::from_index(self.items.len() - 1)
     }
 
-    /// The number of items.
+    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.items.len()
     }
 
-    /// Whether the vector has no items.
+    /// Returns whether the vector has no items.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
-    /// Every id, ascending.
+    /// Iterates over the ids of all items, in ascending order.
     pub fn ids(&self) -> impl DoubleEndedIterator<Item = I> + use<I, T> {
         (0..self.items.len()).map(I::from_index)
     }
 
-    /// Every item, in id order.
+    /// Iterates over the items in id order.
     pub fn iter(&self) -> std::slice::Iter<'_, T> {
         self.items.iter()
     }
 
-    /// Mutable references to the items, in id order.
+    /// Iterates over mutable references to the items, in id order.
     pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, T> {
         self.items.iter_mut()
     }
 
-    /// Ids and items, in id order.
+    /// Iterates over the items with their ids, in id order.
     pub fn pairs(&self) -> impl Iterator<Item = (I, &T)> {
         self.items.iter().enumerate().map(|(index, item)| (I::from_index(index), item))
     }
 
-    /// The items, in id order.
+    /// Returns the items as a slice, in id order.
     pub fn as_slice(&self) -> &[T] {
         &self.items
     }
 
-    /// The id of the first item that satisfies `wanted`.
+    /// Returns the id of the first item that satisfies `wanted`.
     pub fn find(&self, wanted: impl Fn(&T) -> bool) -> Option<I> {
         self.items.iter().position(wanted).map(I::from_index)
     }
@@ -172,50 +172,50 @@ pub struct NodeSet(u64);
 impl NodeSet {
     /// The maximum number of nodes in a Windows cluster.
     pub const CAPACITY: usize = 64;
-    /// The empty set.
+    /// The set without any node.
     pub const EMPTY: NodeSet = NodeSet(0);
 
-    /// The set that contains only `node`.
+    /// Returns the set that contains only `node`.
     pub fn of(node: NodeId) -> NodeSet {
         NodeSet(1 << node.index())
     }
 
-    /// Whether the node is in the set.
+    /// Returns whether the node is in the set.
     pub fn contains(self, node: NodeId) -> bool {
         self.0 >> node.index() & 1 == 1
     }
 
-    /// Adds a node.
+    /// Adds a node to the set.
     pub fn insert(&mut self, node: NodeId) {
         self.0 |= 1 << node.index();
     }
 
-    /// Removes a node.
+    /// Removes a node from the set.
     pub fn remove(&mut self, node: NodeId) {
         self.0 &= !(1 << node.index());
     }
 
-    /// The number of nodes in the set.
+    /// Returns the number of nodes in the set.
     pub fn len(self) -> u32 {
         self.0.count_ones()
     }
 
-    /// Whether the set is empty.
+    /// Returns whether the set is empty.
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// The nodes in both sets.
+    /// Returns the nodes in both sets.
     pub fn intersection(self, other: NodeSet) -> NodeSet {
         NodeSet(self.0 & other.0)
     }
 
-    /// The nodes in either set.
+    /// Returns the nodes in either set.
     pub fn union(self, other: NodeSet) -> NodeSet {
         NodeSet(self.0 | other.0)
     }
 
-    /// The nodes of this set that are not in the other.
+    /// Returns the nodes of this set that are not in the other.
     pub fn difference(self, other: NodeSet) -> NodeSet {
         NodeSet(self.0 & !other.0)
     }

@@ -5,7 +5,7 @@ use super::time::Millis;
 use super::verb::{Action, Fault, StartKind};
 
 impl Action {
-    /// The action that ends this fault; `None` for an action without a duration.
+    /// Returns the action that ends this fault; `None` for an action without a duration.
     pub fn end(&self) -> Option<Action> {
         match self {
             Action::NodePowerOff(node) => Some(Action::NodeStart { node: *node, how: StartKind::Normal }),
@@ -17,12 +17,12 @@ impl Action {
         }
     }
 
-    /// The duration that a sweep gives this fault when it is temporary. All but a frozen machine end before a
-    /// heartbeat threshold is reached.
+    /// Returns the duration of a fault when a sweep makes it temporary. All faults but a frozen machine end
+    /// before a heartbeat threshold is reached.
     pub(crate) fn temporary_duration(&self, cluster: &Cluster) -> Option<Millis> {
         let length = match self {
             Action::Fault(Fault::NodeHang(_)) => return Some(Millis::seconds(30)),
-            // Long enough to miss one renewal of the reservation.
+            // The loss lasts long enough to miss one renewal of the reservation.
             Action::Fault(Fault::DiskPathLoss { .. }) => cluster.disk_arb_interval,
             // As in `observed:O-004`: the sooner a node is back, the sooner it can win the witness.
             Action::NodePowerOff(_)

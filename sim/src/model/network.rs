@@ -10,65 +10,72 @@ pub struct Network {
     pub name: String,
     /// `Role`: the traffic that the network carries (`wsfc:W-IP-01`).
     pub role: NetworkRole,
-    /// The nodes that have an adapter in it.
+    /// The nodes that have an adapter in the network.
     pub nodes: NodeSet,
 }
 
 /// The `Role` of a cluster network: the traffic that it carries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NetworkRole {
-    /// 0: the cluster does not use it.
+    /// Role 0: the cluster does not use the network.
     None,
-    /// 1: heartbeats and cluster traffic only.
+    /// Role 1: the network carries only heartbeats and other cluster traffic.
     ClusterOnly,
-    /// 3: cluster traffic and clients.
+    /// Role 3: the network carries cluster traffic and client connections.
     ClusterAndClient,
 }
 
 /// A heartbeat route between two nodes: over a shared network, or routed if they share none (`wsfc:W-HB-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Route {
-    /// The shared network; `None` for a routed connection.
+    /// The network that both nodes of the route are in; `None` for a routed connection.
     pub via: Option<NetworkId>,
-    /// The node with the lower id.
+    /// The end of the route that has the lower node id.
     pub a: NodeId,
-    /// The node with the higher id.
+    /// The end of the route that has the higher node id.
     pub b: NodeId,
 }
 
-/// The links that `network-cut` disconnects or `network-heal` reconnects.
+/// The network links that `network-cut` disconnects or `network-heal` reconnects.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Reach {
-    /// Every link that is cut. It applies only to healing.
+pub enum LinkSelection {
+    /// Every network link that is cut. Only `network-heal` accepts it.
     Everything,
-    /// A whole network, as when a switch fails.
+    /// All links of one network, as when a switch fails.
     Network(NetworkId),
-    /// The adapters of one node, as when its cables are pulled.
+    /// The network adapters of one node, as when its cables are pulled.
     Adapters {
-        /// The node whose adapters are affected.
+        /// The node whose network adapters are disconnected or reconnected.
         node: NodeId,
-        /// The network; `None` for all.
+        /// The network whose adapter is affected; `None` for all of the node's networks.
         on: Option<NetworkId>,
     },
-    /// The links between two sets of nodes.
+    /// The network links between two sets of nodes.
     Between {
-        /// The nodes of one side.
+        /// The nodes on the first side of the affected links.
         these: NodeSet,
-        /// The nodes of the other side.
+        /// The nodes on the second side of the affected links.
         those: NodeSet,
-        /// The network; `None` for every route between them.
+        /// The network whose links are affected; `None` for every route between the two sides.
         on: Option<NetworkId>,
     },
 }
 
-impl Reach {
-    /// The network, node or pair of node sets that the cut applies to.
+impl LinkSelection {
+    /// Returns the network, node or pair of node sets that the cut applies to.
     pub fn object(&self) -> Object {
         match *self {
-            Reach::Network(network) | Reach::Between { on: Some(network), .. } => Object::Network(network),
-            Reach::Adapters { node, .. } => Object::Node(node),
-            Reach::Between { these, those, on: None } => Object::Between(these, those),
-            Reach::Everything => Object::Cluster,
+            LinkSelection::Network(network) | LinkSelection::Between { on: Some(network), .. } => {
+                Object::Network(network)
+            }
+            LinkSelection::Adapters { node, .. } => Object::Node(node),
+            LinkSelection::Between { these, those, on: None } => Object::Between(these, those),
+            LinkSelection::Everything => Object::Cluster,
         }
     }
 }
+
+/// Former name of [`LinkSelection`].
+#[deprecated(note = "renamed: `LinkSelection`")]
+#[doc(hidden)]
+pub use self::LinkSelection as Reach;

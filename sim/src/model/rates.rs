@@ -9,9 +9,9 @@ use super::time::{Millis, Timing};
 pub struct Chance(u32);
 
 impl Chance {
-    /// Probability 1.
+    /// The probability of an outcome that always happens.
     pub const CERTAIN: Chance = Chance(Self::WHOLE);
-    /// One, in millionths.
+    /// The number of millionths in a probability of 1.
     pub const WHOLE: u32 = 1_000_000;
 
     /// Creates a probability from millionths; `None` if it exceeds 1.
@@ -19,7 +19,7 @@ impl Chance {
         (millionths <= Self::WHOLE).then_some(Chance(millionths))
     }
 
-    /// The integer weights of success and failure.
+    /// Returns the probabilities of success and of failure, as integer weights for a random draw.
     pub fn weights(self) -> [u32; 2] {
         [self.0, Self::WHOLE - self.0]
     }
@@ -38,37 +38,37 @@ pub struct Rates {
     pub manual_restart: Timing,
     /// The probability that restarting a failed resource on the same node succeeds.
     pub restart_success: Chance,
-    /// Recurring packages, in the order of the file.
+    /// The SSIS packages that run on a schedule, in file order.
     pub package_runs: Vec<PackageRuns>,
 }
 
 /// A package that runs on a schedule through the SSIS service (`ssis:D-02`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PackageRuns {
-    /// The SSIS service, or the resource that controls it.
+    /// The SSIS service that runs the package, or the resource that controls that service.
     pub service: ServiceTarget,
-    /// The package to run.
+    /// The SSIS package that runs on the schedule.
     pub package: PackageId,
-    /// The time between starts, whether or not the previous run has finished.
+    /// The time between two starts of the package, whether or not the previous run has finished.
     pub every: Timing,
-    /// How long a run takes.
+    /// The duration of one run of the package.
     pub lasts: Timing,
 }
 
 /// A recurring failure, with its rate and repair time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Failure {
-    /// The name under which reports list it as a cause of downtime.
+    /// The name under which reports list the failure as a cause of downtime.
     pub name: String,
-    /// The faults that it causes, all at the same time.
+    /// The faults that the failure causes, all at the same time.
     pub strikes: Vec<Action>,
-    /// The actions that repair those faults, for faults that need a repair.
+    /// The actions that repair the failure's faults, for those that need a repair.
     pub mends: Vec<Action>,
-    /// The time from the last repair to the next failure.
+    /// The time to failure, counted from the last repair.
     pub mttf: Timing,
-    /// The repair time, counted from when a crew is free; `None` if no repair is needed.
+    /// The time to repair, counted from when a repair crew is free; `None` if no repair is needed.
     pub mttr: Option<Timing>,
-    /// Whether its faults are repaired together or one by one.
+    /// Whether the failure's faults are repaired together or one by one.
     pub repair: Repair,
 }
 

@@ -8,9 +8,9 @@ pub type Values = super::ids::IdVec<EntryId, Option<DataId>>;
 /// The name of a registry value, relative to `HKEY_LOCAL_MACHINE`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
-    /// The key, as first written.
+    /// The path of the registry key, as first written in the input.
     pub key: String,
-    /// The value's name; empty for the default value.
+    /// The name of the registry value; empty for the key's default value.
     pub value: String,
 }
 
@@ -18,17 +18,18 @@ pub struct Entry {
 /// (`wsfc:W-CHK-01`).
 #[derive(Debug, Clone)]
 pub struct Checkpoint {
-    /// The resource it belongs to.
+    /// The resource that the registry checkpoint belongs to.
     pub resource: ResourceId,
-    /// The key, as written.
+    /// The path of the checkpointed registry key, as written in the input.
     pub key: String,
-    /// The values at or below the key.
+    /// The registry values at or below the checkpointed key.
     pub covers: Vec<EntryId>,
-    /// The saved values, parallel to `covers`; `None` takes the owner's values (`wsfc:W-CHK-06`).
+    /// The saved data of each covered registry value, parallel to `covers`; `None` starts with the values on
+    /// the owner node (`wsfc:W-CHK-06`).
     pub copy: Option<Vec<Option<DataId>>>,
 }
 
-/// Whether `key` is `root` or lies below it, ignoring case.
+/// Returns whether the registry key `key` is `root` or lies below it, ignoring case.
 pub fn is_at_or_below(key: &str, root: &str) -> bool {
     match (key.get(..root.len()), key.as_bytes().get(root.len())) {
         (Some(start), None) => start.eq_ignore_ascii_case(root),

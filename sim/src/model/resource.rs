@@ -13,15 +13,15 @@ use super::time::{Millis, Timing};
 pub struct Resource {
     /// The name of the resource.
     pub name: String,
-    /// Its type and private properties.
+    /// The resource's type and private properties.
     pub kind: ResourceKind,
-    /// The type's display name, as written.
+    /// The display name of the resource's type, as written in the estate.
     pub type_name: String,
-    /// The group it belongs to.
+    /// The group that the resource belongs to.
     pub group: GroupId,
-    /// The nodes it may run on; every node when no list is set (`wsfc:W-PLC-02`).
+    /// The nodes that the resource may run on; every node when no list is set (`wsfc:W-PLC-02`).
     pub possible_owners: NodeSet,
-    /// The resources that must be online first.
+    /// The resources that must be online before this one can start.
     pub depends_on: DependencyExpression,
     /// The resources that depend on this one.
     pub dependents: Vec<ResourceId>,
@@ -29,82 +29,84 @@ pub struct Resource {
     pub restart_action: RestartAction,
     /// `RestartThreshold`: the maximum restarts on one node per restart period (`wsfc:W-RST-03`).
     pub restart_threshold: u32,
-    /// `RestartPeriod`: the period in which restarts count toward the threshold.
+    /// `RestartPeriod`: the period in which a resource's restarts count toward the threshold.
     pub restart_period: Millis,
     /// `RestartDelay`: the wait between a failure and the restart.
     pub restart_delay: Millis,
     /// `RetryPeriodOnFailure`: the wait until a resource that was left Failed is tried again; `None` is never
     /// (`wsfc:W-RST-09`).
     pub retry_period_on_failure: Option<Millis>,
-    /// `PendingTimeout`, at least 10 ms: the longest time that a pending call may go without reporting
-    /// progress (`wsfc:W-RES-04`).
+    /// `PendingTimeout`, at least 10 ms: the longest time that a pending online or offline call may go
+    /// without reporting progress (`wsfc:W-RES-04`).
     pub pending_timeout: Millis,
-    /// `DeadlockTimeout`, at least 1 s: a call that has not returned after this time is a deadlock
-    /// (`wsfc:W-HP-06`).
+    /// `DeadlockTimeout`, at least 1 s: a call to the resource DLL that has not returned after this time is a
+    /// deadlock (`wsfc:W-HP-06`).
     pub deadlock_timeout: Millis,
-    /// How often the DLL reports progress while a call is pending; `None`: not at all (`wsfc:W-RES-04`).
+    /// The interval at which the resource DLL reports progress while a call is pending; `None` if it never
+    /// does (`wsfc:W-RES-04`).
     pub reports_progress_every: Option<Millis>,
     /// `LooksAlivePollInterval`: the time between basic health checks (`wsfc:W-HP-01`); `None` if the DLL
     /// detects failures by itself (`wsfc:W-HP-03`).
     pub looks_alive_poll_interval: Option<Millis>,
     /// `IsAlivePollInterval`: the time between thorough health checks (`wsfc:W-HP-01`).
     pub is_alive_poll_interval: Millis,
-    /// `SeparateMonitor`: whether its DLL runs in a monitor process of its own (`wsfc:W-HP-07`).
+    /// `SeparateMonitor`: whether the resource's DLL runs in a monitor process of its own (`wsfc:W-HP-07`).
     pub separate_monitor: bool,
     /// `MaintenanceMode`: whether and how health checks are suspended (`wsfc:W-RES-14`).
     pub maintenance_mode: MaintenanceMode,
-    /// Whether it is locked, so that an administrator cannot bring it online, take it offline or move it
-    /// (`wsfc:W-RES-13`).
+    /// Whether the resource is locked, so that an administrator cannot bring it online, take it offline or
+    /// move it (`wsfc:W-RES-13`).
     pub locked: bool,
-    /// `EmbeddedFailureAction`, 0 to 2. It is stored only, because it applies only to virtual machines
-    /// (`wsfc:W-HP-10`).
+    /// `EmbeddedFailureAction`, 0 to 2: the response to a failure inside a virtual machine. It is stored but
+    /// not simulated (`wsfc:W-HP-10`).
     pub embedded_failure_action: u8,
-    /// The CPU and memory that it uses on its node while online.
+    /// The CPU and memory that the resource uses on its node while online.
     pub load: Units,
-    /// The time that it takes to come online.
+    /// The time that the resource takes to come online.
     pub online_time: Timing,
-    /// The time that it takes to go offline.
+    /// The time that the resource takes to go offline.
     pub offline_time: Timing,
     /// Whether the online or offline time is a built-in default, not stated for the resource or its type.
     pub times_are_assumed: bool,
-    /// Whether it is online when the scenario starts.
+    /// Whether the resource is online when the scenario starts.
     pub starts_online: bool,
-    /// Whether it is Failed when the scenario starts.
+    /// Whether the resource is Failed when the scenario starts.
     pub starts_failed: bool,
-    /// A configuration error that makes every Online call fail.
-    pub defect: Option<Defect>,
-    /// The IP addresses, DNS names and volumes that it shares with other resources.
+    /// A configuration error that makes every attempt to bring the resource online fail.
+    pub defect: Option<ConfigurationDefect>,
+    /// The IP addresses, DNS names and volumes that the resource shares with other resources.
     pub shared_identifiers: Vec<SharedIdentifier>,
-    /// `PersistentState`: whether it is meant to be online (`wsfc:W-RES-11`).
+    /// `PersistentState`: whether the resource is meant to be online (`wsfc:W-RES-11`).
     pub persistent_state: bool,
-    /// Whether it refuses planned moves while it is online (`wsfc:W-MOVE-03`).
+    /// Whether the resource refuses planned moves while it is online (`wsfc:W-MOVE-03`).
     pub vetoes_moves: bool,
-    /// Its registry checkpoints when the scenario starts.
+    /// The resource's registry checkpoints when the scenario starts.
     pub checkpoints: Vec<CheckpointId>,
-    /// Whether its restart policy is the assumed default that setup gives a SQL Server Agent
+    /// Whether the resource's restart policy is the assumed default that setup gives a SQL Server Agent
     /// (`wsfc:W-SQL-06`).
     pub restart_action_is_assumed: bool,
     /// `LeaseTimeout`: the timeout of the lease between SQL Server and the cluster. Only an availability
     /// group has one.
     pub lease_timeout: Option<Millis>,
-    /// The health check of an availability group with replicas, which watches the instance of the primary (`ag:AG-20`).
-    pub primary_health: Option<SqlHealth>,
+    /// The health check settings for the primary's SQL Server instance, if the resource is an availability
+    /// group with listed replicas (`ag:AG-20`).
+    pub primary_health_check: Option<SqlHealth>,
 }
 
 /// A configuration error with which a resource cannot come online on any node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Defect {
-    /// It depends on no resource of this type, which its own type requires (`wsfc:W-DEP-08`).
+pub enum ConfigurationDefect {
+    /// The resource depends on no resource of this type, which its own type requires (`wsfc:W-DEP-08`).
     MissingDependency(&'static str),
-    /// Its address is malformed or reserved.
+    /// The resource's IP address is malformed or reserved.
     InvalidAddress,
-    /// Its subnet mask is malformed.
+    /// The resource's subnet mask is malformed.
     InvalidSubnetMask,
-    /// Its address is no host address of its network (`wsfc:W-IP-01`).
+    /// The resource's IP address is not a host address of its network (`wsfc:W-IP-01`).
     AddressOutsideNetwork,
-    /// Its DNS name is that of a node.
+    /// The resource's DNS name is already the name of a node.
     NameOfNode,
-    /// Its DNS name is that of the cluster.
+    /// The resource's DNS name is already the name of the cluster.
     NameOfCluster,
 }
 
@@ -112,45 +114,46 @@ pub enum Defect {
 /// time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SharedIdentifier {
-    /// The kind of identifier.
+    /// Whether the shared identifier is an IP address, a DNS name or a volume.
     pub kind: IdentifierKind,
-    /// The resources that are configured with it, in ascending order.
-    pub users: Arc<[ResourceId]>,
+    /// The resources that are configured with the same identifier, in ascending id order.
+    pub resources: Arc<[ResourceId]>,
 }
 
-/// Kinds of identifiers that must be unique.
+/// The kind of an identifier that only one resource can hold at a time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum IdentifierKind {
-    /// An IP address: unique in the network.
+    /// An IP address, which must be unique in the network.
     Address,
-    /// A DNS name: unique in the network.
+    /// A DNS name, which must be unique in the network.
     DnsName,
-    /// A drive letter or mount point: unique on each node.
+    /// A drive letter or mount point, which must be unique on each node.
     Volume,
 }
 
 /// `RestartAction`: the cluster's response when a resource fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RestartAction {
-    /// 0: leave it Failed.
+    /// Action 0: leave the failed resource in the state Failed.
     DontRestart,
-    /// 1: restart it on the same node, and never fail the group over.
+    /// Action 1: restart the failed resource on the same node, and never fail its group over.
     RestartNoNotify,
-    /// 2: restart it on the same node, then fail the group over.
+    /// Action 2: restart the failed resource on the same node, then fail its group over.
     RestartNotify,
 }
 
-/// `MaintenanceMode` of a resource, in Microsoft's order (`wsfc:W-RES-14`).
+/// The `MaintenanceMode` of a resource, which suspends its health checks. The variants are in Microsoft's
+/// order (`wsfc:W-RES-14`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum MaintenanceMode {
-    /// 0: not in maintenance.
+    /// Mode 0: the resource is not in maintenance.
     #[default]
     Off,
-    /// 1: health check failures are ignored.
+    /// Maintenance mode 1: the resource's failed health checks are ignored.
     HealthIgnored,
-    /// 2: the resource is offline internally, but its reported state does not change.
+    /// Maintenance mode 2: the resource is offline internally, but its reported state does not change.
     OfflineInside,
-    /// 3: the resource is released, and the node no longer uses it.
+    /// Maintenance mode 3: the resource is released, and the node no longer uses it.
     Released,
 }
 
@@ -163,47 +166,50 @@ pub enum ResourceKind {
         service_name: String,
         /// The service on each node; `None` where it is not installed.
         installed: IdVec<NodeId, Option<ServiceId>>,
-        /// The network name whose identity the service sees, when `UseNetworkName` is 1 and the
-        /// resource depends on one (`wsfc:W-GS-06`).
+        /// The `Network Name` resource that the service sees as its computer name, if `UseNetworkName` is 1
+        /// and the resource depends on one (`wsfc:W-GS-06`).
         network_name: Option<ResourceId>,
     },
     /// `Physical Disk`: a clustered disk.
     PhysicalDisk,
     /// `IP Address`: an address that moves with its group.
     IpAddress {
-        /// `Network`: the cluster network its address is in; `None` where the estate does not tell (`wsfc:W-IP-01`).
+        /// `Network`: the cluster network that the IP address is in; `None` if the estate does not say
+        /// (`wsfc:W-IP-01`).
         network: Option<NetworkId>,
     },
     /// `Network Name`: a DNS name that moves with its group.
     NetworkName {
-        /// The name clients use.
+        /// The DNS name that clients connect to.
         dns_name: String,
     },
     /// `SQL Server`: a failover cluster instance.
     SqlServer {
         /// `VirtualServerName`: the server name that clients connect to.
         virtual_server_name: String,
-        /// `InstanceName`; `MSSQLSERVER` is the default instance.
+        /// `InstanceName`: the name of the SQL Server instance; `MSSQLSERVER` is the default instance.
         instance_name: String,
-        /// The settings of its health check.
+        /// The health check settings of the SQL Server instance.
         health: SqlHealth,
-        /// The identity that it has on the network.
+        /// The account that the SQL Server instance has on the network.
         identity: NetworkIdentity,
         /// The TCP port that clients use. Without one, they connect by instance name.
         tcp_port: Option<u16>,
     },
     /// `SQL Server Agent`: the job scheduler of a failover cluster instance.
     SqlServerAgent,
-    /// A witness, or a type without simulated behavior of its own.
+    /// A witness, or any other resource type without simulated behavior of its own.
     Other,
 }
 
-/// The health check of a failover cluster instance (`wsfc:W-SQL-01`, `W-SQL-02`).
+/// The health check settings of a SQL Server failover cluster instance or availability group
+/// (`wsfc:W-SQL-01`, `W-SQL-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SqlHealth {
-    /// `HealthCheckTimeout`, at least 15 s. `sp_server_diagnostics` reports at a third of this interval.
+    /// `HealthCheckTimeout`, at least 15 s: how long SQL Server may be unresponsive. `sp_server_diagnostics`
+    /// reports at a third of this interval.
     pub health_check_timeout: Millis,
-    /// `FailureConditionLevel`, 0 to 5. A higher level treats more kinds of problems as failures.
+    /// `FailureConditionLevel`, 0 to 5. A higher level treats more kinds of SQL Server problems as failures.
     pub failure_condition_level: u8,
     /// The component errors that `sp_server_diagnostics` reports.
     pub components: Components,
@@ -213,17 +219,20 @@ pub struct SqlHealth {
 /// `io_subsystem` and `events` never do (`wsfc:W-SQL-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Components {
-    /// An error in `system`, which counts from failure condition level 3.
+    /// Whether the `sp_server_diagnostics` component `system` reports an error, which counts from failure
+    /// condition level 3.
     pub system: bool,
-    /// An error in `resource`, which counts from failure condition level 4.
+    /// Whether the `sp_server_diagnostics` component `resource` reports an error, which counts from failure
+    /// condition level 4.
     pub resource: bool,
-    /// An error in `query_processing`, which counts at failure condition level 5.
+    /// Whether the `sp_server_diagnostics` component `query_processing` reports an error, which counts at
+    /// failure condition level 5.
     pub query_processing: bool,
 }
 
 impl Components {
-    /// The first component whose error fails the resource at this failure condition level, with the lowest
-    /// level at which it does.
+    /// Returns the first `sp_server_diagnostics` component whose error fails the resource at this failure
+    /// condition level, with the lowest level at which it does.
     pub fn error_at(self, level: u8) -> Option<(&'static str, u8)> {
         let errors = [
             (self.system, "system", 3),
@@ -232,26 +241,27 @@ impl Components {
         ];
         errors
             .into_iter()
-            .find(|(error, _, from)| *error && *from <= level)
-            .map(|(_, name, from)| (name, from))
+            .find(|(error, _, min_level)| *error && *min_level <= level)
+            .map(|(_, name, min_level)| (name, min_level))
     }
 }
 
 impl SqlHealth {
-    /// The time between two results of `sp_server_diagnostics`, rounded down to milliseconds.
+    /// Returns the time between two results of `sp_server_diagnostics`, rounded down to milliseconds.
     pub fn repeat_interval(self) -> Millis {
         Millis(self.health_check_timeout.0 / 3)
     }
 }
 
 impl Resource {
-    /// How long a pending call may go without progress before the cluster terminates it (`wsfc:W-RES-05`).
+    /// Returns how long a pending online or offline call may go without progress before the cluster
+    /// terminates it (`wsfc:W-RES-05`).
     pub fn pending_limit(&self) -> Millis {
         self.pending_timeout.min(self.deadlock_timeout)
     }
 
-    /// Whether a pending call that takes `time` completes before it times out. A call that ends exactly at
-    /// the limit completes (`wsfc:W-RES-04`).
+    /// Returns whether a pending online or offline call that takes `time` completes before it times out. A
+    /// call that ends exactly at the limit completes (`wsfc:W-RES-04`).
     pub fn completes_in_time(&self, time: Millis) -> bool {
         let limit = self.pending_limit();
         time <= limit || self.reports_progress_every.is_some_and(|every| every <= limit)
@@ -264,25 +274,27 @@ impl Resource {
         self.completes_in_time(time)
     }
 
-    /// The health check of a failover cluster instance, or of an availability group with replicas.
+    /// Returns the health check settings of a failover cluster instance, or of an availability group with
+    /// listed replicas.
     pub fn sql_health(&self) -> Option<SqlHealth> {
         match self.kind {
             ResourceKind::SqlServer { health, .. } => Some(health),
-            _ => self.primary_health,
+            _ => self.primary_health_check,
         }
     }
 
-    /// Whether it is a failover cluster instance or an availability group.
+    /// Returns whether the resource is a SQL Server failover cluster instance or an availability group.
     pub fn is_database(&self) -> bool {
         matches!(self.kind, ResourceKind::SqlServer { .. }) || self.is_availability_group()
     }
 
-    /// Whether it is an availability group, the only type with a lease.
+    /// Returns whether the resource is an availability group, the only type with a lease.
     pub fn is_availability_group(&self) -> bool {
         self.lease_timeout.is_some()
     }
 
-    /// Whether the resource takes or loses a disk reservation (`wsfc:W-DISK-01`).
+    /// Returns whether the resource is a Physical Disk, which its owner node holds by a reservation
+    /// (`wsfc:W-DISK-01`).
     pub fn is_disk(&self) -> bool {
         matches!(self.kind, ResourceKind::PhysicalDisk)
     }

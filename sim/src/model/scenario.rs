@@ -13,34 +13,34 @@ pub use super::verb::{
 /// The input of one simulation run.
 #[derive(Debug, Clone)]
 pub struct Scenario {
-    /// A one-sentence claim about the result.
+    /// The title of the scenario: a one-sentence claim about its result.
     pub title: String,
-    /// The estate, with the scenario's changes applied.
+    /// The description of the cluster, with the scenario's changes applied.
     pub estate: Estate,
     /// The versions of the estate after the script's property changes. They have the same objects and ids.
     pub later: Vec<Estate>,
-    /// The faults and commands, sorted by time.
+    /// The scenario's faults and commands, sorted by time.
     pub script: Vec<ScriptStep>,
-    /// Fixed outcomes of random choices; all others are typical.
+    /// The random choices whose outcome the scenario fixes. All others take their typical outcome.
     pub choices: Vec<Chosen>,
-    /// The expected results.
+    /// The results that the scenario is expected to have.
     pub expect: Expectations,
-    /// The time limit: nothing after it is simulated.
+    /// The time limit of the scenario. Nothing after it is simulated.
     pub horizon: SimTime,
 }
 
-/// An action of the script, with its time.
+/// One fault or command of a scenario's script, with its time.
 #[derive(Debug, Clone)]
 pub struct ScriptStep {
-    /// The time of the action.
+    /// The simulated time at which the script step runs.
     pub at: SimTime,
-    /// The fault or command.
+    /// The fault or command that the script step performs.
     pub action: Action,
 }
 
 impl Scenario {
     /// Creates a scenario with an empty script and no expectations.
-    pub fn of_nothing(estate: Estate) -> Scenario {
+    pub fn without_script(estate: Estate) -> Scenario {
         Scenario {
             title: String::new(),
             estate,
@@ -52,11 +52,25 @@ impl Scenario {
         }
     }
 
-    /// Returns a version of the scenario's estate. Id 0 is the initial one.
-    pub fn in_force(&self, estate: EstateId) -> &Estate {
+    /// Former name of [`Self::without_script`].
+    #[deprecated(note = "renamed: `without_script`")]
+    #[doc(hidden)]
+    pub fn of_nothing(estate: Estate) -> Scenario {
+        Self::without_script(estate)
+    }
+
+    /// Returns a version of the scenario's estate: the initial one for id 0, or one after a property change.
+    pub fn estate_version(&self, estate: EstateId) -> &Estate {
         match estate.index() {
             0 => &self.estate,
             index => &self.later[index - 1],
         }
+    }
+
+    /// Former name of [`Self::estate_version`].
+    #[deprecated(note = "renamed: `estate_version`")]
+    #[doc(hidden)]
+    pub fn in_force(&self, estate: EstateId) -> &Estate {
+        self.estate_version(estate)
     }
 }

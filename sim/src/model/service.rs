@@ -9,15 +9,15 @@ pub const CLUSTER_SERVICE: &str = "ClusSvc";
 /// A Windows service installed on one node.
 #[derive(Debug, Clone)]
 pub struct Service {
-    /// The node it is installed on.
+    /// The node that the service is installed on.
     pub node: NodeId,
-    /// The service name (not the display name).
+    /// The short name of the Windows service, not its display name.
     pub name: String,
-    /// SSIS, SQL Server or another service.
+    /// Whether the service is SSIS, SQL Server or something else.
     pub kind: ServiceKind,
-    /// The startup type.
+    /// The startup type of the Windows service.
     pub start_type: StartType,
-    /// The account it runs under, as the estate writes it; Microsoft's default otherwise.
+    /// The account that the service runs under, as written in the estate, or else Microsoft's default.
     pub account: String,
     /// The delay of the Service Control Manager's recovery action "restart the service", if it is set
     /// (`wsfc:W-GS-08`).
@@ -30,30 +30,31 @@ pub struct Service {
 /// The identity that a service has on the network (`delegation:D-37`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NetworkIdentity {
-    /// The computer account of the node it runs on.
+    /// The computer account of the node that the service runs on.
     Machine,
-    /// This account of the domain, by its `sAMAccountName`.
+    /// A domain account, identified by its `sAMAccountName`.
     Account(String),
 }
 
 impl NetworkIdentity {
-    /// Derives the identity from a Windows account name. LocalSystem, NETWORK SERVICE and local accounts such
-    /// as `NT SERVICE\...` map to the computer account.
+    /// Derives a service's network identity from a Windows account name. LocalSystem, NETWORK SERVICE and
+    /// local accounts such as `NT SERVICE\...` map to the computer account.
     pub fn of(account: &str) -> Self {
         let account = account.trim();
         let (domain, name) = match account.split_once('\\') {
             Some((domain, name)) => (domain.trim(), name.trim()),
             None => ("", account.split('@').next().unwrap_or(account)),
         };
-        let of_the_machine = ["NT SERVICE", "NT AUTHORITY", "BUILTIN", "."];
+        let local_domains = ["NT SERVICE", "NT AUTHORITY", "BUILTIN", "."];
         let built_in = ["", "LocalSystem", "SYSTEM", "NetworkService", "LocalService", "NETWORK SERVICE"];
-        let is_local = of_the_machine.iter().any(|local| local.eq_ignore_ascii_case(domain))
+        let is_local = local_domains.iter().any(|local| local.eq_ignore_ascii_case(domain))
             || (domain.is_empty() && built_in.iter().any(|local| local.eq_ignore_ascii_case(name)));
         if is_local { NetworkIdentity::Machine } else { NetworkIdentity::Account(name.to_owned()) }
     }
 
-    /// Whether an account has no identity in the domain, not even the machine's. LocalService is anonymous on the network
-    /// (learn.microsoft.com/windows/win32/services/localservice-account), and a local user is known to its own node only.
+    /// Returns whether an account has no identity in the domain, not even the machine's. LocalService is
+    /// anonymous on the network (learn.microsoft.com/windows/win32/services/localservice-account), and a
+    /// local user is known to its own node only.
     pub fn is_outside_domain(account: &str) -> bool {
         let account = account.replace(' ', "").to_ascii_lowercase();
         let (domain, name) = account.split_once('\\').unwrap_or(("", &account));
@@ -64,7 +65,7 @@ impl NetworkIdentity {
         }
     }
 
-    /// The account name for a process that runs on `node`.
+    /// Returns the name of the Active Directory account that a service with this identity uses on `node`.
     pub fn on(&self, node: &str) -> String {
         match self {
             NetworkIdentity::Machine => format!("{node}$"),
@@ -76,24 +77,24 @@ impl NetworkIdentity {
 /// The kind of a Windows service, derived from its name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ServiceKind {
-    /// The Integration Services service of a release.
+    /// The SQL Server Integration Services (SSIS) service of this SQL Server release.
     Ssis(SqlVersion),
     /// A stand-alone database engine; `MSSQLSERVER` is the default instance.
     SqlServer {
-        /// The instance's name.
+        /// The name of the SQL Server instance.
         instance: String,
     },
-    /// Any other service.
+    /// A Windows service that is neither SSIS nor a database engine.
     Other,
 }
 
 /// The startup type of a Windows service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StartType {
-    /// Starts at boot.
+    /// The service starts when Windows boots.
     Automatic,
-    /// Starts when asked.
+    /// The service starts only on request.
     Manual,
-    /// Does not start.
+    /// The service cannot be started.
     Disabled,
 }

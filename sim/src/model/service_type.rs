@@ -1,7 +1,7 @@
 //! The types of service that a chain of calls can pass through. All that differs between them is in one
 //! table.
 
-/// The `kind` of a `[[service]]`.
+/// The type of a service that takes part in calls: the `kind` of a `[[service]]` table in an estate file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are product names")]
 pub enum ServiceType {
@@ -17,147 +17,162 @@ pub enum ServiceType {
     Other,
 }
 
-/// The protocols that a service accepts.
+/// The authentication protocols that a service accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Accepts {
-    /// Kerberos or NTLM.
+pub enum AcceptedProtocols {
+    /// The service accepts Kerberos and NTLM.
     Negotiate,
-    /// Kerberos only.
+    /// The service accepts only Kerberos.
     Kerberos,
-    /// NTLM only.
+    /// The service accepts only NTLM.
     Ntlm,
-    /// No Windows authentication: a form, a certificate or a token (`chains:C-70`).
+    /// The service uses no Windows authentication, but a form, a certificate or a token (`chains:C-70`).
     None,
 }
 
-impl Accepts {
-    /// The words of an estate.
-    pub const NAMED: [(&'static str, Accepts); 4] = [
-        ("negotiate", Accepts::Negotiate),
-        ("kerberos", Accepts::Kerberos),
-        ("ntlm", Accepts::Ntlm),
-        ("none", Accepts::None),
+impl AcceptedProtocols {
+    /// Every choice of accepted protocols, with its keyword in estate files.
+    pub const NAMED: [(&'static str, AcceptedProtocols); 4] = [
+        ("negotiate", AcceptedProtocols::Negotiate),
+        ("kerberos", AcceptedProtocols::Kerberos),
+        ("ntlm", AcceptedProtocols::Ntlm),
+        ("none", AcceptedProtocols::None),
     ];
 }
 
-/// The account whose key decrypts the tickets for a service.
+/// The account whose key decrypts the Kerberos tickets for a service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TicketKey {
-    /// The account that the service runs as.
+    /// The account that the service runs as decrypts its Kerberos tickets.
     ServiceAccount,
-    /// The computer account: the service is part of Windows.
+    /// The computer account decrypts the Kerberos tickets, because the service is part of Windows.
     Computer,
-    /// The computer account in kernel mode, unless `useAppPoolCredentials` is set (`chains:C-12`).
+    /// In IIS kernel mode, the computer account decrypts the Kerberos tickets, unless `useAppPoolCredentials`
+    /// is set (`chains:C-12`).
     KernelMode,
 }
 
-/// The part of an SPN that follows the host.
+/// The part of a service principal name (SPN) that follows the host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SpnSuffix {
-    /// Nothing.
+    /// The service principal name has no suffix after the host.
     Never,
-    /// The port, by default this one, if the caller asks for it (`chains:C-10`).
+    /// The service principal name ends with the port only if the caller asks for that. The field is the
+    /// default port (`chains:C-10`).
     PortOnRequest(u16),
-    /// The port, else the instance, else the default port, if there is one (`delegation:D-35`).
+    /// The service principal name ends with the port, else the instance name, else the default port in the
+    /// field, if any (`delegation:D-35`).
     PortOrInstance(Option<u16>),
-    /// The name of the instance (`chains:C-62`).
+    /// The service principal name ends with the instance name (`chains:C-62`).
     Instance,
 }
 
-/// The host that a client puts into the SPN.
+/// The host name that a client puts into a service principal name (SPN).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SpnHost {
-    /// The name as it is typed (`chains:C-40`).
+    /// The service principal name contains the host name as it was typed (`chains:C-40`).
     AsTyped,
-    /// The same, but for a CNAME the name that it points to (`chains:C-11`).
+    /// The service principal name contains the host name as it was typed, or its target if it is a DNS alias
+    /// (`chains:C-11`).
     Canonical,
-    /// The full DNS name, and for a CNAME that of its target (`chains:C-32`).
+    /// The service principal name contains the fully qualified host name, or that of its target if it is a
+    /// DNS alias (`chains:C-32`).
     FullName,
 }
 
 /// A limit on Kerberos delegation from one type of service to another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DelegationLimit {
-    /// Microsoft says that no kind of Kerberos delegation works (`chains:C-43`).
+    /// Microsoft says that no kind of Kerberos delegation works between the two service types
+    /// (`chains:C-43`).
     Unsupported,
-    /// No source says whether constrained delegation works (`chains:C-44`).
+    /// No source says whether Kerberos constrained delegation works between the two service types
+    /// (`chains:C-44`).
     ConstrainedUndocumented,
 }
 
-/// The error messages of a type of service. `{host}` stands for the name under which it was called.
+/// The error messages with which a type of service refuses a caller. `{host}` stands for the name under which
+/// it was called.
 #[derive(Debug, Clone, Copy)]
-pub struct Messages {
-    /// A caller arrives as ANONYMOUS LOGON.
-    pub anonymous: &'static str,
-    /// The service cannot decrypt the ticket.
-    pub wrong_key: &'static str,
-    /// NTLM is needed and not allowed.
-    pub no_ntlm: &'static str,
-    /// Any other refusal.
-    pub denied: &'static str,
-    /// An account that has no permission arrives; `{account}` stands for it.
+pub struct RefusalMessages {
+    /// The error message when a caller arrives as ANONYMOUS LOGON.
+    pub anonymous_logon: &'static str,
+    /// The error message when the service cannot decrypt the Kerberos ticket.
+    pub wrong_ticket_key: &'static str,
+    /// The error message when NTLM is needed but not allowed.
+    pub ntlm_refused: &'static str,
+    /// The error message for a refusal that has no more specific message.
+    pub other_refusal: &'static str,
+    /// The error message when the caller's account lacks permission; `{account}` stands for that account.
     pub no_permission: &'static str,
 }
 
-/// The facts about one type of service.
+/// One row of the service type table: how a type of service authenticates callers and delegates their
+/// credentials.
 #[derive(Debug, Clone, Copy)]
 #[allow(clippy::struct_excessive_bools, reason = "the columns of a table are independent")]
 pub struct ServiceTypeRow {
-    /// The type.
+    /// The service type that this table row describes.
     pub service_type: ServiceType,
-    /// Its word in an estate.
+    /// The keyword of the service type in estate files.
     pub name: &'static str,
-    /// The class of its SPN (`chains:C-01`); `None` if the estate must state it.
+    /// The first part of the service principal name (SPN), such as `HTTP` (`chains:C-01`); `None` if the
+    /// estate must give it.
     pub spn_class: Option<&'static str>,
-    /// The host part of its SPN.
+    /// The form of the host name in the service principal name (SPN).
     pub spn_host: SpnHost,
-    /// The end of its SPN.
+    /// The port or instance name that follows the host in the service principal name (SPN).
     pub spn_suffix: SpnSuffix,
-    /// The class of the SPNs that it registers itself, and that are therefore assumed.
-    pub registers: Option<&'static str>,
-    /// The class of the SPN that CredSSP asks for, if the type offers CredSSP (`chains:C-46`).
-    pub credssp_class: Option<&'static str>,
-    /// The class of the SPN of the browser service that finds a named instance (`chains:C-62`).
-    pub browser_class: Option<&'static str>,
-    /// The key that decrypts its tickets.
-    pub key: TicketKey,
-    /// Whether the caller's computer account requests delegated tickets for it, whatever program calls
-    /// (`chains:C-20`).
+    /// The class of the service principal names (SPNs) that the service registers by itself, and that are
+    /// therefore assumed to exist.
+    pub self_registered_spn_class: Option<&'static str>,
+    /// The class of the service principal name (SPN) that CredSSP asks for, if the service type offers
+    /// CredSSP (`chains:C-46`).
+    pub credssp_spn_class: Option<&'static str>,
+    /// The class of the service principal name (SPN) of the browser service that finds a named instance
+    /// (`chains:C-62`).
+    pub browser_spn_class: Option<&'static str>,
+    /// The account whose key decrypts the service's Kerberos tickets.
+    pub ticket_key: TicketKey,
+    /// Whether the caller's computer account requests delegated Kerberos tickets for the service, whatever
+    /// program calls (`chains:C-20`).
     pub is_called_by_system: bool,
-    /// Whether, in a cluster, it exists only under the network name of its role (`chains:C-23`).
+    /// Whether, in a cluster, the service exists only under the network name of its role (`chains:C-23`).
     pub is_scoped_to_network_name: bool,
-    /// The default protocols.
-    pub accepts: Accepts,
-    /// The default protocols under a domain account, if they differ (`chains:C-60`).
-    pub accepts_under_domain_account: Option<Accepts>,
-    /// Whether it makes its own calls as its caller by default (`chains:C-16`).
-    pub impersonates: bool,
-    /// Whether it connects anonymously when it gets no ticket for its caller (`delegation:D-41`,
-    /// `chains:C-73`).
+    /// The authentication protocols that the service type accepts by default.
+    pub accepted_protocols: AcceptedProtocols,
+    /// The authentication protocols that the service accepts by default when it runs under a domain account,
+    /// if they differ (`chains:C-60`).
+    pub protocols_under_domain_account: Option<AcceptedProtocols>,
+    /// Whether the service, by default, impersonates its caller when it calls other services (`chains:C-16`).
+    pub impersonates_caller: bool,
+    /// Whether the service connects anonymously over NTLM when it gets no Kerberos ticket for its caller
+    /// (`delegation:D-41`, `chains:C-73`).
     pub falls_back_to_ntlm: bool,
-    /// Whether a caller without credentials gets as far as a logon, as ANONYMOUS LOGON.
+    /// Whether the service sees a caller without credentials as ANONYMOUS LOGON, instead of failing before
+    /// the logon.
     pub sees_anonymous_logon: bool,
-    /// Whether it can be set up to make a call under its own account.
+    /// Whether the service can be configured to make a call under its own account.
     pub can_call_as_itself: bool,
-    /// Whether it can be set up to make a call with a stored login.
+    /// Whether the service can be configured to make a call with a stored login.
     pub can_store_login: bool,
-    /// Whether it has SQL logins (`chains:C-30`, `C-31`).
+    /// Whether the service accepts SQL Server logins (`chains:C-30`, `C-31`).
     pub has_sql_logins: bool,
-    /// The limits on its delegation, by the type of the target.
-    pub limits: &'static [(ServiceType, DelegationLimit)],
-    /// The messages when it refuses a caller.
-    pub messages: Messages,
-    /// The messages with which it reports that it could not act as its caller, by the type of the target.
-    /// `None` matches every type, and `{message}` stands for the message of the target.
-    pub reports: &'static [(Option<ServiceType>, &'static str)],
-    /// The part of it to restart after a change; `None` for the whole service.
-    pub restart: Option<&'static str>,
-    /// The rules that describe it.
+    /// The limits on Kerberos delegation from this service type, by the type of the called service.
+    pub delegation_limits: &'static [(ServiceType, DelegationLimit)],
+    /// The error messages with which the service refuses a caller.
+    pub refusal_messages: RefusalMessages,
+    /// The error messages with which the service reports that it could not act as its caller, by the type of
+    /// the target. `None` matches every type, and `{message}` stands for the message of the target.
+    pub delegation_failure_messages: &'static [(Option<ServiceType>, &'static str)],
+    /// The part of the service to restart after a configuration change; `None` for the whole service.
+    pub restart_scope: Option<&'static str>,
+    /// The ids of the documented rules that describe the service type.
     pub rules: &'static [&'static str],
 }
 
 impl ServiceType {
-    /// The facts about the type.
+    /// Returns the service type's row of [`SERVICE_TYPES`].
     pub fn row(self) -> &'static ServiceTypeRow {
         &SERVICE_TYPES[self as usize]
     }
@@ -166,68 +181,68 @@ impl ServiceType {
 const ACCESS_DENIED: &str = "Access is denied.";
 const UNAUTHORIZED: &str = "HTTP Error 401.1 - Unauthorized";
 
-const OTHER: ServiceTypeRow = ServiceTypeRow {
+const GENERIC_SERVICE: ServiceTypeRow = ServiceTypeRow {
     service_type: ServiceType::Other,
     name: "other",
     spn_class: None,
     spn_host: SpnHost::Canonical,
     spn_suffix: SpnSuffix::PortOrInstance(None),
-    registers: None,
-    credssp_class: None,
-    browser_class: None,
-    key: TicketKey::ServiceAccount,
+    self_registered_spn_class: None,
+    credssp_spn_class: None,
+    browser_spn_class: None,
+    ticket_key: TicketKey::ServiceAccount,
     is_called_by_system: false,
     is_scoped_to_network_name: false,
-    accepts: Accepts::Negotiate,
-    accepts_under_domain_account: None,
-    impersonates: true,
+    accepted_protocols: AcceptedProtocols::Negotiate,
+    protocols_under_domain_account: None,
+    impersonates_caller: true,
     falls_back_to_ntlm: true,
     sees_anonymous_logon: true,
     can_call_as_itself: true,
     can_store_login: true,
     has_sql_logins: false,
-    limits: &[],
-    messages: Messages {
-        anonymous: ACCESS_DENIED,
-        wrong_key: "The target principal name is incorrect.",
-        no_ntlm: ACCESS_DENIED,
-        denied: ACCESS_DENIED,
+    delegation_limits: &[],
+    refusal_messages: RefusalMessages {
+        anonymous_logon: ACCESS_DENIED,
+        wrong_ticket_key: "The target principal name is incorrect.",
+        ntlm_refused: ACCESS_DENIED,
+        other_refusal: ACCESS_DENIED,
         no_permission: ACCESS_DENIED,
     },
-    reports: &[],
-    restart: None,
+    delegation_failure_messages: &[],
+    restart_scope: None,
     rules: &["chains:C-01"],
 };
 
 const WEB_SERVER: ServiceTypeRow = ServiceTypeRow {
     spn_class: Some("HTTP"),
     spn_suffix: SpnSuffix::PortOnRequest(80),
-    messages: Messages {
-        anonymous: "The remote server returned an error: (401) Unauthorized.",
-        wrong_key: UNAUTHORIZED,
-        no_ntlm: UNAUTHORIZED,
-        denied: UNAUTHORIZED,
+    refusal_messages: RefusalMessages {
+        anonymous_logon: "The remote server returned an error: (401) Unauthorized.",
+        wrong_ticket_key: UNAUTHORIZED,
+        ntlm_refused: UNAUTHORIZED,
+        other_refusal: UNAUTHORIZED,
         no_permission: "The remote server returned an error: (401) Unauthorized.",
     },
-    ..OTHER
+    ..GENERIC_SERVICE
 };
 
-/// Every type, in the order of the variants of [`ServiceType`].
+/// The table of all service types, in the order of the variants of [`ServiceType`].
 pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
     ServiceTypeRow {
         service_type: ServiceType::Iis,
         name: "iis",
-        key: TicketKey::KernelMode,
-        restart: Some("the application pool"),
+        ticket_key: TicketKey::KernelMode,
+        restart_scope: Some("the application pool"),
         rules: &["chains:C-10", "chains:C-12"],
         ..WEB_SERVER
     },
     ServiceTypeRow {
         service_type: ServiceType::AspNetCore,
         name: "aspnet-core",
-        key: TicketKey::KernelMode,
-        impersonates: false,
-        restart: Some("the application pool"),
+        ticket_key: TicketKey::KernelMode,
+        impersonates_caller: false,
+        restart_scope: Some("the application pool"),
         rules: &["chains:C-10", "chains:C-12"],
         ..WEB_SERVER
     },
@@ -237,32 +252,32 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         spn_class: Some("HTTP"),
         spn_host: SpnHost::AsTyped,
         spn_suffix: SpnSuffix::PortOnRequest(5985),
-        registers: Some("WSMAN"),
-        credssp_class: Some("WSMAN"),
+        self_registered_spn_class: Some("WSMAN"),
+        credssp_spn_class: Some("WSMAN"),
         sees_anonymous_logon: false,
-        key: TicketKey::Computer,
+        ticket_key: TicketKey::Computer,
         can_call_as_itself: false,
-        limits: &[
+        delegation_limits: &[
             (ServiceType::WinRm, DelegationLimit::Unsupported),
             (ServiceType::SqlServer, DelegationLimit::ConstrainedUndocumented),
         ],
-        messages: Messages {
-            anonymous: "Connecting to remote server {host} failed with the following error message : WinRM cannot process the request. The following error with errorcode 0x8009030e occurred while using Kerberos authentication: A specified logon session does not exist.",
-            wrong_key: "Connecting to remote server {host} failed with the following error message : WinRM cannot process the request. The following error with errorcode 0x80090322 occurred while using Kerberos authentication: An unknown security error occurred.",
-            no_ntlm: "Connecting to remote server {host} failed with the following error message : Access is denied.",
-            denied: "Connecting to remote server {host} failed with the following error message : Access is denied.",
+        refusal_messages: RefusalMessages {
+            anonymous_logon: "Connecting to remote server {host} failed with the following error message : WinRM cannot process the request. The following error with errorcode 0x8009030e occurred while using Kerberos authentication: A specified logon session does not exist.",
+            wrong_ticket_key: "Connecting to remote server {host} failed with the following error message : WinRM cannot process the request. The following error with errorcode 0x80090322 occurred while using Kerberos authentication: An unknown security error occurred.",
+            ntlm_refused: "Connecting to remote server {host} failed with the following error message : Access is denied.",
+            other_refusal: "Connecting to remote server {host} failed with the following error message : Access is denied.",
             no_permission: "Connecting to remote server {host} failed with the following error message : Access is denied.",
         },
-        reports: &[
+        delegation_failure_messages: &[
             (Some(ServiceType::FileShare), r"Access to the path '\\{host}\...' is denied."),
             (
                 Some(ServiceType::Ldap),
                 "Unable to contact the server. This may be because this server does not exist, it is currently down, or it does not have the Active Directory Web Services running.",
             ),
         ],
-        restart: Some("the sessions"),
+        restart_scope: Some("the sessions"),
         rules: &["chains:C-40"],
-        ..OTHER
+        ..GENERIC_SERVICE
     },
     ServiceTypeRow {
         service_type: ServiceType::SqlServer,
@@ -270,22 +285,22 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         spn_class: Some("MSSQLSvc"),
         spn_host: SpnHost::FullName,
         spn_suffix: SpnSuffix::PortOrInstance(Some(1433)),
-        registers: Some("MSSQLSvc"),
+        self_registered_spn_class: Some("MSSQLSvc"),
         can_call_as_itself: false,
         has_sql_logins: true,
-        messages: Messages {
-            anonymous: r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.",
-            wrong_key: "The target principal name is incorrect. Cannot generate SSPI context.",
-            no_ntlm: "Login failed. The login is from an untrusted domain and cannot be used with Integrated authentication.",
-            denied: "Cannot generate SSPI context.",
+        refusal_messages: RefusalMessages {
+            anonymous_logon: r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.",
+            wrong_ticket_key: "The target principal name is incorrect. Cannot generate SSPI context.",
+            ntlm_refused: "Login failed. The login is from an untrusted domain and cannot be used with Integrated authentication.",
+            other_refusal: "Cannot generate SSPI context.",
             no_permission: "Login failed for user '{account}'.",
         },
-        reports: &[(
+        delegation_failure_messages: &[(
             Some(ServiceType::FileShare),
             r#"Cannot bulk load because the file "\\{host}\..." could not be opened. Operating system error code 5(Access is denied.)."#,
         )],
         rules: &["chains:C-32", "delegation:D-35"],
-        ..OTHER
+        ..GENERIC_SERVICE
     },
     ServiceTypeRow {
         service_type: ServiceType::FileShare,
@@ -293,18 +308,21 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         spn_class: Some("cifs"),
         spn_host: SpnHost::AsTyped,
         spn_suffix: SpnSuffix::Never,
-        key: TicketKey::Computer,
+        ticket_key: TicketKey::Computer,
         is_called_by_system: true,
         is_scoped_to_network_name: true,
-        messages: Messages { wrong_key: "The target account name is incorrect.", ..OTHER.messages },
-        ..OTHER
+        refusal_messages: RefusalMessages {
+            wrong_ticket_key: "The target account name is incorrect.",
+            ..GENERIC_SERVICE.refusal_messages
+        },
+        ..GENERIC_SERVICE
     },
     ServiceTypeRow {
         service_type: ServiceType::ReportServer,
         name: "report-server",
-        accepts_under_domain_account: Some(Accepts::Ntlm),
+        protocols_under_domain_account: Some(AcceptedProtocols::Ntlm),
         can_call_as_itself: false,
-        reports: &[
+        delegation_failure_messages: &[
             (
                 Some(ServiceType::AnalysisServices),
                 "We couldn't connect to the Analysis Services server. The server forcibly closed the connection. To connect as the user viewing the report, your organization must have configured Kerberos constrained delegation.",
@@ -319,22 +337,22 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         name: "analysis-services",
         spn_class: Some("MSOLAPSvc.3"),
         spn_suffix: SpnSuffix::Instance,
-        browser_class: Some("MSOLAPDisco.3"),
-        messages: Messages {
-            anonymous: "An existing connection was forcibly closed by the remote host.",
-            ..OTHER.messages
+        browser_spn_class: Some("MSOLAPDisco.3"),
+        refusal_messages: RefusalMessages {
+            anonymous_logon: "An existing connection was forcibly closed by the remote host.",
+            ..GENERIC_SERVICE.refusal_messages
         },
         rules: &["chains:C-62"],
-        ..OTHER
+        ..GENERIC_SERVICE
     },
     ServiceTypeRow {
         service_type: ServiceType::ReverseProxy,
         name: "reverse-proxy",
-        accepts: Accepts::None,
+        accepted_protocols: AcceptedProtocols::None,
         falls_back_to_ntlm: false,
         can_call_as_itself: false,
         can_store_login: false,
-        reports: &[(None, "Incorrect Kerberos constrained delegation configuration.")],
+        delegation_failure_messages: &[(None, "Incorrect Kerberos constrained delegation configuration.")],
         rules: &["chains:C-70"],
         ..WEB_SERVER
     },
@@ -343,12 +361,15 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         name: "ldap",
         spn_class: Some("ldap"),
         spn_suffix: SpnSuffix::Never,
-        registers: Some("ldap"),
-        key: TicketKey::Computer,
-        messages: Messages { anonymous: "An operations error occurred.", ..OTHER.messages },
-        ..OTHER
+        self_registered_spn_class: Some("ldap"),
+        ticket_key: TicketKey::Computer,
+        refusal_messages: RefusalMessages {
+            anonymous_logon: "An operations error occurred.",
+            ..GENERIC_SERVICE.refusal_messages
+        },
+        ..GENERIC_SERVICE
     },
-    OTHER,
+    GENERIC_SERVICE,
 ];
 
 #[cfg(test)]

@@ -4,17 +4,18 @@ use super::ids::{ContentId, FileId, ResourceId, ServiceId, StoreId};
 use super::ids::{IdVec, NodeId};
 use super::storage::FolderPath;
 
-/// A service configuration file, parsed.
+/// The parsed content of an SSIS service configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ServiceConfig {
-    /// A configuration that the service accepts.
+    /// A configuration that the SSIS service accepts.
     Valid(Configuration),
-    /// A malformed or invalid file. The service logs event 273 and uses its built-in defaults.
+    /// A malformed or invalid configuration file. The SSIS service logs event 273 and uses its built-in
+    /// defaults.
     Invalid {
-        /// A description of the error.
+        /// A description of the error in the configuration file.
         reason: String,
     },
-    /// The estate does not say what the file holds, or whether it exists.
+    /// The estate does not say what the configuration file holds, or whether it exists.
     Unknown,
 }
 
@@ -36,24 +37,25 @@ pub struct TopLevelFolder {
     pub store: FolderStore,
 }
 
-/// Where a top-level folder's packages are.
+/// The place where a top-level SSIS folder keeps its packages.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FolderStore {
     /// `SqlServerFolder`: the packages are in the msdb database of an instance.
     SqlServer {
         /// `ServerName`: the SQL Server instance, as written in the file.
         server_name: String,
-        /// The instance that the name resolves to on each node, when the service sees the node's own name.
+        /// The SQL Server instance that `ServerName` resolves to on each node, when the SSIS service sees the
+        /// node's own name.
         on_node: IdVec<NodeId, SqlTarget>,
-        /// The instance that the name resolves to when the service sees a network name instead
-        /// (`UseNetworkName`).
+        /// The SQL Server instance that `ServerName` resolves to for each network name that the SSIS service
+        /// may see as its computer name (`UseNetworkName`).
         on_network_name: Vec<(ResourceId, SqlTarget)>,
     },
     /// `FileSystemFolder`: the packages are files in a folder.
     FileSystem {
         /// `StorePath`: the folder's path, as written in the file.
         store_path: String,
-        /// The folder that the path resolves to; `None` for an empty path.
+        /// The package folder that `StorePath` resolves to; `None` for an empty path.
         folder: Option<FolderPath>,
     },
 }
@@ -61,26 +63,26 @@ pub enum FolderStore {
 /// The SQL Server instance that a `ServerName` resolves to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SqlTarget {
-    /// A failover cluster instance, by its virtual server name.
+    /// A SQL Server failover cluster instance, reached by its virtual server name.
     Clustered {
-        /// The `SQL Server` resource.
+        /// The `SQL Server` resource of the failover cluster instance.
         resource: ResourceId,
-        /// The instance's msdb package store.
+        /// The SSIS package store in the SQL Server instance's msdb database.
         store: StoreId,
     },
-    /// A stand-alone instance on a node.
+    /// A stand-alone SQL Server instance on a node.
     Local {
-        /// The database engine service.
+        /// The database engine service of the stand-alone instance.
         service: ServiceId,
-        /// The instance's msdb package store.
+        /// The SSIS package store in the SQL Server instance's msdb database.
         store: StoreId,
     },
-    /// No instance of the estate has that name.
+    /// No SQL Server instance of the estate has the configured `ServerName`.
     Nothing,
 }
 
 impl SqlTarget {
-    /// The instance's msdb package store, if the instance exists.
+    /// Returns the instance's msdb package store, if the instance exists.
     pub fn store(self) -> Option<StoreId> {
         match self {
             SqlTarget::Clustered { store, .. } | SqlTarget::Local { store, .. } => Some(store),
@@ -91,25 +93,32 @@ impl SqlTarget {
 
 /// The configuration that a clustered SSIS service is meant to use.
 #[derive(Debug, Clone)]
-pub struct Intended {
-    /// The SSIS resource.
+pub struct IntendedConfig {
+    /// The cluster resource of the SSIS service.
     pub resource: ResourceId,
-    /// The configuration file; `None` if the estate does not imply one.
+    /// The configuration file that the SSIS service is meant to read; `None` if the estate does not imply
+    /// one.
     pub configuration_file: Option<FileId>,
-    /// The instance that holds msdb.
+    /// The SQL Server instance whose msdb database the SSIS service is meant to use.
     pub sql: Option<SqlTarget>,
-    /// The package folder.
+    /// The package folder that the SSIS service is meant to use.
     pub store: Option<StoreId>,
-    /// For users: `stated`, or an explanation of how each part was derived.
+    /// The origin of the intended configuration, for users: `stated`, or an explanation of how each part was
+    /// derived.
     pub derivation: String,
 }
 
 /// The `ServerName` that the SSIS service uses when it has no readable configuration file.
 pub const BUILT_IN_SERVER_NAME: &str = ".";
-/// The store path the service uses when it has no readable file.
+/// The `StorePath` that the SSIS service uses when it has no readable configuration file.
 pub const BUILT_IN_STORE_PATH: &str = r"..\Packages";
 
-/// The id of the built-in default configuration, which is always first in `Estate::contents`.
+/// Returns the id of the built-in default configuration, which is always first in `Estate::contents`.
 pub fn built_in_defaults() -> ContentId {
     super::ids::Id::from_index(0)
 }
+
+/// Former name of [`IntendedConfig`].
+#[deprecated(note = "renamed: `IntendedConfig`")]
+#[doc(hidden)]
+pub use self::IntendedConfig as Intended;

@@ -1,6 +1,7 @@
-//! The states of resources, groups and nodes, with Microsoft's names (`wsfc:W-RES-01`, `W-GRP-01`, `W-NODE-01`).
+//! The states of resources, groups and nodes, with Microsoft's names (`wsfc:W-RES-01`, `W-GRP-01`,
+//! `W-NODE-01`).
 
-/// Resource states (`wsfc:W-RES-01`).
+/// The state of a cluster resource (`wsfc:W-RES-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum ResourceState {
@@ -12,12 +13,12 @@ pub enum ResourceState {
 }
 
 impl ResourceState {
-    /// Whether the resource is coming online or going offline.
+    /// Returns whether the resource is coming online or going offline.
     pub fn is_pending(self) -> bool {
         matches!(self, ResourceState::OnlinePending | ResourceState::OfflinePending)
     }
 
-    /// The state's name in Windows.
+    /// Returns the name that Windows gives the resource state.
     pub fn name(self) -> &'static str {
         match self {
             ResourceState::Offline => "Offline",
@@ -41,7 +42,7 @@ pub enum GroupState {
 }
 
 impl GroupState {
-    /// The state's name in Windows.
+    /// Returns the name that Windows gives the group state.
     pub fn name(self) -> &'static str {
         match self {
             GroupState::Online => "Online",
@@ -82,7 +83,7 @@ pub enum NodeState {
 }
 
 impl NodeState {
-    /// The state's name in Windows.
+    /// Returns the name that Windows gives the node state.
     pub fn name(self) -> &'static str {
         match self {
             NodeState::Up => "Up",
@@ -108,7 +109,7 @@ pub enum NodeStatus {
 }
 
 impl NodeStatus {
-    /// Every status.
+    /// Every node status, in variant order.
     pub const ALL: [NodeStatus; 7] = [
         NodeStatus::Normal,
         NodeStatus::Isolated,
@@ -119,7 +120,7 @@ impl NodeStatus {
         NodeStatus::AvoidPlacement,
     ];
 
-    /// The status's name in Windows.
+    /// Returns the name that Windows gives the node status.
     pub fn name(self) -> &'static str {
         match self {
             NodeStatus::Normal => "Normal",
@@ -132,7 +133,7 @@ impl NodeStatus {
         }
     }
 
-    /// Whether a node of this status may be given groups (`wsfc:W-PLC-02`).
+    /// Returns whether a node with this status may become the owner of groups (`wsfc:W-PLC-02`).
     pub fn takes_groups(self) -> bool {
         !matches!(self, NodeStatus::Isolated | NodeStatus::Quarantined)
     }

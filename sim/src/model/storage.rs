@@ -3,72 +3,72 @@
 use super::client::Rights;
 use super::ids::{FileId, IdVec, NodeId, PackageId, ResourceId, ServiceId, StoreId};
 
-/// Where a file or folder lives.
+/// The local disk, clustered disk or share that holds a file or folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Volume {
     /// A local disk of this node, which is always available to it.
     Local(NodeId),
     /// A clustered disk: reachable on the node where the resource is online (`wsfc:W-DISK-01`).
     Disk(ResourceId),
-    /// A share outside the cluster.
+    /// A network share outside the cluster.
     Share,
 }
 
-/// A file that exists at the start or that the script creates.
+/// An SSIS configuration file that exists at the start or that the script creates.
 #[derive(Debug, Clone)]
 pub struct File {
     /// The volume that holds the file.
     pub volume: Volume,
-    /// Its path, as first written.
+    /// The path of the file, as first written in the input.
     pub path: String,
 }
 
 /// A resolved path. On a clustered disk it is one file or folder; a local path is a different one on each
 /// node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Located<I> {
-    /// The same file or folder from every node.
+pub enum ResolvedPath<I> {
+    /// A path that refers to the same file or folder from every node.
     Shared(I),
-    /// A different file or folder on each node.
+    /// A local path, which refers to a different file or folder on each node.
     PerNode(IdVec<NodeId, I>),
 }
 
-impl<I: Copy> Located<I> {
-    /// The file or folder that the path refers to on a node.
+impl<I: Copy> ResolvedPath<I> {
+    /// Returns the file or folder that the path refers to on a node.
     pub fn on(&self, node: NodeId) -> I {
         match self {
-            Located::Shared(thing) => *thing,
-            Located::PerNode(things) => things[node],
+            ResolvedPath::Shared(id) => *id,
+            ResolvedPath::PerNode(ids) => ids[node],
         }
     }
 }
 
-/// A resolved file path.
-pub type FilePath = Located<FileId>;
-/// A resolved folder path.
-pub type FolderPath = Located<StoreId>;
+/// A path that has been resolved to a file on each node.
+pub type FilePath = ResolvedPath<FileId>;
+/// A path that has been resolved to a package folder on each node.
+pub type FolderPath = ResolvedPath<StoreId>;
 
 /// A folder or msdb database that holds SSIS packages.
 #[derive(Debug, Clone)]
 pub struct Store {
-    /// The kind and location of the store.
+    /// The kind and location of the package store.
     pub kind: StoreKind,
-    /// The packages in it when the scenario starts.
+    /// The SSIS packages in the store when the scenario starts.
     pub packages: Vec<PackageId>,
 }
 
-/// Kinds of package store.
+/// The kind and location of an SSIS package store.
 #[derive(Debug, Clone)]
 pub enum StoreKind {
-    /// A folder.
+    /// A file system folder that holds SSIS packages.
     Folder {
         /// The volume that holds the folder.
         volume: Volume,
-        /// The folder's path.
+        /// The path of the package folder.
         path: String,
         /// Whether the estate lists the folder as existing.
         exists: bool,
-        /// Each client's rights on it; `None` where the estate states no permissions.
+        /// Each client's permissions on the folder; `None` where the estate lists no permissions.
         rights: Vec<Option<Rights>>,
     },
     /// The msdb database of a failover cluster instance.
@@ -76,3 +76,8 @@ pub enum StoreKind {
     /// The msdb database of a stand-alone instance.
     LocalMsdb(ServiceId),
 }
+
+/// Former name of [`ResolvedPath`].
+#[deprecated(note = "renamed: `ResolvedPath`")]
+#[doc(hidden)]
+pub use self::ResolvedPath as Located;

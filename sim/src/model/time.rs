@@ -33,7 +33,7 @@ impl Millis {
 
     /// Formats the duration for people, without rounding: `32.6 s`, `60 s`, `15 min`, `1 h 5 s`. Programs
     /// read the `Display` form.
-    pub fn spoken(self) -> String {
+    pub fn human_readable(self) -> String {
         let seconds = |time: Millis| time.to_string().replace('s', " s");
         if self <= Millis::minutes(1) {
             return seconds(self);
@@ -46,6 +46,13 @@ impl Millis {
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
+
+    /// Former name of [`Self::human_readable`].
+    #[deprecated(note = "renamed: `human_readable`")]
+    #[doc(hidden)]
+    pub fn spoken(self) -> String {
+        self.human_readable()
+    }
 }
 
 impl Add for Millis {
@@ -55,7 +62,8 @@ impl Add for Millis {
     }
 }
 
-/// `41.6s`, `5s`, `0s`; whole hours and minutes from one hour on, as in `1h 0m 5s`.
+/// Formats a duration as `41.6s`, `5s` or `0s`, and from one hour on with hours and minutes, as in
+/// `1h 0m 5s`.
 impl fmt::Display for Millis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (seconds, rest) = (self.0 / 1000, self.0 % 1000);
@@ -82,7 +90,8 @@ impl fmt::Display for Millis {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct SimTime(pub u64);
 
-/// Hashes as an `i64`, which no other state does, so that the sweep's state encoder can recognize timestamps.
+/// Hashes a time as an `i64`, which no other part of the simulation state does, so that the sweep's state
+/// encoder can recognize timestamps.
 impl std::hash::Hash for SimTime {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
         state.write_i64(self.0.cast_signed());
@@ -90,17 +99,24 @@ impl std::hash::Hash for SimTime {
 }
 
 impl SimTime {
-    /// The start of every scenario.
+    /// The simulated time at which every scenario starts.
     pub const START: SimTime = SimTime(0);
 
-    /// The time since `earlier`, or zero if `earlier` is later.
+    /// Returns the time since `earlier`, or zero if `earlier` is later.
     pub fn since(self, earlier: SimTime) -> Millis {
         Millis(self.0.saturating_sub(earlier.0))
     }
 
-    /// The time since the start, as [`Millis::spoken`] writes it.
+    /// Formats the time since the start of the scenario for people, like [`Millis::human_readable`].
+    pub fn human_readable(self) -> String {
+        Millis(self.0).human_readable()
+    }
+
+    /// Former name of [`Self::human_readable`].
+    #[deprecated(note = "renamed: `human_readable`")]
+    #[doc(hidden)]
     pub fn spoken(self) -> String {
-        Millis(self.0).spoken()
+        self.human_readable()
     }
 }
 
@@ -127,16 +143,17 @@ impl fmt::Display for SimTime {
 /// A fixed or random duration, as given in an estate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Timing {
-    /// A fixed duration.
+    /// A duration that is the same every time.
     Fixed(Millis),
-    /// Uniformly distributed between two bounds, inclusive. The typical value is the midpoint.
+    /// A random duration that is uniformly distributed between two bounds, inclusive. Its typical value is
+    /// the midpoint.
     Uniform(Millis, Millis),
-    /// Exponentially distributed with this mean, which is also the typical value.
+    /// A random duration that is exponentially distributed with this mean, which is also its typical value.
     Exponential(Millis),
 }
 
 impl Timing {
-    /// The typical value.
+    /// Returns the typical value of the duration: the fixed value, the midpoint or the mean.
     pub fn nominal(self) -> Millis {
         match self {
             Timing::Fixed(value) | Timing::Exponential(value) => value,
@@ -144,16 +161,24 @@ impl Timing {
         }
     }
 
-    /// Summarizes the duration for messages that do not know the drawn value.
-    pub fn usual(self) -> TypicalDuration {
+    /// Returns the typical value of the duration and whether it is random, for messages that do not know the
+    /// drawn value.
+    pub fn typical_duration(self) -> TypicalDuration {
         TypicalDuration { time: self.nominal(), varies: !matches!(self, Timing::Fixed(_)) }
+    }
+
+    /// Former name of [`Self::typical_duration`].
+    #[deprecated(note = "renamed: `typical_duration`")]
+    #[doc(hidden)]
+    pub fn usual(self) -> TypicalDuration {
+        self.typical_duration()
     }
 }
 
 /// The typical value of a duration, and whether the duration is random.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TypicalDuration {
-    /// The typical value.
+    /// The typical value of the duration.
     pub time: Millis,
     /// Whether the duration is drawn at random each time.
     pub varies: bool,
@@ -162,7 +187,7 @@ pub struct TypicalDuration {
 impl fmt::Display for TypicalDuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let on_average = if self.varies { " on average" } else { "" };
-        write!(f, "{}{on_average}", self.time.spoken())
+        write!(f, "{}{on_average}", self.time.human_readable())
     }
 }
 
@@ -187,9 +212,10 @@ mod tests {
     }
 
     #[test]
-    fn spoken_times_have_a_space_before_each_unit_and_no_empty_parts() {
+    fn readable_times_have_a_space_before_each_unit_and_no_empty_parts() {
         assert_eq!(
-            [0, 32_600, 60_000, 60_001, 900_000, 3_605_000, 33_780_000].map(|ms| SimTime(ms).spoken()),
+            [0, 32_600, 60_000, 60_001, 900_000, 3_605_000, 33_780_000]
+                .map(|ms| SimTime(ms).human_readable()),
             ["0 s", "32.6 s", "60 s", "1 min 0.001 s", "15 min", "1 h 5 s", "9 h 23 min"]
         );
     }

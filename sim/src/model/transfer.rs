@@ -2,17 +2,17 @@
 
 use super::time::Millis;
 
-/// A number from the estate, or a default in its place.
+/// A number that the estate gives, or the default that is used in its place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Figure {
-    /// The stated or default number.
+    /// The number from the estate, or else its default.
     pub value: u64,
-    /// Whether the value is the built-in default.
+    /// Whether the number is a built-in default, because the estate gives none.
     pub assumed: bool,
 }
 
 impl Figure {
-    /// Uses the stated value if there is one, and the default otherwise.
+    /// Creates a figure from the estate's value if there is one, and from the default otherwise.
     pub fn or_assumed(stated: Option<u64>, default: u64) -> Figure {
         Figure { value: stated.unwrap_or(default), assumed: stated.is_none() }
     }
@@ -21,23 +21,23 @@ impl Figure {
 /// The `[transfer]` table of an estate: package size and network speed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Transfer {
-    /// The size of a package in bytes.
+    /// The size of an SSIS package in bytes.
     pub package_size: Figure,
     /// The bandwidth between two nodes in bits per second.
     pub link_speed: Figure,
-    /// The number of network round trips for one load or save.
+    /// The number of network round trips needed to load or save one package.
     pub round_trips: Figure,
-    /// The time of one round trip in milliseconds.
+    /// The time of one network round trip in milliseconds.
     pub round_trip_time: Figure,
 }
 
 impl Transfer {
-    /// The time to transfer one package between two computers, including the round trips.
+    /// Returns the time to transfer one package between two computers, including the round trips.
     pub fn time(&self) -> Millis {
         let bits = u128::from(self.package_size.value) * 8;
-        let on_the_link = (bits * 1000).div_ceil(u128::from(self.link_speed.value.max(1)));
-        let waiting = Millis(self.round_trip_time.value).times(self.round_trips.value);
-        Millis(u64::try_from(on_the_link).unwrap_or(u64::MAX)) + waiting
+        let transmission_ms = (bits * 1000).div_ceil(u128::from(self.link_speed.value.max(1)));
+        let latency = Millis(self.round_trip_time.value).times(self.round_trips.value);
+        Millis(u64::try_from(transmission_ms).unwrap_or(u64::MAX)) + latency
     }
 }
 

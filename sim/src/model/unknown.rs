@@ -8,14 +8,14 @@ use super::object::Object;
 /// A setting whose real value is unknown because it was not imported.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnknownFact {
-    /// The object that has the setting.
+    /// The object, such as a node or resource, whose setting is unknown.
     pub of: Object,
-    /// The setting's key in estate files.
+    /// The key of the unknown setting in estate files.
     pub key: &'static str,
 }
 
 impl UnknownFact {
-    /// The role that the setting belongs to, if any.
+    /// Returns the role that the setting belongs to, if any.
     pub fn role(&self, estate: &Estate) -> Option<GroupId> {
         match self.of {
             Object::Group(role) => Some(role),

@@ -2,56 +2,56 @@
 //! arguments is an [`Action`].
 
 use super::availability_group::ModeChange;
-use super::effect::Consequence;
+use super::effect::SettingSideEffects;
 use super::fault_class::FaultClass;
 use super::ids::*;
-use super::network::Reach;
+use super::network::LinkSelection;
 use super::object::Object;
 use super::time::Millis;
 
-/// The kind of object that a verb's `target` names.
+/// The kind of object that the `target` of a script verb (a fault or command) names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TargetKind {
-    /// No target.
+    /// The script verb takes no target.
     None,
-    /// A node.
+    /// The script verb applies to a node.
     Node,
-    /// A group, or a resource that stands for its group.
+    /// The script verb applies to a group, or to a resource that stands for its group.
     Group,
-    /// A resource.
+    /// The script verb applies to a resource.
     Resource,
-    /// A resource or a group.
+    /// The script verb applies to a resource or a group.
     ResourceOrGroup,
-    /// A resource, or a service on a node given with `node`.
+    /// The script verb applies to a resource, or to a service on the node given with `node`.
     Service,
-    /// A client.
+    /// The script verb applies to a client.
     Client,
-    /// A node or a cluster network.
+    /// The script verb applies to a node or a cluster network.
     Network,
-    /// The cluster, a node, a group or a resource.
+    /// The script verb applies to the cluster, a node, a group or a resource.
     Anything,
-    /// A file's path.
+    /// The script verb applies to a file, given by its path.
     Path,
-    /// A site.
+    /// The script verb applies to a site.
     Site,
 }
 
-/// One row of the verb table: name, arguments and meaning.
+/// One row of the table of script verbs (faults and commands): name, arguments and meaning.
 #[derive(Debug, Clone, Copy)]
 pub struct VerbInfo {
-    /// The verb that this row describes.
+    /// The script verb that this table row describes.
     pub verb: Verb,
-    /// Its name in files.
+    /// The name of the verb in scenario files.
     pub name: &'static str,
-    /// The kind of object that it applies to.
+    /// The kind of object that the verb applies to.
     pub target: TargetKind,
-    /// The keys that are required besides `target`.
+    /// The keys that a script step with this verb must have, besides `target`.
     pub required: &'static [&'static str],
-    /// The optional keys.
+    /// The keys that a script step with this verb may have.
     pub optional: &'static [&'static str],
-    /// A description for users.
+    /// A description of the verb for users.
     pub meaning: &'static str,
-    /// For a fault: its class, and the ids of the rules that describe it.
+    /// The fault class and the ids of the documented rules, if the verb is a fault.
     pub fault: Option<(FaultClass, &'static [&'static str])>,
 }
 
@@ -69,7 +69,7 @@ macro_rules! verbs {
             $($verb,)*
         }
 
-        /// The table of all verbs, in declaration order.
+        /// The table of all script verbs (faults and commands), in declaration order.
         pub const VERBS: &[VerbInfo] = &[$(VerbInfo {
             verb: Verb::$verb, name: $name, target: TargetKind::$target,
             required: &$required, optional: &$optional, meaning: $meaning,
@@ -160,13 +160,13 @@ impl Verb {
         &VERBS[self as usize]
     }
 
-    /// Looks up a verb by name.
+    /// Looks up a script verb by name.
     pub fn named(name: &str) -> Option<Verb> {
         VERBS.iter().find(|info| info.name == name).map(|info| info.verb)
     }
 }
 
-/// A verb with its arguments resolved.
+/// A fault or command of a script, with its arguments resolved to ids.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
 pub enum Action {
@@ -180,8 +180,8 @@ pub enum Action {
         how: StartKind,
     },
     NodeReboot(NodeId),
-    NetworkCut(Reach),
-    NetworkHeal(Reach),
+    NetworkCut(LinkSelection),
+    NetworkHeal(LinkSelection),
     Pause(NodeId),
     Resume {
         node: NodeId,
@@ -232,9 +232,9 @@ pub enum Action {
     },
     Set(Setting),
     ClusterServiceKill(NodeId),
-    /// A one-way cut: the first side of a [`Reach::Between`] stops receiving from the second, but not the
-    /// reverse.
-    OneWayCut(Reach),
+    /// A one-way network cut: the first side of a [`LinkSelection::Between`] stops receiving from the second,
+    /// but not the reverse.
+    OneWayCut(LinkSelection),
     /// A temporary fault that ends by itself after `lasts`. Sweeps use it.
     Interruption {
         fault: Box<Action>,
@@ -245,13 +245,13 @@ pub enum Action {
         to: Option<NodeId>,
         allow_data_loss: bool,
     },
-    /// `resume` of data movement to the replica on a node.
+    /// The command to resume data movement to the availability group replica on a node.
     ResumeReplica {
         availability_group: ResourceId,
         node: NodeId,
     },
-    /// `set` of a mode of the replica on a node. Modes are part of the simulation state, so the estate does
-    /// not change.
+    /// The command to change a mode of the availability group replica on a node. Modes are part of the
+    /// simulation state, so the estate does not change.
     ModifyReplica {
         availability_group: ResourceId,
         node: NodeId,
@@ -265,16 +265,17 @@ pub enum Action {
 /// estate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Setting {
-    /// The object that has the property.
+    /// The cluster, node, group or resource whose property changes.
     pub of: Settable,
-    /// The property, as files name it.
+    /// The key of the changed property in estate files.
     pub property: String,
-    /// Its new value, as the file writes it.
+    /// The new value of the property, as written in the file.
     pub value: String,
-    /// Maps each estate version that can be current before the change to the version after it.
+    /// Pairs of estate versions: each one that can be current before the property change, and the one that
+    /// follows it.
     pub next: Vec<(EstateId, EstateId)>,
-    /// The side effects of the change.
-    pub consequence: Consequence,
+    /// The side effects of the property change.
+    pub side_effects: SettingSideEffects,
 }
 
 /// An object whose properties can be changed with `set`.
@@ -287,7 +288,7 @@ pub enum Settable {
     Resource(ResourceId),
 }
 
-/// How a node's Cluster service is started.
+/// The way in which a node's Cluster service is started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum StartKind {
     /// A plain `Start-ClusterNode`: joins a cluster, or forms one with a majority.
@@ -301,7 +302,7 @@ pub enum StartKind {
     ClearQuarantine,
 }
 
-/// A fault that persists until a later step ends it, if any does.
+/// A fault that persists until a later script step ends it, if any does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
 pub enum Fault {
@@ -317,7 +318,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// The object that the fault affects, and the node if the fault names one as well.
+    /// Returns the object that the fault affects, and the node if the fault names one as well.
     pub fn target(self) -> (Object, Option<NodeId>) {
         match self {
             Fault::ServiceHang(service) => (service.object(), None),
@@ -330,7 +331,7 @@ impl Fault {
         }
     }
 
-    /// The script verb for this fault.
+    /// Returns the script verb for this fault.
     pub fn verb(self) -> Verb {
         match self {
             Fault::ServiceHang(_) | Fault::ClusterServiceHang(_) => Verb::ServiceHang,
@@ -345,30 +346,32 @@ impl Fault {
     }
 }
 
-/// How a node is stopped.
+/// The way in which a node is stopped cleanly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StopKind {
-    /// `Stop-ClusterNode`: refused when it would cost quorum (`wsfc:W-NODE-08`).
+    /// `Stop-ClusterNode`: only the Cluster service stops. It is refused if the cluster would lose quorum
+    /// (`wsfc:W-NODE-08`).
     ClusterService,
-    /// The operating system shuts down.
+    /// The node's operating system shuts down.
     Shutdown,
-    /// The operating system restarts.
+    /// The node's operating system restarts.
     Reboot,
 }
 
 /// Whether drained groups return when their node is resumed (`wsfc:W-DRAIN-03`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ResumeFailback {
-    /// They stay where they are.
+    /// The drained groups stay on their current nodes.
     No,
-    /// They come back now.
+    /// The drained groups return to the resumed node at once.
     Immediate,
-    /// They come back as their failback properties say.
+    /// The drained groups return to the resumed node according to their failback settings.
     Policy,
 }
 
 impl ResumeFailback {
-    /// Its words in files and in the assumption `resume-failback`.
+    /// Every failback option of a resumed node, with its keyword in files and in the assumption
+    /// `resume-failback`.
     pub const NAMED: [(&'static str, ResumeFailback); 3] = [
         ("no", ResumeFailback::No),
         ("immediate", ResumeFailback::Immediate),
@@ -381,18 +384,18 @@ impl ResumeFailback {
 pub enum ServiceTarget {
     /// The service or process behind a resource, on its owner node.
     Resource(ResourceId),
-    /// A service of one node.
+    /// A Windows service on one node.
     Service(ServiceId),
 }
 
 /// A client's request to the SSIS service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Request {
-    /// List, load or save.
+    /// The operation that the client requests: list, load or save.
     pub action: RequestAction,
-    /// The kind of package store to use.
+    /// The kind of package store that the client's request goes to.
     pub store: StoreName,
-    /// The package, if the request names one.
+    /// The SSIS package that the request names, if any.
     pub package: Option<PackageId>,
 }
 
@@ -424,7 +427,7 @@ impl ServiceTarget {
 }
 
 impl Settable {
-    /// Converts to a general [`Object`].
+    /// Converts the owner of a property to a general [`Object`].
     pub fn object(self) -> Object {
         match self {
             Settable::Cluster => Object::Cluster,
@@ -436,7 +439,7 @@ impl Settable {
 }
 
 impl Action {
-    /// The object that the action applies to, and the node if the action names one as well.
+    /// Returns the object that the action applies to, and the node if the action names one as well.
     pub fn target(&self) -> (Object, Option<NodeId>) {
         match *self {
             Action::NodePowerOff(node)
@@ -476,7 +479,7 @@ impl Action {
         }
     }
 
-    /// The script verb for this action.
+    /// Returns the script verb for this action.
     pub fn verb(&self) -> Verb {
         match self {
             Action::NodePowerOff(_) => Verb::NodePowerOff,

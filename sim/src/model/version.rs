@@ -19,7 +19,7 @@ pub enum WindowsVersion {
 }
 
 impl WindowsVersion {
-    /// Every release, oldest first, with the name an estate uses.
+    /// Every Windows Server release, oldest first, with its name in estate files.
     pub const ALL: [(WindowsVersion, &'static str); 8] = [
         (WindowsVersion::Ws2008, "2008"),
         (WindowsVersion::Ws2008R2, "2008 R2"),
@@ -31,7 +31,7 @@ impl WindowsVersion {
         (WindowsVersion::Ws2025, "2025"),
     ];
 
-    /// The release of that name, ignoring case.
+    /// Looks up a Windows Server release by name, ignoring case.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL
             .into_iter()
@@ -39,39 +39,41 @@ impl WindowsVersion {
             .map(|(version, _)| version)
     }
 
-    /// The name an estate uses.
+    /// Returns the name of the Windows Server release in estate files.
     pub fn name(self) -> &'static str {
         Self::ALL[self as usize].1
     }
 
-    /// Whether dynamic quorum is on by default (`wsfc:W-Q-05`).
+    /// Returns whether dynamic quorum is on by default in this Windows release (`wsfc:W-Q-05`).
     pub fn has_dynamic_quorum(self) -> bool {
         self >= WindowsVersion::Ws2012
     }
 
-    /// Whether the release has a dynamic witness, which votes only when the node votes are even, and a tie
-    /// breaker for the last two voters (`wsfc:W-Q-09`, `W-Q-11`, `W-Q-12`).
+    /// Returns whether the release has a dynamic witness, which votes only when the node votes are even, and
+    /// a tie breaker for the last two voters (`wsfc:W-Q-09`, `W-Q-11`, `W-Q-12`).
     pub fn has_dynamic_witness(self) -> bool {
         self >= WindowsVersion::Ws2012R2
     }
 
-    /// Whether a clean stop drains the node first (`wsfc:W-NODE-07`).
+    /// Returns whether this Windows release moves a node's groups away before a clean stop
+    /// (`wsfc:W-NODE-07`).
     pub fn drains_on_shutdown(self) -> bool {
         self >= WindowsVersion::Ws2012R2
     }
 
-    /// Whether a partition started with forced quorum makes the other partition stop when they reconnect
-    /// (`wsfc:W-Q-23`).
+    /// Returns whether a partition started with forced quorum makes the other partition stop when they
+    /// reconnect (`wsfc:W-Q-23`).
     pub fn resolves_forced_partitions(self) -> bool {
         self >= WindowsVersion::Ws2012R2
     }
 
-    /// Whether groups have a priority and nodes can be drained (`wsfc:W-START-01`, `W-DRAIN-01`).
+    /// Returns whether this Windows release has group priorities and can drain nodes (`wsfc:W-START-01`,
+    /// `W-DRAIN-01`).
     pub fn has_priorities(self) -> bool {
         self >= WindowsVersion::Ws2012
     }
 
-    /// Whether the release has sites, group sets, `ColdStartSetting`, node isolation and quarantine.
+    /// Returns whether the release has sites, group sets, `ColdStartSetting`, node isolation and quarantine.
     pub fn has_sites(self) -> bool {
         self >= WindowsVersion::Ws2016
     }
@@ -82,12 +84,12 @@ impl WindowsVersion {
         self >= WindowsVersion::Ws2019
     }
 
-    /// Whether there are affinity rules (`wsfc:W-PLC-11`).
+    /// Returns whether this Windows release supports affinity rules (`wsfc:W-PLC-11`).
     pub fn has_affinity_rules(self) -> bool {
         self >= WindowsVersion::Ws2022
     }
 
-    /// The maximum values of `SameSubnetThreshold` and `CrossSubnetThreshold` (`wsfc:W-HB-01`).
+    /// Returns the maximum values of `SameSubnetThreshold` and `CrossSubnetThreshold` (`wsfc:W-HB-01`).
     pub fn most_missed_heartbeats(self) -> (u32, u32) {
         match self {
             WindowsVersion::Ws2008 => (10, 10),
@@ -96,7 +98,7 @@ impl WindowsVersion {
         }
     }
 
-    /// Default of `SameSubnetThreshold` (`wsfc:W-HB-01`).
+    /// Returns this Windows release's default for `SameSubnetThreshold` (`wsfc:W-HB-01`).
     pub fn same_subnet_threshold(self) -> u64 {
         match self {
             v if v >= WindowsVersion::Ws2019 => 20,
@@ -105,17 +107,17 @@ impl WindowsVersion {
         }
     }
 
-    /// Default of `CrossSubnetThreshold` (`wsfc:W-HB-01`).
+    /// Returns this Windows release's default for `CrossSubnetThreshold` (`wsfc:W-HB-01`).
     pub fn cross_subnet_threshold(self) -> u64 {
         if self >= WindowsVersion::Ws2016 { 20 } else { 5 }
     }
 
-    /// Default of `RestartPeriod` (`observed:O-025`, `O-027`).
+    /// Returns this Windows release's default for `RestartPeriod` (`observed:O-025`, `O-027`).
     pub fn restart_period(self) -> Millis {
         Millis::minutes(if self >= WindowsVersion::Ws2025 { 10 } else { 15 })
     }
 
-    /// Default of `QuorumArbitrationTimeMax` (`wsfc:W-RG-07`).
+    /// Returns this Windows release's default for `QuorumArbitrationTimeMax` (`wsfc:W-RG-07`).
     pub fn quorum_arbitration_time_max(self) -> Millis {
         Millis::seconds(if self == WindowsVersion::Ws2008 { 60 } else { 20 })
     }
@@ -146,20 +148,20 @@ pub enum SqlVersion {
 /// The SSIS service name, registry key and other strings of one SQL Server release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Literals {
-    /// The release that this row describes.
+    /// The SQL Server release that this table row describes.
     pub version: SqlVersion,
-    /// The name an estate uses.
+    /// The name of the SQL Server release in estate files.
     pub name: &'static str,
-    /// The number in folder and key names: `130`.
+    /// The release's version number in folder names and registry keys, such as `130`.
     pub number: &'static str,
-    /// The service's short name: `MsDtsServer130`.
+    /// The short name of the SSIS service, such as `MsDtsServer130`.
     pub service_name: &'static str,
-    /// The key that locates the configuration file, relative to HKLM.
+    /// The registry key that holds the path of the SSIS configuration file, relative to HKLM.
     pub configuration_key: &'static str,
     /// Whether the registry key is extrapolated from earlier releases and unconfirmed. The other names are
     /// confirmed.
     pub by_pattern: bool,
-    /// The source of the service's events in the Application log: `SQLISService130`.
+    /// The source of the SSIS service's events in the Application log, such as `SQLISService130`.
     pub event_source: &'static str,
 }
 
@@ -204,27 +206,27 @@ pub const LITERALS: [Literals; 10] = [
 ];
 
 impl SqlVersion {
-    /// The release of that name, ignoring case.
+    /// Looks up a SQL Server release by name, ignoring case.
     pub fn named(name: &str) -> Option<Self> {
         LITERALS.iter().find(|row| row.name.eq_ignore_ascii_case(name.trim())).map(|row| row.version)
     }
 
-    /// The year in its name.
+    /// Returns the year in the name of the SQL Server release.
     pub fn year(self) -> u16 {
         self.literals().name[..4].parse().expect("every name begins with a year")
     }
 
-    /// Returns this release's row of [`LITERALS`].
+    /// Returns the SSIS service name, registry key and other strings of this release, from [`LITERALS`].
     pub fn literals(self) -> &'static Literals {
         LITERALS.iter().find(|row| row.version == self).expect("every release has a row")
     }
 
-    /// The configuration file setup installs, with `%ProgramFiles%` expanded.
+    /// Returns the path of the SSIS configuration file that setup installs, with `%ProgramFiles%` expanded.
     pub fn default_configuration_file(self) -> String {
         format!(r"{PROGRAM_FILES}\Microsoft SQL Server\{}\DTS\Binn\MsDtsSrvr.ini.xml", self.literals().number)
     }
 
-    /// The folder that the default store path `..\Packages` resolves to.
+    /// Returns the folder that the default store path `..\Packages` resolves to.
     pub fn default_packages_folder(self) -> String {
         format!(r"{PROGRAM_FILES}\Microsoft SQL Server\{}\DTS\Packages", self.literals().number)
     }
@@ -233,7 +235,8 @@ impl SqlVersion {
 /// The expansion of `%ProgramFiles%` on a node.
 pub const PROGRAM_FILES: &str = r"C:\Program Files";
 
-/// Releases whose SSIS service has this short name, ignoring case; 2008 and 2008 R2 share one.
+/// Returns the SQL Server releases whose SSIS service has this short name, ignoring case; 2008 and 2008 R2
+/// share one.
 pub fn ssis_versions_of_service(service_name: &str) -> impl Iterator<Item = SqlVersion> {
     LITERALS
         .iter()

@@ -19,7 +19,7 @@ pub enum Confidence {
 }
 
 impl Confidence {
-    /// The level as a fraction, such as 0.95.
+    /// Returns the confidence level as a fraction, such as 0.95.
     pub fn share(self) -> f64 {
         match self {
             Confidence::P90 => 0.90,
@@ -29,7 +29,7 @@ impl Confidence {
         }
     }
 
-    /// The two-sided critical value of the normal distribution.
+    /// Returns the two-sided critical value of the normal distribution at this confidence level.
     pub fn normal(self) -> f64 {
         match self {
             Confidence::P90 => 1.644_853_626_951,
@@ -39,8 +39,8 @@ impl Confidence {
         }
     }
 
-    /// The two-sided critical value of Student's t-distribution, by its series in the inverse of the degrees
-    /// of freedom.
+    /// Returns the two-sided critical value of Student's t-distribution, computed as a series in the inverse
+    /// of the degrees of freedom.
     pub fn student(self, freedom: f64) -> f64 {
         let z = self.normal();
         let s = z * z;
@@ -57,10 +57,12 @@ impl Confidence {
 
 /// An estimate with its confidence interval.
 #[derive(Debug, Clone, Copy, PartialEq)]
-#[allow(missing_docs, reason = "the fields are plain words")]
 pub struct Interval {
+    /// The point estimate.
     pub mean: f64,
+    /// The lower bound of the confidence interval.
     pub low: f64,
+    /// The upper bound of the confidence interval.
     pub high: f64,
 }
 
@@ -70,11 +72,11 @@ pub fn unavailability(tally: &Tally, length: Millis, parts: u16, confidence: Con
     if tally.lives == 0 || length == Millis::ZERO {
         return None;
     }
-    let whole = length.0 as f64 * f64::from(parts);
+    let scale = length.0 as f64 * f64::from(parts);
     if tally.down.sum == 0 {
         return Some(Interval { mean: 0.0, low: 0.0, high: share_with_outage(tally, confidence)?.high });
     }
-    let lost = mean(&tally.down, tally.lives, whole, confidence);
+    let lost = mean_interval(&tally.down, tally.lives, scale, confidence);
     Some(Interval { high: lost.high.min(1.0), ..lost })
 }
 
@@ -86,37 +88,37 @@ pub fn lost_runs(
     (length, per): (Millis, Millis),
     confidence: Confidence,
 ) -> Interval {
-    let whole = length.0 as f64 / per.0 as f64;
+    let scale = length.0 as f64 / per.0 as f64;
     let lost = match work.lost.sum {
-        0 => Interval { mean: 0.0, low: 0.0, high: wilson(0, tally.lives, confidence).high / whole },
-        _ => mean(&work.lost, tally.lives, whole, confidence),
+        0 => Interval { mean: 0.0, low: 0.0, high: wilson_interval(0, tally.lives, confidence).high / scale },
+        _ => mean_interval(&work.lost, tally.lives, scale, confidence),
     };
-    let started = work.started as f64 / tally.lives as f64 / whole;
+    let started = work.started as f64 / tally.lives as f64 / scale;
     Interval { high: lost.high.min(started), ..lost }
 }
 
-/// The mean of a value over runs, divided by `whole`, with its confidence interval clamped at zero.
-fn mean(figure: &Moments, runs: u64, whole: f64, confidence: Confidence) -> Interval {
-    let mean = figure.sum as f64 / runs as f64 / whole;
-    let half = match runs {
+/// Returns the mean of a value over runs, divided by `scale`, with its confidence interval clamped at zero.
+fn mean_interval(moments: &Moments, runs: u64, scale: f64, confidence: Confidence) -> Interval {
+    let mean = moments.sum as f64 / runs as f64 / scale;
+    let half_width = match runs {
         1 => f64::INFINITY,
-        _ => confidence.student(runs as f64 - 1.0) * (figure.variance(runs) / runs as f64).sqrt() / whole,
+        _ => confidence.student(runs as f64 - 1.0) * (moments.variance(runs) / runs as f64).sqrt() / scale,
     };
-    Interval { mean, low: (mean - half).max(0.0), high: mean + half }
+    Interval { mean, low: (mean - half_width).max(0.0), high: mean + half_width }
 }
 
 /// Estimates the fraction of runs with at least one outage, with Wilson's score interval.
 pub fn share_with_outage(tally: &Tally, confidence: Confidence) -> Option<Interval> {
-    (tally.lives > 0).then(|| wilson(tally.lives - tally.flawless, tally.lives, confidence))
+    (tally.lives > 0).then(|| wilson_interval(tally.lives - tally.flawless, tally.lives, confidence))
 }
 
-fn wilson(hits: u64, of: u64, confidence: Confidence) -> Interval {
-    let (of, z) = (of as f64, confidence.normal());
-    let mean = hits as f64 / of;
-    let square = z * z / of;
+fn wilson_interval(successes: u64, trials: u64, confidence: Confidence) -> Interval {
+    let (trials, z) = (trials as f64, confidence.normal());
+    let mean = successes as f64 / trials;
+    let square = z * z / trials;
     let centre = (mean + square / 2.0) / (1.0 + square);
-    let half = z / (1.0 + square) * (mean * (1.0 - mean) / of + square / (4.0 * of)).sqrt();
-    Interval { mean, low: (centre - half).max(0.0), high: (centre + half).min(1.0) }
+    let half_width = z / (1.0 + square) * (mean * (1.0 - mean) / trials + square / (4.0 * trials)).sqrt();
+    Interval { mean, low: (centre - half_width).max(0.0), high: (centre + half_width).min(1.0) }
 }
 
 /// Former name of [`share_with_outage`].
@@ -148,7 +150,7 @@ mod tests {
     #[test]
     fn identical_runs_give_an_exact_interval_and_one_run_gives_the_widest() {
         let run = RunTally { down: 50, outages: vec![(Millis(50), None)], ..RunTally::default() };
-        let mut tally = Tally::of_nothing(0, 0);
+        let mut tally = Tally::empty(0, 0);
         tally.add(&run);
         let one = unavailability(&tally, Millis(1000), 1, Confidence::P95).unwrap();
         assert_eq!((one.mean, one.low, one.high), (0.05, 0.0, 1.0));
@@ -160,7 +162,7 @@ mod tests {
     #[test]
     fn lost_runs_are_counted_by_time_and_never_more_than_started() {
         let runs = |lost: &[u64]| {
-            let mut tally = Tally::of_nothing(0, 1);
+            let mut tally = Tally::empty(0, 1);
             for lost in lost {
                 let work = PackageCounts { started: 10, lost: *lost, ..PackageCounts::default() };
                 tally.add(&RunTally { work: vec![work], ..RunTally::default() });
@@ -180,7 +182,7 @@ mod tests {
 
     #[test]
     fn wilson_interval_matches_published_values() {
-        let mut tally = Tally::of_nothing(0, 0);
+        let mut tally = Tally::empty(0, 0);
         let run_with_outage = RunTally { down: 1, outages: vec![(Millis(1), None)], ..RunTally::default() };
         (0..1).for_each(|_| tally.add(&run_with_outage));
         (0..9).for_each(|_| tally.add(&RunTally::default()));

@@ -6,33 +6,35 @@ use rand_chacha::ChaCha12Rng;
 
 use crate::model::rates::{Rates, Repair};
 use crate::model::time::{Millis, SimTime, Timing};
-use crate::sample::durations::draw;
+use crate::sample::durations::draw_duration;
 use crate::sample::sampled_estate::{FailureEffect, SampledEstate};
 
 /// The pending failures and repairs of one run, and the components that are down.
 #[derive(Clone)]
 pub(crate) struct FailureSchedule<'a> {
-    sampled: &'a SampledEstate,
+    sampled_estate: &'a SampledEstate,
     rates: &'a Rates,
     /// The next occurrence or repair of each failure, sorted with the soonest last.
-    due: Vec<(SimTime, u32, NextChange)>,
-    /// The number of active failures per effect.
+    upcoming_changes: Vec<(SimTime, u32, NextChange)>,
+    /// The number of unrepaired failures that cause each effect, indexed by effect.
     active_failures: Vec<u32>,
-    /// For each effect, whether a multi-part failure caused it and it has its own pending repair.
-    broken: Vec<bool>,
-    crews: Option<u32>,
-    waiting: VecDeque<(u32, NextChange)>,
-    weights: LikelihoodRatio,
+    /// For each failure effect, whether a repair of that effect alone is pending.
+    has_own_repair: Vec<bool>,
+    /// The number of idle repair crews; `None` if crews are unlimited.
+    free_crews: Option<u32>,
+    /// The repairs that wait for a free crew, oldest first.
+    queued_repairs: VecDeque<(u32, NextChange)>,
+    likelihood_ratio: LikelihoodRatio,
 }
 
 /// The next event of a recurring failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum NextChange {
-    Occurs,
-    /// The repair of all its effects at once.
-    IsRepaired,
+    Failure,
+    /// One repair of all effects of the failure.
+    JointRepair,
     /// The separate repair of the effect with this index.
-    PartIsRepaired(u16),
+    SingleEffectRepair(u16),
 }
 
 /// One occurrence or repair of a recurring failure.
@@ -40,8 +42,8 @@ enum NextChange {
 pub(crate) struct FailureOrRepair {
     /// The index of the failure in the estate's rates.
     pub(crate) failure: u32,
-    /// Whether the failure occurs, rather than being repaired.
-    pub(crate) strikes: bool,
+    /// Whether the event is a failure, rather than a repair.
+    pub(crate) is_failure: bool,
 }
 
 impl<'a> FailureSchedule<'a> {
@@ -49,152 +51,161 @@ impl<'a> FailureSchedule<'a> {
     pub(crate) fn new(sampled: &'a SampledEstate, random: &mut ChaCha12Rng) -> FailureSchedule<'a> {
         let rates = &sampled.scenario.estate.rates;
         let mut schedule = FailureSchedule {
-            sampled,
+            sampled_estate: sampled,
             rates,
-            due: Vec::with_capacity(rates.failures.len()),
-            active_failures: vec![0; sampled.kinds],
-            broken: vec![false; sampled.kinds],
-            crews: rates.crews,
-            waiting: VecDeque::new(),
-            weights: LikelihoodRatio::default(),
+            upcoming_changes: Vec::with_capacity(rates.failures.len()),
+            active_failures: vec![0; sampled.effect_count],
+            has_own_repair: vec![false; sampled.effect_count],
+            free_crews: rates.crews,
+            queued_repairs: VecDeque::new(),
+            likelihood_ratio: LikelihoodRatio::default(),
         };
         for failure in 0..rates.failures.len() {
-            schedule.on_repaired(SimTime::START, failure as u32, random);
+            schedule.schedule_next_failure(SimTime::START, failure as u32, random);
         }
         schedule
     }
 
-    /// The time of the next failure or repair.
-    pub(crate) fn next(&self) -> SimTime {
-        self.due.last().map_or(SimTime(u64::MAX), |(at, ..)| *at)
+    /// Returns the time of the next failure or repair.
+    pub(crate) fn next_change_time(&self) -> SimTime {
+        self.upcoming_changes.last().map_or(SimTime(u64::MAX), |(at, ..)| *at)
     }
 
     /// Processes the next failure or repair, and passes the script steps to simulate to the callback. Returns
-    /// `None` if everything that it would break is already broken.
+    /// `None` if a failure finds all its targets already broken.
     pub(crate) fn advance(
         &mut self,
         random: &mut ChaCha12Rng,
         mut schedule_step: impl FnMut(u16),
     ) -> Option<FailureOrRepair> {
-        let (at, failure, change) = self.due.pop()?;
-        self.weights.advance_to(at, change == NextChange::Occurs, failure, self.rates);
-        let sampled = self.sampled;
-        let kinds = &sampled.failures[failure as usize].strikes;
+        let (at, failure, change) = self.upcoming_changes.pop()?;
+        self.likelihood_ratio.advance_to(at, change == NextChange::Failure, failure, self.rates);
+        let sampled = self.sampled_estate;
+        let effects = &sampled.failures[failure as usize].effects;
         let happens = match change {
-            NextChange::Occurs => self.occur(at, failure, random, schedule_step),
-            NextChange::IsRepaired => {
-                kinds.iter().for_each(|kind| self.deactivate_effect(*kind, &mut schedule_step));
-                self.on_repaired(at, failure, random);
-                self.free_a_crew(at, random);
+            NextChange::Failure => self.apply_failure(at, failure, random, schedule_step),
+            NextChange::JointRepair => {
+                effects.iter().for_each(|effect| self.deactivate_effect(*effect, &mut schedule_step));
+                self.schedule_next_failure(at, failure, random);
+                self.release_crew(at, random);
                 true
             }
-            NextChange::PartIsRepaired(part) => {
-                let kind = kinds[usize::from(part)];
-                self.broken[kind.number] = false;
-                self.deactivate_effect(kind, &mut schedule_step);
-                self.free_a_crew(at, random);
+            NextChange::SingleEffectRepair(part) => {
+                let effect = effects[usize::from(part)];
+                self.has_own_repair[effect.index] = false;
+                self.deactivate_effect(effect, &mut schedule_step);
+                self.release_crew(at, random);
                 true
             }
         };
-        happens.then_some(FailureOrRepair { failure, strikes: change == NextChange::Occurs })
+        happens.then_some(FailureOrRepair { failure, is_failure: change == NextChange::Failure })
     }
 
     /// Applies a failure, and returns whether anything changed. A target with its own repair cannot fail
     /// again before that repair; a failure with a joint repair keeps its targets down regardless of other
     /// failures.
-    fn occur(
+    fn apply_failure(
         &mut self,
         at: SimTime,
         failure: u32,
         random: &mut ChaCha12Rng,
         mut schedule_step: impl FnMut(u16),
     ) -> bool {
-        let kinds = &self.sampled.failures[failure as usize].strikes;
+        let effects = &self.sampled_estate.failures[failure as usize].effects;
         let info = &self.rates.failures[failure as usize];
-        let each = info.repair == Repair::Each && info.mttr.is_some();
-        let mut strikes = false;
-        for (part, kind) in kinds.iter().enumerate() {
-            let is_down = if each { self.active_failures[kind.number] > 0 } else { self.broken[kind.number] };
-            if is_down && (each || kinds.len() == 1) {
+        let repairs_separately = info.repair == Repair::Each && info.mttr.is_some();
+        let mut has_effect = false;
+        for (part, effect) in effects.iter().enumerate() {
+            let is_down = if repairs_separately {
+                self.active_failures[effect.index] > 0
+            } else {
+                self.has_own_repair[effect.index]
+            };
+            if is_down && (repairs_separately || effects.len() == 1) {
                 continue;
             }
-            strikes = true;
-            self.activate_effect(*kind, &mut schedule_step);
-            if each {
-                self.broken[kind.number] = true;
-                self.queue_repair(at, (failure, NextChange::PartIsRepaired(part as u16)), random);
+            has_effect = true;
+            self.activate_effect(*effect, &mut schedule_step);
+            if repairs_separately {
+                self.has_own_repair[effect.index] = true;
+                self.queue_repair(at, (failure, NextChange::SingleEffectRepair(part as u16)), random);
             }
         }
-        if strikes && info.mttr.is_some() && !each {
-            self.queue_repair(at, (failure, NextChange::IsRepaired), random);
+        if has_effect && info.mttr.is_some() && !repairs_separately {
+            self.queue_repair(at, (failure, NextChange::JointRepair), random);
         } else {
-            self.on_repaired(at, failure, random);
+            self.schedule_next_failure(at, failure, random);
         }
-        strikes
+        has_effect
     }
 
-    fn activate_effect(&mut self, kind: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
-        let is_held = self.active_failures[kind.number] > 0;
-        if kind.repair.is_some() {
-            self.active_failures[kind.number] += 1;
+    fn activate_effect(&mut self, effect: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
+        let is_active = self.active_failures[effect.index] > 0;
+        if effect.repair_step.is_some() {
+            self.active_failures[effect.index] += 1;
         }
-        if !is_held {
-            schedule_step(kind.fault);
-        }
-    }
-
-    fn deactivate_effect(&mut self, kind: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
-        self.active_failures[kind.number] -= 1;
-        if let Some(line) = kind.repair.filter(|_| self.active_failures[kind.number] == 0) {
-            schedule_step(line);
+        if !is_active {
+            schedule_step(effect.fault_step);
         }
     }
 
-    fn on_repaired(&mut self, at: SimTime, failure: u32, random: &mut ChaCha12Rng) {
-        self.weights.on_repaired(failure, self.rates);
-        let lasts = self.weights.accelerate(self.rates.failures[failure as usize].mttf);
-        let lasts = draw(lasts, random);
-        self.insert_due((at + lasts, failure, NextChange::Occurs));
+    fn deactivate_effect(&mut self, effect: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
+        self.active_failures[effect.index] -= 1;
+        if let Some(repair_step) = effect.repair_step.filter(|_| self.active_failures[effect.index] == 0) {
+            schedule_step(repair_step);
+        }
     }
 
-    /// Whether nothing is broken.
-    pub(crate) fn all_repaired(&self) -> bool {
-        self.due.iter().all(|(.., change)| *change == NextChange::Occurs) && self.waiting.is_empty()
+    fn schedule_next_failure(&mut self, at: SimTime, failure: u32, random: &mut ChaCha12Rng) {
+        self.likelihood_ratio.restore_failure_rate(failure, self.rates);
+        let delay = self.likelihood_ratio.accelerated_mttf(self.rates.failures[failure as usize].mttf);
+        let delay = draw_duration(delay, random);
+        self.insert_change((at + delay, failure, NextChange::Failure));
+    }
+
+    /// Returns whether no repair is running or waiting for a crew.
+    pub(crate) fn is_all_repaired(&self) -> bool {
+        self.upcoming_changes.iter().all(|(.., change)| *change == NextChange::Failure)
+            && self.queued_repairs.is_empty()
     }
 
     /// Multiplies the failure rates from now on and redraws the next failure times.
     pub(crate) fn accelerate(&mut self, now: SimTime, factor: f64, random: &mut ChaCha12Rng) {
-        self.weights.advance_to(now, false, 0, self.rates);
+        self.likelihood_ratio.advance_to(now, false, 0, self.rates);
         // The time up to the last scheduled event is already included in the likelihood ratio.
-        let now = now.max(self.weights.until);
-        self.weights.factor = factor;
-        let working_rate = self.due.iter().filter(|(.., change)| *change == NextChange::Occurs);
-        self.weights.working_rate =
-            working_rate.map(|(_, failure, _)| LikelihoodRatio::rate(*failure, self.rates)).sum();
-        let (strikes, others): (Vec<_>, Vec<_>) =
-            self.due.iter().partition(|(.., change)| *change == NextChange::Occurs);
-        self.due = others;
-        for (_, failure, change) in strikes {
-            let lasts = draw(self.weights.accelerate(self.rates.failures[failure as usize].mttf), random);
-            self.insert_due((now + lasts, failure, change));
+        let now = now.max(self.likelihood_ratio.updated_until);
+        self.likelihood_ratio.acceleration = factor;
+        let pending_failures =
+            self.upcoming_changes.iter().filter(|(.., change)| *change == NextChange::Failure);
+        self.likelihood_ratio.working_rate =
+            pending_failures.map(|(_, failure, _)| LikelihoodRatio::failure_rate(*failure, self.rates)).sum();
+        let (failures, repairs): (Vec<_>, Vec<_>) =
+            self.upcoming_changes.iter().partition(|(.., change)| *change == NextChange::Failure);
+        self.upcoming_changes = repairs;
+        for (_, failure, change) in failures {
+            let delay = draw_duration(
+                self.likelihood_ratio.accelerated_mttf(self.rates.failures[failure as usize].mttf),
+                random,
+            );
+            self.insert_change((now + delay, failure, change));
         }
     }
 
-    /// The likelihood ratio of the run up to `now`: its probability under the true rates over that under the
-    /// accelerated ones.
-    pub(crate) fn weight(&mut self, now: SimTime) -> f64 {
-        self.weights.advance_to(now, false, 0, self.rates);
-        self.weights.logarithm.exp()
+    /// Returns the likelihood ratio of the run up to `now`: its probability under the true failure rates
+    /// divided by its probability under the accelerated ones.
+    pub(crate) fn likelihood_ratio_at(&mut self, now: SimTime) -> f64 {
+        self.likelihood_ratio.advance_to(now, false, 0, self.rates);
+        self.likelihood_ratio.log_ratio.exp()
     }
 
-    fn insert_due(&mut self, due: (SimTime, u32, NextChange)) {
-        let place = self.due.partition_point(|other| *other > due);
-        self.due.insert(place, due);
+    fn insert_change(&mut self, due: (SimTime, u32, NextChange)) {
+        let place = self.upcoming_changes.partition_point(|other| *other > due);
+        self.upcoming_changes.insert(place, due);
     }
 
     fn queue_repair(&mut self, at: SimTime, job: (u32, NextChange), random: &mut ChaCha12Rng) {
-        match &mut self.crews {
-            Some(0) => self.waiting.push_back(job),
+        match &mut self.free_crews {
+            Some(0) => self.queued_repairs.push_back(job),
             Some(free) => {
                 *free -= 1;
                 self.begin_repair(at, job, random);
@@ -203,8 +214,8 @@ impl<'a> FailureSchedule<'a> {
         }
     }
 
-    fn free_a_crew(&mut self, at: SimTime, random: &mut ChaCha12Rng) {
-        match (self.waiting.pop_front(), &mut self.crews) {
+    fn release_crew(&mut self, at: SimTime, random: &mut ChaCha12Rng) {
+        match (self.queued_repairs.pop_front(), &mut self.free_crews) {
             (Some(next), _) => self.begin_repair(at, next, random),
             (None, Some(free)) => *free += 1,
             (None, None) => {}
@@ -213,55 +224,61 @@ impl<'a> FailureSchedule<'a> {
 
     fn begin_repair(&mut self, at: SimTime, (failure, change): (u32, NextChange), random: &mut ChaCha12Rng) {
         let mttr = self.rates.failures[failure as usize].mttr.expect("only what can be repaired is");
-        let lasts = draw(mttr, random);
-        self.insert_due((at + lasts, failure, change));
+        let delay = draw_duration(mttr, random);
+        self.insert_change((at + delay, failure, change));
     }
 }
 
-/// The importance sampling weight of a run: its likelihood under the true failure rates over that under the
-/// accelerated ones.
+/// The importance sampling weight of a run: its likelihood under the true failure rates divided by its
+/// likelihood under the accelerated ones.
 #[derive(Debug, Clone)]
 struct LikelihoodRatio {
-    factor: f64,
+    acceleration: f64,
     /// The total true failure rate per millisecond of all working components, while rates are accelerated.
     working_rate: f64,
-    until: SimTime,
-    logarithm: f64,
+    updated_until: SimTime,
+    log_ratio: f64,
 }
 
 impl Default for LikelihoodRatio {
     fn default() -> Self {
-        LikelihoodRatio { factor: 1.0, working_rate: 0.0, until: SimTime::START, logarithm: 0.0 }
+        LikelihoodRatio {
+            acceleration: 1.0,
+            working_rate: 0.0,
+            updated_until: SimTime::START,
+            log_ratio: 0.0,
+        }
     }
 }
 
 impl LikelihoodRatio {
-    fn rate(failure: u32, rates: &Rates) -> f64 {
+    fn failure_rate(failure: u32, rates: &Rates) -> f64 {
         1.0 / rates.failures[failure as usize].mttf.nominal().0 as f64
     }
 
-    /// Updates the ratio for the time up to `at`, and for a failure at that time if one occurs.
-    fn advance_to(&mut self, at: SimTime, strikes: bool, failure: u32, rates: &Rates) {
-        if self.factor != 1.0 {
-            self.logarithm += (self.factor - 1.0) * self.working_rate * at.since(self.until).0 as f64;
-            if strikes {
-                self.logarithm -= self.factor.ln();
-                self.working_rate -= Self::rate(failure, rates);
+    /// Updates the likelihood ratio for the time up to `at`, and for a failure at that time if one occurs.
+    fn advance_to(&mut self, at: SimTime, is_failure: bool, failure: u32, rates: &Rates) {
+        if self.acceleration != 1.0 {
+            self.log_ratio +=
+                (self.acceleration - 1.0) * self.working_rate * at.since(self.updated_until).0 as f64;
+            if is_failure {
+                self.log_ratio -= self.acceleration.ln();
+                self.working_rate -= Self::failure_rate(failure, rates);
             }
         }
-        self.until = self.until.max(at);
+        self.updated_until = self.updated_until.max(at);
     }
 
-    fn on_repaired(&mut self, failure: u32, rates: &Rates) {
-        if self.factor != 1.0 {
-            self.working_rate += Self::rate(failure, rates);
+    fn restore_failure_rate(&mut self, failure: u32, rates: &Rates) {
+        if self.acceleration != 1.0 {
+            self.working_rate += Self::failure_rate(failure, rates);
         }
     }
 
-    fn accelerate(&self, mttf: Timing) -> Timing {
+    fn accelerated_mttf(&self, mttf: Timing) -> Timing {
         match mttf {
-            Timing::Exponential(mean) if self.factor != 1.0 => {
-                Timing::Exponential(Millis((mean.0 as f64 / self.factor).round().max(1.0) as u64))
+            Timing::Exponential(mean) if self.acceleration != 1.0 => {
+                Timing::Exponential(Millis((mean.0 as f64 / self.acceleration).round().max(1.0) as u64))
             }
             other => other,
         }

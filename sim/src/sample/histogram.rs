@@ -2,25 +2,26 @@
 
 use crate::model::time::Millis;
 
-/// Buckets per doubling of the duration. Below this many milliseconds, each duration has its own bucket.
+/// The number of histogram buckets per doubling of the duration. Below this many milliseconds, each duration
+/// has its own bucket.
 const BUCKETS_PER_DOUBLING: u64 = 128;
 
 /// A histogram of durations, accurate to 1 %.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Histogram {
-    /// The count of each bucket, up to the last one that is not empty.
+    /// The number of durations in each bucket, up to the last bucket that is not empty.
     counts: Vec<u64>,
     longest: Millis,
 }
 
 impl Histogram {
-    /// Adds one duration.
+    /// Adds one duration to the histogram.
     pub fn add(&mut self, length: Millis) {
-        *self.bucket(bucket_of(length.0)) += 1;
+        *self.count_mut(bucket_index(length.0)) += 1;
         self.longest = self.longest.max(length);
     }
 
-    fn bucket(&mut self, bucket: u16) -> &mut u64 {
+    fn count_mut(&mut self, bucket: u16) -> &mut u64 {
         let bucket = usize::from(bucket);
         if self.counts.len() <= bucket {
             self.counts.resize(bucket + 1, 0);
@@ -31,23 +32,23 @@ impl Histogram {
     /// Adds all counts of another histogram.
     pub fn merge(&mut self, other: &Histogram) {
         for (bucket, count) in other.counts() {
-            *self.bucket(bucket) += count;
+            *self.count_mut(bucket) += count;
         }
         self.longest = self.longest.max(other.longest);
     }
 
-    /// The number of durations added.
+    /// Returns the number of durations added.
     pub fn total(&self) -> u64 {
         self.counts.iter().sum()
     }
 
-    /// The exact longest duration; zero if the histogram is empty.
+    /// Returns the exact longest duration; zero if the histogram is empty.
     pub fn longest(&self) -> Millis {
         self.longest
     }
 
-    /// The duration at a quantile given in per mille: the upper bound of its bucket, capped at the longest
-    /// duration. `None` if the histogram is empty.
+    /// Returns the duration at a quantile given in per mille: the upper bound of its bucket, capped at the
+    /// longest duration. `None` if the histogram is empty.
     pub fn quantile(&self, per_mille: u64) -> Option<Millis> {
         let total = u128::from(self.total());
         let wanted = (total * u128::from(per_mille)).div_ceil(1000).max(1);
@@ -56,10 +57,10 @@ impl Histogram {
             seen += u128::from(*count);
             seen >= wanted
         });
-        bucket.map(|(bucket, _)| Millis(end_of(bucket)).min(self.longest))
+        bucket.map(|(bucket, _)| Millis(bucket_upper_bound(bucket)).min(self.longest))
     }
 
-    /// The nonempty buckets with their counts, in ascending order, for serialization.
+    /// Returns the nonempty buckets with their counts, in ascending order, for serialization.
     pub fn counts(&self) -> impl Iterator<Item = (u16, u64)> {
         (0..).zip(self.counts.iter().copied()).filter(|(_, count)| *count > 0)
     }
@@ -69,23 +70,23 @@ impl Histogram {
     pub fn of(counts: impl IntoIterator<Item = (u16, u64)>, longest: Millis) -> Option<Histogram> {
         let mut histogram = Histogram { counts: Vec::new(), longest };
         for (bucket, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
-            *histogram.bucket(bucket) = count;
+            *histogram.count_mut(bucket) = count;
         }
         let last = histogram.counts().last().map(|(bucket, _)| bucket);
-        let fits = last.map_or(longest == Millis::ZERO, |last| last == bucket_of(longest.0));
+        let fits = last.map_or(longest == Millis::ZERO, |last| last == bucket_index(longest.0));
         fits.then_some(histogram)
     }
 }
 
-fn bucket_of(length: u64) -> u16 {
+fn bucket_index(length: u64) -> u16 {
     let doublings = (length / BUCKETS_PER_DOUBLING).checked_ilog2().map_or(0, |log| log + 1);
     let width = doublings.saturating_sub(1);
     let bucket = u64::from(doublings) * BUCKETS_PER_DOUBLING + (length >> width) % BUCKETS_PER_DOUBLING;
     u16::try_from(bucket).expect("64 bits double fewer than a hundred times")
 }
 
-/// The longest duration in a bucket.
-fn end_of(bucket: u16) -> u64 {
+/// Returns the longest duration, in milliseconds, that falls into a histogram bucket.
+fn bucket_upper_bound(bucket: u16) -> u64 {
     let (doublings, place) =
         (u64::from(bucket) / BUCKETS_PER_DOUBLING, u64::from(bucket) % BUCKETS_PER_DOUBLING);
     match doublings {
@@ -105,8 +106,11 @@ mod tests {
             .chain([u64::MAX]);
         let mut before = (0, 0);
         for length in lengths {
-            let bucket = bucket_of(length);
-            let (low, high) = (if bucket == 0 { 0 } else { end_of(bucket - 1) + 1 }, end_of(bucket));
+            let bucket = bucket_index(length);
+            let (low, high) = (
+                if bucket == 0 { 0 } else { bucket_upper_bound(bucket - 1) + 1 },
+                bucket_upper_bound(bucket),
+            );
             assert!(low <= length && length <= high, "{length}: {low} to {high}");
             assert!(high - low <= length / 100, "{length}: {low} to {high}");
             assert!(bucket >= before.1 || length < before.0);

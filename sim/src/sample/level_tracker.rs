@@ -2,34 +2,34 @@
 
 use super::sampled_estate::SampledEstate;
 use super::watch::{Availability, Level};
-use crate::decisions::ssis::{self, Effective};
+use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::estate::Estate;
 use crate::model::ids::{IdVec, ResourceId};
-use crate::run::{ServingSnapshot, possibly_changed};
+use crate::run::{ServingSnapshot, possibly_changed_resources};
 use crate::world::World;
 
-/// Up to this many watched resources, scanning all is cheaper than finding those that have changed.
-const MAX_SCANNED: usize = 64;
+/// The number of watched resources up to which scanning all is cheaper than finding the changed ones.
+const MAX_RESOURCES_FOR_FULL_SCAN: usize = 64;
 
 /// Computes [`Availability::level`] incrementally.
 #[derive(Clone)]
 pub(super) struct LevelTracker<'a> {
-    watch: &'a Availability,
+    availability: &'a Availability,
     /// Whether each resource is watched; `None` unless many resources must all be available.
     is_watched: Option<IdVec<ResourceId, bool>>,
-    /// The snapshot taken at the last search for changes.
-    seen: Option<ServingSnapshot>,
+    /// The snapshot of working resources taken at the last search for changes.
+    last_snapshot: Option<ServingSnapshot>,
     /// The watched resources that were down in the snapshot and have not been seen up since.
-    lacking: Vec<ResourceId>,
-    /// The resources that have been seen up since. They may be down again, and then look unchanged from the
-    /// snapshot.
-    returned: Vec<ResourceId>,
+    down_resources: Vec<ResourceId>,
+    /// The watched resources that were down in the snapshot and have been seen up since. If they are down
+    /// again, they look unchanged from the snapshot.
+    recovered_resources: Vec<ResourceId>,
 }
 
 impl<'a> LevelTracker<'a> {
-    pub(super) fn of(sampled: &'a SampledEstate) -> Self {
+    pub(super) fn new(sampled: &'a SampledEstate) -> Self {
         let is_watched = match &sampled.watch {
-            Availability::Every(resources) if resources.len() > MAX_SCANNED => {
+            Availability::Every(resources) if resources.len() > MAX_RESOURCES_FOR_FULL_SCAN => {
                 let mut is_watched = IdVec::from_vec(vec![false; sampled.scenario.estate.resources.len()]);
                 resources.iter().for_each(|resource| is_watched[*resource] = true);
                 Some(is_watched)
@@ -37,40 +37,40 @@ impl<'a> LevelTracker<'a> {
             _ => None,
         };
         LevelTracker {
-            watch: &sampled.watch,
+            availability: &sampled.watch,
             is_watched,
-            seen: None,
-            lacking: Vec::new(),
-            returned: Vec::new(),
+            last_snapshot: None,
+            down_resources: Vec::new(),
+            recovered_resources: Vec::new(),
         }
     }
 
-    pub(super) fn level(&mut self, estate: &Estate, world: &World) -> Level {
-        let Some(is_watched) = &self.is_watched else { return self.watch.level(estate, world) };
+    pub(super) fn current_level(&mut self, estate: &Estate, world: &World) -> Level {
+        let Some(is_watched) = &self.is_watched else { return self.availability.level(estate, world) };
         // One resource that is still down decides the level.
-        while let Some(resource) = self.lacking.pop_if(|resource| world.serving(estate, *resource)) {
-            self.returned.push(resource);
+        while let Some(resource) = self.down_resources.pop_if(|resource| world.serving(estate, *resource)) {
+            self.recovered_resources.push(resource);
         }
-        if self.lacking.is_empty() {
-            let changed = match &self.seen {
-                Some(seen) => possibly_changed(estate, world, seen),
+        if self.down_resources.is_empty() {
+            let changed = match &self.last_snapshot {
+                Some(seen) => possibly_changed_resources(estate, world, seen),
                 None => world.resources.ids().collect(),
             };
-            self.seen.get_or_insert_with(|| ServingSnapshot::of(world)).update(world);
-            let candidates = changed.into_iter().chain(self.returned.drain(..));
-            self.lacking.extend(
+            self.last_snapshot.get_or_insert_with(|| ServingSnapshot::new(world)).update(world);
+            let candidates = changed.into_iter().chain(self.recovered_resources.drain(..));
+            self.down_resources.extend(
                 candidates.filter(|resource| is_watched[*resource] && !world.serving(estate, *resource)),
             );
-            self.lacking.sort_unstable();
-            self.lacking.dedup();
+            self.down_resources.sort_unstable();
+            self.down_resources.dedup();
         }
-        if !self.lacking.is_empty() {
+        if !self.down_resources.is_empty() {
             return Level { lacking: 1, looks_well: false };
         }
         let mut services =
             estate.intended.iter().map(|intended| intended.resource).filter(|service| is_watched[*service]);
-        let looks_well =
-            services.any(|service| ssis::effective(estate, world, service).is_some_and(Effective::is_wrong));
+        let looks_well = services
+            .any(|service| ssis::effective(estate, world, service).is_some_and(EffectiveConfig::is_wrong));
         Level { lacking: u16::from(looks_well), looks_well }
     }
 }

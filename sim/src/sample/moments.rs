@@ -10,18 +10,18 @@ pub struct Moments {
 }
 
 impl Moments {
-    /// Adds the value of one run.
-    pub fn add(&mut self, figure: u64) {
-        self.merge(&Moments { sum: figure.into(), squares: u128::from(figure) * u128::from(figure) });
+    /// Adds the value of one run to the sum and the sum of squares.
+    pub fn add(&mut self, value: u64) {
+        self.merge(&Moments { sum: value.into(), squares: u128::from(value) * u128::from(value) });
     }
 
-    /// Adds the sums of other runs.
+    /// Adds the sum and the sum of squares of other runs.
     pub fn merge(&mut self, other: &Moments) {
         self.sum += other.sum;
         self.squares += other.squares;
     }
 
-    /// The sample variance, given the number of runs.
+    /// Returns the sample variance, given the number of runs.
     pub fn variance(&self, runs: u64) -> f64 {
         let runs = runs as f64;
         let mean = self.sum as f64 / runs;

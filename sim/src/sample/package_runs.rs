@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha12Rng;
 
-use crate::engine::resources::packages::why_lost;
+use crate::engine::resources::packages::package_loss_reason;
 use crate::history::record::{Object, Record, RecordKind};
 use crate::history::windows_events;
 use crate::model::estate::Estate;
@@ -17,27 +17,27 @@ use crate::model::ids::{NodeSet, ServiceId};
 use crate::model::rates::PackageRuns;
 use crate::model::time::{Millis, SimTime, Timing};
 use crate::model::verb::Verb;
-use crate::sample::durations::draw;
+use crate::sample::durations::draw_duration;
 use crate::sample::tally::PackageCounts;
 use crate::world::World;
 use crate::world::reason::Reason;
 
-/// Each package draws from its own segment of the run's random stream, which is 2 to this power words long.
+/// The base-2 logarithm of the length, in words, of each package's own segment of a run's random stream.
 const STREAM_SEGMENT_BITS: u32 = 48;
 
 /// A change of a service that affects recurring packages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::sample) enum PackageChange {
     /// A service has ended for this reason, interrupting its packages.
-    Ended(ServiceId, Reason),
+    ServiceEnded(ServiceId, Reason),
     /// The recurring package with this index now starts on this service, or cannot start.
-    Starts(usize, Option<ServiceId>),
+    ServiceAssigned(usize, Option<ServiceId>),
 }
 
 /// The state of all recurring packages in a run.
 #[derive(Clone, Default)]
 pub(in crate::sample) struct PackageSimulation<'a> {
-    runs: Vec<RecurringPackage<'a>>,
+    packages: Vec<RecurringPackage<'a>>,
     /// The trace records of the packages, if tracing is on.
     records: Option<Vec<Record>>,
 }
@@ -45,13 +45,13 @@ pub(in crate::sample) struct PackageSimulation<'a> {
 /// The state of one recurring package.
 #[derive(Clone)]
 struct RecurringPackage<'a> {
-    of: &'a PackageRuns,
+    schedule: &'a PackageRuns,
     random: ChaCha12Rng,
     service: Option<ServiceId>,
-    next: SimTime,
+    next_start: SimTime,
     running: Vec<PackageRun>,
     counts: PackageCounts,
-    stop: &'a AtomicBool,
+    stop_flag: &'a AtomicBool,
     /// The maximum number of trace records to keep.
     max_records: usize,
 }
@@ -59,140 +59,150 @@ struct RecurringPackage<'a> {
 #[derive(Debug, Clone, Copy)]
 struct PackageRun {
     service: ServiceId,
-    since: SimTime,
-    finishes: SimTime,
+    started_at: SimTime,
+    finishes_at: SimTime,
 }
 
 impl<'a> PackageSimulation<'a> {
     /// Draws the first start time of each package for a new run.
-    pub(in crate::sample) fn begin(
+    pub(in crate::sample) fn new(
         estate: &'a Estate,
         world: &World,
         seed: u64,
         run: u64,
         stop: &'a AtomicBool,
     ) -> PackageSimulation<'a> {
-        let begin = |(number, of): (usize, &'a PackageRuns)| {
+        let begin = |(number, schedule): (usize, &'a PackageRuns)| {
             let mut random = ChaCha12Rng::seed_from_u64(seed);
             random.set_stream(run);
             random.set_word_pos((number as u128 + 1) << STREAM_SEGMENT_BITS);
-            let next = SimTime::START + first_start_delay(of.every, &mut random);
-            let service = running_service(estate, world, of);
+            let next = SimTime::START + first_start_delay(schedule.every, &mut random);
+            let service = running_service(estate, world, schedule);
             RecurringPackage {
-                of,
+                schedule: schedule,
                 random,
                 service,
-                next,
+                next_start: next,
                 running: Vec::new(),
                 counts: PackageCounts::default(),
-                stop,
+                stop_flag: stop,
                 max_records: 0,
             }
         };
         let runs = estate.rates.package_runs.iter().enumerate().map(begin).collect();
-        PackageSimulation { runs, records: None }
+        PackageSimulation { packages: runs, records: None }
     }
 
-    /// Turns tracing on, with a limit of `most` records.
-    pub(in crate::sample) fn enable_trace(&mut self, most: usize) {
+    /// Turns tracing on, with a limit of `max_records` records.
+    pub(in crate::sample) fn enable_trace(&mut self, max_records: usize) {
         self.records = Some(Vec::new());
-        self.runs.iter_mut().for_each(|runs| runs.max_records = most);
+        self.packages.iter_mut().for_each(|package| package.max_records = max_records);
     }
 
-    /// The number of trace records so far.
+    /// Returns the number of trace records that the packages have produced so far.
     pub(in crate::sample) fn record_count(&self) -> usize {
         self.records.as_ref().map_or(0, Vec::len)
     }
 
     /// Derives the changes that affect packages from the state after a step and the services that it `ended`.
-    pub(in crate::sample) fn changes(
+    pub(in crate::sample) fn changes_after_step(
         &self,
         estate: &Estate,
         world: &World,
         ended: &[(ServiceId, Reason)],
     ) -> Vec<PackageChange> {
-        if self.runs.is_empty() {
+        if self.packages.is_empty() {
             return Vec::new();
         }
-        let ended = ended.iter().map(|(service, reason)| PackageChange::Ended(*service, *reason));
-        let starts = self.runs.iter().enumerate().filter_map(|(number, runs)| {
-            let service = running_service(estate, world, runs.of);
-            (service != runs.service).then_some(PackageChange::Starts(number, service))
+        let ended = ended.iter().map(|(service, reason)| PackageChange::ServiceEnded(*service, *reason));
+        let starts = self.packages.iter().enumerate().filter_map(|(number, package)| {
+            let service = running_service(estate, world, package.schedule);
+            (service != package.service).then_some(PackageChange::ServiceAssigned(number, service))
         });
         ended.chain(starts).collect()
     }
 
-    /// Advances the packages to time `at`, and applies a change.
+    /// Advances the packages to time `at`, and applies a change of an SSIS service to them.
     pub(in crate::sample) fn apply_change(&mut self, estate: &Estate, at: SimTime, change: PackageChange) {
         match change {
-            PackageChange::Ended(service, reason) => {
-                for runs in &mut self.runs {
-                    runs.advance(at, &mut self.records);
-                    for run in runs.lose(at, service) {
+            PackageChange::ServiceEnded(service, reason) => {
+                for package in &mut self.packages {
+                    package.advance_to(at, &mut self.records);
+                    for run in package.interrupt_runs_on(at, service) {
                         if let Some(records) = &mut self.records {
-                            records.push(loss_record(estate, at, (runs.of, run), reason));
+                            records.push(loss_record(estate, at, (package.schedule, run), reason));
                         }
                     }
                 }
             }
-            PackageChange::Starts(number, service) => {
-                let runs = &mut self.runs[number];
-                runs.advance(at, &mut self.records);
-                runs.service = service;
+            PackageChange::ServiceAssigned(number, service) => {
+                let package = &mut self.packages[number];
+                package.advance_to(at, &mut self.records);
+                package.service = service;
             }
         }
     }
 
     /// Finishes the run, and returns the counts of each package and the trace records.
-    pub(in crate::sample) fn end(mut self, at: SimTime) -> (Vec<PackageCounts>, Vec<Record>) {
-        self.runs.iter_mut().for_each(|runs| runs.advance(at, &mut self.records));
-        (self.runs.into_iter().map(|runs| runs.counts).collect(), self.records.unwrap_or_default())
+    pub(in crate::sample) fn finish(mut self, at: SimTime) -> (Vec<PackageCounts>, Vec<Record>) {
+        self.packages.iter_mut().for_each(|package| package.advance_to(at, &mut self.records));
+        (self.packages.into_iter().map(|runs| runs.counts).collect(), self.records.unwrap_or_default())
     }
 }
 
 impl RecurringPackage<'_> {
     /// Simulates the package's starts and completions up to `to`, during which its service does not change.
-    fn advance(&mut self, to: SimTime, records: &mut Option<Vec<Record>>) {
-        while self.next <= to && !self.stop.load(Ordering::Relaxed) {
-            let since = self.next;
-            let finishes = since + draw(self.of.lasts, &mut self.random);
-            self.next = since + draw(self.of.every, &mut self.random).max(Millis(1));
+    fn advance_to(&mut self, to: SimTime, records: &mut Option<Vec<Record>>) {
+        while self.next_start <= to && !self.stop_flag.load(Ordering::Relaxed) {
+            let since = self.next_start;
+            let finishes = since + draw_duration(self.schedule.lasts, &mut self.random);
+            self.next_start = since + draw_duration(self.schedule.every, &mut self.random).max(Millis(1));
             match self.service {
                 Some(service) => {
                     self.counts.started += 1;
-                    self.running.extend((finishes > to).then_some(PackageRun { service, since, finishes }));
+                    self.running.extend((finishes > to).then_some(PackageRun {
+                        service,
+                        started_at: since,
+                        finishes_at: finishes,
+                    }));
                 }
                 None => {
                     self.counts.refused += 1;
                     if let Some(records) = records
                         && records.len() < self.max_records
                     {
-                        records.push(self.refusal(since));
+                        records.push(self.refusal_record(since));
                     }
                 }
             }
         }
-        self.running.retain(|run| run.finishes > to);
+        self.running.retain(|run| run.finishes_at > to);
     }
 
-    /// Interrupts and returns the executions that run on a service.
-    fn lose(&mut self, at: SimTime, service: ServiceId) -> Vec<PackageRun> {
+    /// Interrupts and returns the package executions that run on a service.
+    fn interrupt_runs_on(&mut self, at: SimTime, service: ServiceId) -> Vec<PackageRun> {
         let lost: Vec<PackageRun> = self.running.extract_if(.., |run| run.service == service).collect();
         self.counts.lost += lost.len() as u64;
-        self.counts.lost_time += lost.iter().map(|run| at.since(run.since).0).sum::<u64>();
+        self.counts.lost_time += lost.iter().map(|run| at.since(run.started_at).0).sum::<u64>();
         lost
     }
 
-    fn refusal(&self, at: SimTime) -> Record {
-        let what = RecordKind::Refused { verb: Verb::PackageRun, object: Object::Package(self.of.package) };
+    fn refusal_record(&self, at: SimTime) -> Record {
+        let what =
+            RecordKind::Refused { verb: Verb::PackageRun, object: Object::Package(self.schedule.package) };
         Record { at, node: None, what, reason: Reason::ServiceDoesNotRun, events: Vec::new() }
     }
 }
 
-fn loss_record(estate: &Estate, at: SimTime, (of, run): (&PackageRuns, PackageRun), ended: Reason) -> Record {
-    let what = RecordKind::PackageLost { package: of.package, since: run.since };
-    let (node, reason) = (Some(estate.services[run.service].node), why_lost(ended));
-    let events = windows_events::of(estate, &what, &reason, node, NodeSet::default());
+fn loss_record(
+    estate: &Estate,
+    at: SimTime,
+    (schedule, run): (&PackageRuns, PackageRun),
+    ended: Reason,
+) -> Record {
+    let what = RecordKind::PackageLost { package: schedule.package, since: run.started_at };
+    let (node, reason) = (Some(estate.services[run.service].node), package_loss_reason(ended));
+    let events = windows_events::events_for_record(estate, &what, &reason, node, NodeSet::default());
     Record { at, node, what, reason, events }
 }
 
@@ -200,11 +210,11 @@ fn loss_record(estate: &Estate, at: SimTime, (of, run): (&PackageRuns, PackageRu
 fn first_start_delay(every: Timing, random: &mut ChaCha12Rng) -> Millis {
     match every {
         Timing::Fixed(every) => Millis(random.random_range(1..=every.0)),
-        _ => draw(every, random),
+        _ => draw_duration(every, random),
     }
 }
 
-/// The running service on which a package would start now, if any.
+/// Returns the running SSIS service on which a package would start now, if any.
 fn running_service(estate: &Estate, world: &World, runs: &PackageRuns) -> Option<ServiceId> {
     world.service_of(estate, runs.service).filter(|service| world.services[*service].is_some())
 }
@@ -218,20 +228,20 @@ mod tests {
     const SERVICE: fn() -> ServiceId = || ServiceId::from_index(0);
 
     /// Runs `test` with a package that starts at 100, 200, 300 ms and so on, and runs for `lasts` ms.
-    fn starting_at_100(lasts: u64, test: impl FnOnce(&mut RecurringPackage<'_>)) {
+    fn with_periodic_package(lasts: u64, test: impl FnOnce(&mut RecurringPackage<'_>)) {
         let service = ServiceTarget::Service(SERVICE());
         let (every, lasts) = (Timing::Fixed(Millis(100)), Timing::Fixed(Millis(lasts)));
         let of = PackageRuns { service, package: PackageId::from_index(0), every, lasts };
         let (random, next) = (ChaCha12Rng::seed_from_u64(0), SimTime(100));
         let counts = PackageCounts::default();
         test(&mut RecurringPackage {
-            of: &of,
+            schedule: &of,
             random,
             service: Some(SERVICE()),
-            next,
+            next_start: next,
             running: Vec::new(),
             counts,
-            stop: &AtomicBool::new(false),
+            stop_flag: &AtomicBool::new(false),
             max_records: usize::MAX,
         });
     }
@@ -239,9 +249,9 @@ mod tests {
     #[test]
     fn at_service_end_a_finishing_package_completes_and_a_starting_one_is_lost() {
         for (ends, lost, lost_time) in [(99, 0, 0), (100, 1, 0), (149, 1, 49), (150, 0, 0), (200, 1, 0)] {
-            starting_at_100(50, |runs| {
-                runs.advance(SimTime(ends), &mut None);
-                runs.lose(SimTime(ends), SERVICE());
+            with_periodic_package(50, |runs| {
+                runs.advance_to(SimTime(ends), &mut None);
+                runs.interrupt_runs_on(SimTime(ends), SERVICE());
                 let started = ends / 100;
                 assert_eq!(runs.counts, PackageCounts { started, refused: 0, lost, lost_time }, "{ends}");
             });
@@ -250,12 +260,12 @@ mod tests {
 
     #[test]
     fn a_package_that_starts_with_the_service_is_refused() {
-        starting_at_100(50, |runs| {
+        with_periodic_package(50, |runs| {
             runs.service = None;
             let mut records = Some(Vec::new());
-            runs.advance(SimTime(200), &mut records);
+            runs.advance_to(SimTime(200), &mut records);
             runs.service = Some(SERVICE());
-            runs.advance(SimTime(350), &mut records);
+            runs.advance_to(SimTime(350), &mut records);
             assert_eq!(runs.counts, PackageCounts { started: 1, refused: 2, ..PackageCounts::default() });
             let at: Vec<u64> = records.unwrap().iter().map(|record| record.at.0).collect();
             assert_eq!(at, [100, 200]);
@@ -264,11 +274,11 @@ mod tests {
 
     #[test]
     fn only_what_runs_on_the_service_that_ends_is_lost() {
-        starting_at_100(1000, |runs| {
-            runs.advance(SimTime(150), &mut None);
+        with_periodic_package(1000, |runs| {
+            runs.advance_to(SimTime(150), &mut None);
             runs.service = Some(ServiceId::from_index(1));
-            runs.advance(SimTime(350), &mut None);
-            assert_eq!(runs.lose(SimTime(350), SERVICE()).len(), 1);
+            runs.advance_to(SimTime(350), &mut None);
+            assert_eq!(runs.interrupt_runs_on(SimTime(350), SERVICE()).len(), 1);
             assert_eq!((runs.counts.lost_time, runs.running.len()), (250, 2));
         });
     }

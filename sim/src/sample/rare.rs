@@ -11,30 +11,32 @@
 use std::sync::atomic::AtomicBool;
 
 use crate::engine::canonical;
-use crate::history::record::{Detail, Step};
+use crate::history::record::{Detail, StepOutput};
 use crate::model::time::{Millis, Timing};
-use crate::sample::memo::Memo;
+use crate::sample::memo::OutcomeMemo;
 use crate::sample::sampled_estate::{CannotSample, SampledEstate};
 use crate::sample::simulated_run::SimulatedRun;
 use crate::world::World;
 use crate::world::queue;
 
-/// The number of cycles per run, unless the run reaches its time limit first.
+/// The number of failure-and-repair cycles per importance-sampled run, unless it reaches its time limit
+/// first.
 pub const CYCLES: u64 = 1000;
 /// The fixed-point scale of weighted milliseconds, so that the squares of a million runs add up exactly.
 const FIXED_POINT_SCALE: f64 = 1024.0;
-/// The number of steps after which a cycle is aborted as endless.
+/// The number of steps after which a failure-and-repair cycle is aborted as endless.
 const MAX_STEPS_PER_CYCLE: u64 = 100_000;
 /// The time limit of a run of cycles: the longest that the event queue allows. It is hardly ever reached.
 pub const LENGTH: Millis = Millis(queue::LAST.0 - 1);
 
-/// Simulates runs of importance-sampled cycles for one estate.
+/// A simulator that estimates rare outages of one estate, by importance sampling of failure-and-repair
+/// cycles.
 pub struct Cycles<'a> {
-    sampled: &'a SampledEstate,
-    start: World,
-    memo: Option<Memo>,
-    output: Step,
-    factor: f64,
+    sampled_estate: &'a SampledEstate,
+    initial_world: World,
+    memo: Option<OutcomeMemo>,
+    step_output: StepOutput,
+    acceleration: f64,
 }
 
 /// The integer totals of importance-sampled runs.
@@ -42,46 +44,46 @@ pub struct Cycles<'a> {
 pub struct RareTally {
     /// The number of runs, each of at most [`CYCLES`] cycles.
     pub runs: u64,
-    /// The number of cycles in all runs.
+    /// The number of failure-and-repair cycles in all runs.
     pub cycles: u64,
-    /// The number of accelerated cycles in which service was lost.
+    /// The number of cycles with accelerated failure rates in which service was lost.
     pub hits: u64,
-    /// The number of cycles that were aborted.
+    /// The number of failure-and-repair cycles that were aborted before the cluster had recovered.
     pub given_up: u64,
-    down: u128,
-    time: u128,
-    down_squares: u128,
+    weighted_downtime: u128,
+    simulated_time: u128,
+    downtime_squares: u128,
     time_squares: u128,
-    products: u128,
+    downtime_time_products: u128,
 }
 
 impl<'a> Cycles<'a> {
-    /// Prepares the sampling. It fails unless all failure times are exponential and nothing depends on the
-    /// time of day.
+    /// Prepares importance sampling of an estate. Fails unless all failure times are exponential and nothing
+    /// depends on the time of day.
     pub fn of(sampled: &'a SampledEstate) -> Result<Cycles<'a>, CannotSample> {
         let estate = &sampled.scenario.estate;
         if canonical::depends_on_time_of_day(estate) {
             return Err(CannotSample::TellsTime);
         }
         let failures = &estate.rates.failures;
-        let spread = |timing: Timing| !matches!(timing, Timing::Exponential(_));
-        if let Some(number) = failures.iter().position(|failure| spread(failure.mttf)) {
+        let is_not_exponential = |timing: Timing| !matches!(timing, Timing::Exponential(_));
+        if let Some(number) = failures.iter().position(|failure| is_not_exponential(failure.mttf)) {
             return Err(CannotSample::NotMemoryless(number));
         }
         let start = World::unscripted(&sampled.scenario);
-        let output = Step::with_detail(Detail::Nothing);
+        let output = StepOutput::with_detail(Detail::Nothing);
         Ok(Cycles {
-            sampled,
-            start,
-            memo: Some(Memo::default()),
-            output,
-            factor: acceleration_factor(sampled),
+            sampled_estate: sampled,
+            initial_world: start,
+            memo: Some(OutcomeMemo::default()),
+            step_output: output,
+            acceleration: acceleration_factor(sampled),
         })
     }
 
-    /// An upper bound on the memory used by the cache, in bytes.
+    /// Returns an upper bound on the memory used by the cache, in bytes.
     pub fn memory(&self) -> usize {
-        self.memo.as_ref().map_or(0, Memo::bytes)
+        self.memo.as_ref().map_or(0, OutcomeMemo::memory_bytes)
     }
 
     /// Simulates the run with index `number` in the series given by `seed`.
@@ -89,109 +91,119 @@ impl<'a> Cycles<'a> {
         self.run_unless_stopped(seed, number, &AtomicBool::new(false)).expect("nobody stops it")
     }
 
-    /// Like [`Cycles::run`], but returns `None` once `stop` is set.
+    /// Simulates the run with index `number` in the series given by `seed`. Returns `None` once `stop` is
+    /// set.
     pub fn run_unless_stopped(&mut self, seed: u64, number: u64, stop: &AtomicBool) -> Option<RareTally> {
-        let mut run = SimulatedRun::begin(self.sampled, self.start.clone(), seed, number, stop);
+        let mut run = SimulatedRun::new(self.sampled_estate, self.initial_world.clone(), seed, number, stop);
         let mut tally = RareTally { runs: 1, ..RareTally::default() };
-        let mut lost = 0.0;
+        let mut downtime = 0.0;
         let mut continues = self.run_until_settled(&mut run);
         let begins = run.now;
         // Stop at half the time limit: a run that long has enough data.
         while continues && tally.cycles < CYCLES && run.now.0 < LENGTH.0 / 2 {
             tally.cycles += 1;
             let mut accelerated = run.clone();
-            lost += self.simulate_accelerated_cycle(&mut accelerated, &mut tally);
+            downtime += self.simulate_accelerated_cycle(&mut accelerated, &mut tally);
             // Continue the random stream, so that the two cycles draw different numbers.
             run.random = accelerated.random;
             continues = self.simulate_cycle(&mut run, |_, _| {});
         }
         tally.given_up += u64::from(!continues);
-        tally.add_up((lost * FIXED_POINT_SCALE).round() as u128, u128::from(run.now.since(begins).0));
+        tally.set_run_totals(
+            (downtime * FIXED_POINT_SCALE).round() as u128,
+            u128::from(run.now.since(begins).0),
+        );
         (!run.is_stopped()).then_some(tally)
     }
 
-    /// Runs until the cluster is first stable. Returns whether it got there.
+    /// Simulates until the cluster is first stable with nothing broken. Returns whether it got there.
     fn run_until_settled(&mut self, run: &mut SimulatedRun<'_>) -> bool {
         let mut turns = 0..MAX_STEPS_PER_CYCLE;
-        turns.by_ref().any(|_| is_fully_recovered(run) || !run.advance(&mut self.memo, &mut self.output));
+        turns
+            .by_ref()
+            .any(|_| is_fully_recovered(run) || !run.advance(&mut self.memo, &mut self.step_output));
         is_fully_recovered(run)
     }
 
-    /// Runs until something has failed, everything is repaired and the cluster is stable. Returns whether it got there.
+    /// Simulates until something has failed, everything is repaired and the cluster is stable again. Returns
+    /// whether it got there.
     fn simulate_cycle<'b>(
         &mut self,
         run: &mut SimulatedRun<'b>,
-        mut each: impl FnMut(&mut SimulatedRun<'b>, bool),
+        mut after_step: impl FnMut(&mut SimulatedRun<'b>, bool),
     ) -> bool {
         let mut broken = false;
         for _ in 0..MAX_STEPS_PER_CYCLE {
-            if !run.advance(&mut self.memo, &mut self.output) {
+            if !run.advance(&mut self.memo, &mut self.step_output) {
                 return false;
             }
-            broken |= !run.schedule.all_repaired();
+            broken |= !run.schedule.is_all_repaired();
             if broken && is_fully_recovered(run) {
                 return true;
             }
-            each(run, broken);
+            after_step(run, broken);
         }
         false
     }
 
     /// Simulates an accelerated cycle, and returns its downtime weighted by the likelihood ratio.
     fn simulate_accelerated_cycle(&mut self, run: &mut SimulatedRun<'_>, tally: &mut RareTally) -> f64 {
-        let before = run.log.down(run.now);
-        let weight_before = run.schedule.weight(run.now);
-        let (factor, mut phase) = (self.factor, Phase::BeforeFirstFailure);
+        let before = run.outage_recorder.downtime_until(run.now);
+        let weight_before = run.schedule.likelihood_ratio_at(run.now);
+        let (factor, mut phase) = (self.acceleration, AccelerationPhase::BeforeFirstFailure);
         let ended = self.simulate_cycle(run, |run, broken| {
-            // Nothing else may be drawn between a trigger and its effects: the draws of a cache lookup are repeated.
+            // Nothing else may be drawn between a failure and its effects, because the draws of a cache
+            // lookup are repeated.
             if run.is_cached() && broken {
-                phase = phase.after(run, factor);
+                phase = phase.advance(run, factor);
             }
         });
         tally.given_up += u64::from(!ended);
-        let lost = run.log.down(run.now) - before;
+        let lost = run.outage_recorder.downtime_until(run.now) - before;
         tally.hits += u64::from(lost > 0);
-        lost as f64 * run.schedule.weight(run.now) / weight_before
+        lost as f64 * run.schedule.likelihood_ratio_at(run.now) / weight_before
     }
 }
 
-/// Whether nothing is broken and the cluster has settled.
+/// Returns whether nothing is broken and the cluster has settled.
 fn is_fully_recovered(run: &SimulatedRun<'_>) -> bool {
-    run.is_at_rest() && run.schedule.all_repaired()
+    run.is_idle() && run.schedule.is_all_repaired()
 }
 
-/// The phase of an accelerated cycle.
+/// The phase of a failure-and-repair cycle whose failure rates are accelerated for importance sampling.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Phase {
-    /// Nothing has failed yet, and the true rates apply.
+enum AccelerationPhase {
+    /// Nothing has failed yet, and the true failure rates apply.
     BeforeFirstFailure,
     /// Failures are accelerated. `was_up` is whether the service has been available since that began.
     Accelerated { was_up: bool },
-    /// Service was lost, and the true rates apply again.
-    Over,
+    /// Service was lost, and the true failure rates apply again.
+    AfterOutage,
 }
 
-impl Phase {
-    /// Moves to the next phase. Acceleration starts after the first failure, and ends when the service goes
-    /// from up to down.
-    fn after(self, run: &mut SimulatedRun<'_>, factor: f64) -> Phase {
-        let is_down = run.log.is_down();
+impl AccelerationPhase {
+    /// Returns the next phase, and sets the run's failure rates for it. Acceleration starts after the first
+    /// failure, and ends when the service goes from up to down.
+    fn advance(self, run: &mut SimulatedRun<'_>, factor: f64) -> AccelerationPhase {
+        let is_down = run.outage_recorder.is_down();
         match self {
-            Phase::BeforeFirstFailure => {
+            AccelerationPhase::BeforeFirstFailure => {
                 run.schedule.accelerate(run.now, factor, &mut run.random);
-                Phase::Accelerated { was_up: !is_down }
+                AccelerationPhase::Accelerated { was_up: !is_down }
             }
-            Phase::Accelerated { was_up: true } if is_down => {
+            AccelerationPhase::Accelerated { was_up: true } if is_down => {
                 run.schedule.accelerate(run.now, 1.0, &mut run.random);
-                Phase::Over
+                AccelerationPhase::AfterOutage
             }
-            Phase::Accelerated { was_up } => Phase::Accelerated { was_up: was_up || !is_down },
-            Phase::Over => Phase::Over,
+            AccelerationPhase::Accelerated { was_up } => {
+                AccelerationPhase::Accelerated { was_up: was_up || !is_down }
+            }
+            AccelerationPhase::AfterOutage => AccelerationPhase::AfterOutage,
         }
     }
 }
 
-/// The acceleration factor that makes a failure and a repair equally likely to come next.
+/// Returns the factor on failure rates that makes a failure and a repair equally likely to come next.
 fn acceleration_factor(sampled: &SampledEstate) -> f64 {
     let failures = &sampled.scenario.estate.rates.failures;
     let all: f64 = failures.iter().map(|failure| 1.0 / failure.mttf.nominal().0 as f64).sum();
@@ -202,33 +214,34 @@ fn acceleration_factor(sampled: &SampledEstate) -> f64 {
 
 impl RareTally {
     /// Sets the totals of one run from its downtime, scaled by [`FIXED_POINT_SCALE`], and its length.
-    fn add_up(&mut self, down: u128, time: u128) {
-        (self.down, self.time) = (down, time);
-        (self.down_squares, self.time_squares, self.products) = (down * down, time * time, down * time);
+    fn set_run_totals(&mut self, down: u128, time: u128) {
+        (self.weighted_downtime, self.simulated_time) = (down, time);
+        (self.downtime_squares, self.time_squares, self.downtime_time_products) =
+            (down * down, time * time, down * time);
     }
 
-    /// Adds the totals of other runs.
+    /// Adds the totals of other importance-sampled runs.
     pub fn merge(&mut self, other: &RareTally) {
         self.runs += other.runs;
         self.cycles += other.cycles;
         self.hits += other.hits;
         self.given_up += other.given_up;
-        self.down += other.down;
-        self.time += other.time;
-        self.down_squares += other.down_squares;
+        self.weighted_downtime += other.weighted_downtime;
+        self.simulated_time += other.simulated_time;
+        self.downtime_squares += other.downtime_squares;
         self.time_squares += other.time_squares;
-        self.products += other.products;
+        self.downtime_time_products += other.downtime_time_products;
     }
 
-    /// The estimated unavailability and its standard error; `None` with fewer than two runs.
+    /// Returns the estimated unavailability and its standard error; `None` with fewer than two runs.
     pub fn share(&self, parts: u16) -> Option<(f64, f64)> {
-        if self.runs < 2 || self.time == 0 {
+        if self.runs < 2 || self.simulated_time == 0 {
             return None;
         }
         let whole = FIXED_POINT_SCALE * f64::from(parts);
-        let (runs, time) = (self.runs as f64, self.time as f64);
-        let share = self.down as f64 / time;
-        let squares = self.down_squares as f64 - 2.0 * share * self.products as f64
+        let (runs, time) = (self.runs as f64, self.simulated_time as f64);
+        let share = self.weighted_downtime as f64 / time;
+        let squares = self.downtime_squares as f64 - 2.0 * share * self.downtime_time_products as f64
             + share * share * self.time_squares as f64;
         let error = (squares.max(0.0) / (runs - 1.0) * runs).sqrt() / time;
         Some((share / whole, error / whole))

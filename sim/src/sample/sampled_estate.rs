@@ -16,27 +16,27 @@ pub struct SampledEstate {
     /// The definition of availability to measure.
     pub watch: Availability,
     pub(crate) failures: Vec<FailureEffects>,
-    pub(crate) kinds: usize,
+    pub(crate) effect_count: usize,
 }
 
 /// The effects of one recurring failure, as script steps.
 #[derive(Debug, Clone)]
 pub(crate) struct FailureEffects {
-    pub(crate) strikes: Vec<FailureEffect>,
+    pub(crate) effects: Vec<FailureEffect>,
 }
 
 /// One fault that a failure causes, with its repair.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct FailureEffect {
-    /// The index among all distinct effects. Two failures may share an effect.
-    pub(crate) number: usize,
+    /// The index of this effect among the distinct effects of all failures. Two failures may share an effect.
+    pub(crate) index: usize,
     /// The index of the script step that causes the fault.
-    pub(crate) fault: u16,
-    /// The index of the script step that repairs it, if it needs one.
-    pub(crate) repair: Option<u16>,
+    pub(crate) fault_step: u16,
+    /// The index of the script step that repairs the fault; `None` if it needs no repair.
+    pub(crate) repair_step: Option<u16>,
 }
 
-/// Why an estate cannot be sampled.
+/// The reason why an estate cannot be sampled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CannotSample {
     /// The estate has no failure rates.
@@ -63,25 +63,25 @@ impl SampledEstate {
         }
         let mut script = ScriptBuilder::default();
         let failures: Vec<FailureEffects> =
-            estate.rates.failures.iter().map(|failure| script.of(failure)).collect();
-        if script.lines.len() > usize::from(u16::MAX) {
-            return Err(CannotSample::TooMuchFails(script.lines.len()));
+            estate.rates.failures.iter().map(|failure| script.add_failure(failure)).collect();
+        if script.steps.len() > usize::from(u16::MAX) {
+            return Err(CannotSample::TooMuchFails(script.steps.len()));
         }
-        let steps = script.lines.into_iter().map(|action| ScriptStep { at: SimTime::START, action });
+        let steps = script.steps.into_iter().map(|action| ScriptStep { at: SimTime::START, action });
         let scenario = Scenario {
             script: steps.collect(),
             horizon: SimTime::START + length,
-            ..Scenario::of_nothing(estate.clone())
+            ..Scenario::without_script(estate.clone())
         };
-        Ok(SampledEstate { scenario, watch, failures, kinds: script.kinds.len() })
+        Ok(SampledEstate { scenario, watch, failures, effect_count: script.effects.len() })
     }
 
-    /// The simulated length of each run.
+    /// Returns the simulated length of each run.
     pub fn length(&self) -> Millis {
         self.scenario.horizon.since(SimTime::START)
     }
 
-    /// The names of the failures, in the order of `Tally::causes`.
+    /// Returns the names of the failures, in the order of `Tally::causes`.
     pub fn causes(&self) -> impl Iterator<Item = &str> {
         self.scenario.estate.rates.failures.iter().map(|failure| failure.name.as_str())
     }
@@ -89,39 +89,39 @@ impl SampledEstate {
 
 #[derive(Default)]
 struct ScriptBuilder {
-    lines: Vec<Action>,
-    kinds: Vec<FailureEffect>,
+    steps: Vec<Action>,
+    effects: Vec<FailureEffect>,
 }
 
 impl ScriptBuilder {
-    fn of(&mut self, failure: &Failure) -> FailureEffects {
-        let mends = failure.mends.iter().map(Some).chain(std::iter::repeat(None));
+    fn add_failure(&mut self, failure: &Failure) -> FailureEffects {
+        let repairs = failure.mends.iter().map(Some).chain(std::iter::repeat(None));
         FailureEffects {
-            strikes: failure
+            effects: failure
                 .strikes
                 .iter()
-                .zip(mends)
-                .map(|(fault, repair)| self.kind(fault, repair))
+                .zip(repairs)
+                .map(|(fault, repair)| self.intern_effect(fault, repair))
                 .collect(),
         }
     }
 
-    fn kind(&mut self, fault: &Action, repair: Option<&Action>) -> FailureEffect {
-        let same = |kind: &&FailureEffect| self.lines[usize::from(kind.fault)] == *fault;
-        if let Some(known) = self.kinds.iter().find(same) {
+    fn intern_effect(&mut self, fault: &Action, repair: Option<&Action>) -> FailureEffect {
+        let same = |effect: &&FailureEffect| self.steps[usize::from(effect.fault_step)] == *fault;
+        if let Some(known) = self.effects.iter().find(same) {
             return *known;
         }
-        let fault = self.line(fault);
-        let repair = repair.map(|repair| self.line(repair));
-        let kind = FailureEffect { number: self.kinds.len(), fault, repair };
-        self.kinds.push(kind);
-        kind
+        let fault = self.push_step(fault);
+        let repair = repair.map(|repair| self.push_step(repair));
+        let effect = FailureEffect { index: self.effects.len(), fault_step: fault, repair_step: repair };
+        self.effects.push(effect);
+        effect
     }
 
     /// Appends a script step and returns its index. An overflow is reported later, once the total is known.
-    fn line(&mut self, action: &Action) -> u16 {
-        self.lines.push(action.clone());
-        u16::try_from(self.lines.len() - 1).unwrap_or(u16::MAX)
+    fn push_step(&mut self, action: &Action) -> u16 {
+        self.steps.push(action.clone());
+        u16::try_from(self.steps.len() - 1).unwrap_or(u16::MAX)
     }
 }
 

@@ -8,15 +8,15 @@ use rand_chacha::ChaCha12Rng;
 use super::tally::Tally;
 use crate::engine::canonical;
 use crate::engine::step::step_into;
-use crate::history::record::{Detail, Record, Step};
+use crate::history::record::{Detail, Record, StepOutput};
 use crate::model::time::{Millis, SimTime};
 use crate::sample::failure_schedule::FailureSchedule;
 use crate::sample::level_tracker::LevelTracker;
-use crate::sample::memo::recorder::Recorder;
+use crate::sample::memo::recorder::OutcomeRecorder;
 use crate::sample::memo::state_key::{self, PendingEvent};
 use crate::sample::memo::timestamps::Timestamps;
 use crate::sample::memo::tree::CachedOutcome;
-use crate::sample::memo::{Memo, StateId, Trigger};
+use crate::sample::memo::{OutcomeMemo, StateId, Trigger};
 use crate::sample::outage_recorder::OutageRecorder;
 use crate::sample::package_runs::PackageSimulation;
 use crate::sample::sampled_estate::SampledEstate;
@@ -40,29 +40,34 @@ pub struct TracedRun {
     pub trace: Vec<Record>,
     /// The state at the end of the run.
     pub last: World,
-    /// The time at which the run was cut short, if it was. The other fields cover only the time up to then.
+    /// The time at which the run was cut short; `None` if it was completed. Tally and trace end there.
     pub cut_at: Option<SimTime>,
 }
 
 /// Simulates the sampled runs of one estate, one after another.
 pub struct RunSimulator<'a> {
-    sampled: &'a SampledEstate,
-    start: World,
-    output: Step,
-    memo: Option<Memo>,
+    sampled_estate: &'a SampledEstate,
+    initial_world: World,
+    step_output: StepOutput,
+    memo: Option<OutcomeMemo>,
 }
 
 impl<'a> RunSimulator<'a> {
     /// Creates a simulator whose runs share a cache of outcomes.
     pub fn of(sampled: &'a SampledEstate) -> RunSimulator<'a> {
-        let memo = (!canonical::depends_on_time_of_day(&sampled.scenario.estate)).then(Memo::default);
+        let memo = (!canonical::depends_on_time_of_day(&sampled.scenario.estate)).then(OutcomeMemo::default);
         RunSimulator { memo, ..RunSimulator::uncached(sampled) }
     }
 
     /// Creates a simulator without the cache. Tests check that [`RunSimulator::of`] gives the same results.
     pub fn uncached(sampled: &'a SampledEstate) -> RunSimulator<'a> {
         let start = World::unscripted(&sampled.scenario);
-        RunSimulator { sampled, start, output: Step::with_detail(Detail::Nothing), memo: None }
+        RunSimulator {
+            sampled_estate: sampled,
+            initial_world: start,
+            step_output: StepOutput::with_detail(Detail::Nothing),
+            memo: None,
+        }
     }
 
     /// Former name of [`Self::uncached`].
@@ -74,26 +79,26 @@ impl<'a> RunSimulator<'a> {
 
     /// Simulates the run with index `number` in the series given by `seed`.
     pub fn simulate(&mut self, seed: u64, number: u64) -> RunTally {
-        self.memo.take_if(|memo| memo.is_useless());
-        let mut run = self.begin(seed, number, &NEVER_STOP);
-        while run.advance(&mut self.memo, &mut self.output) {}
-        run.end(self.sampled.scenario.horizon).0
+        self.memo.take_if(|memo| memo.is_thrashing());
+        let mut run = self.start_run(seed, number, &NEVER_STOP);
+        while run.advance(&mut self.memo, &mut self.step_output) {}
+        run.finish(self.sampled_estate.scenario.horizon).0
     }
 
     /// Simulates one run and adds it to `sum`, unless `stop` is set before it ends. Memory use doesn't grow
     /// with the number of outages.
     pub fn add_unless_stopped(&mut self, seed: u64, number: u64, sum: &mut Tally, stop: &'a AtomicBool) {
-        self.memo.take_if(|memo| memo.is_useless());
-        let mut run = self.begin(seed, number, stop);
+        self.memo.take_if(|memo| memo.is_thrashing());
+        let mut run = self.start_run(seed, number, stop);
         let mut with_earlier: Option<Tally> = None;
-        while run.advance(&mut self.memo, &mut self.output) {
-            let outages = &mut run.log.tally.outages;
+        while run.advance(&mut self.memo, &mut self.step_output) {
+            let outages = &mut run.outage_recorder.tally.outages;
             if outages.len() > MAX_BUFFERED_OUTAGES {
                 // Keep one outage, so that the run is not counted as free of outages.
                 with_earlier.get_or_insert_with(|| sum.clone()).add_outages(&outages.split_off(1));
             }
         }
-        let (run, _) = run.end(self.sampled.scenario.horizon);
+        let (run, _) = run.finish(self.sampled_estate.scenario.horizon);
         if !stop.load(Ordering::Relaxed) {
             if let Some(with_earlier) = with_earlier {
                 *sum = with_earlier;
@@ -102,9 +107,18 @@ impl<'a> RunSimulator<'a> {
         }
     }
 
-    fn begin(&self, seed: u64, number: u64, stop: &'a AtomicBool) -> SimulatedRun<'a> {
-        let work = PackageSimulation::begin(&self.sampled.scenario.estate, &self.start, seed, number, stop);
-        SimulatedRun { work, ..SimulatedRun::begin(self.sampled, self.start.clone(), seed, number, stop) }
+    fn start_run(&self, seed: u64, number: u64, stop: &'a AtomicBool) -> SimulatedRun<'a> {
+        let work = PackageSimulation::new(
+            &self.sampled_estate.scenario.estate,
+            &self.initial_world,
+            seed,
+            number,
+            stop,
+        );
+        SimulatedRun {
+            packages: work,
+            ..SimulatedRun::new(self.sampled_estate, self.initial_world.clone(), seed, number, stop)
+        }
     }
 
     /// Former name of [`RunSimulator::simulate`].
@@ -121,12 +135,12 @@ impl<'a> RunSimulator<'a> {
         self.simulate_with_trace(seed, number)
     }
 
-    /// An upper bound on the memory used by the cache, in bytes.
+    /// Returns an upper bound on the memory used by the cache, in bytes.
     pub fn memory(&self) -> usize {
-        self.memo.as_ref().map_or(0, Memo::bytes)
+        self.memo.as_ref().map_or(0, OutcomeMemo::memory_bytes)
     }
 
-    /// Like [`RunSimulator::simulate`], but also returns the trace and the final state.
+    /// Simulates one sampled run, and returns its totals, its trace and its final state.
     pub fn simulate_with_trace(&self, seed: u64, number: u64) -> (RunTally, Vec<Record>, World) {
         let run = self.trace(seed, number, usize::MAX, &NEVER_STOP);
         (run.tally, run.trace, run.last)
@@ -134,20 +148,20 @@ impl<'a> RunSimulator<'a> {
 
     /// Simulates one run with its trace, stopping after about `most` records or when `stop` is set.
     pub fn trace(&self, seed: u64, number: u64, most: usize, stop: &'a AtomicBool) -> TracedRun {
-        let mut output = Step::default();
-        let mut run = self.begin(seed, number, stop);
-        run.work.enable_trace(most);
+        let mut output = StepOutput::default();
+        let mut run = self.start_run(seed, number, stop);
+        run.packages.enable_trace(most);
         let mut trace = Vec::new();
         let is_full =
-            |trace: &[Record], run: &SimulatedRun<'_>| trace.len() + run.work.record_count() >= most;
+            |trace: &[Record], run: &SimulatedRun<'_>| trace.len() + run.packages.record_count() >= most;
         while !is_full(&trace, &run) && run.advance(&mut None, &mut output) {
             trace.append(&mut output.records);
         }
-        let Progress::Simulating(world) = &run.progress else { unreachable!("nothing is remembered") };
+        let RunState::Simulating(world) = &run.state else { unreachable!("nothing is remembered") };
         let last = World::clone(world);
         let cut_at = (is_full(&trace, &run) || run.is_stopped()).then_some(run.now);
-        let horizon = self.sampled.scenario.horizon;
-        let (tally, mut packages) = run.end(cut_at.unwrap_or(horizon));
+        let horizon = self.sampled_estate.scenario.horizon;
+        let (tally, mut packages) = run.finish(cut_at.unwrap_or(horizon));
         let cut_at = cut_at.or((packages.len() >= most || stop.load(Ordering::Relaxed)).then_some(horizon));
         trace.append(&mut packages);
         trace.sort_by_key(|record| record.at);
@@ -157,35 +171,36 @@ impl<'a> RunSimulator<'a> {
 
 /// The current state of a run: a full world for the engine, or the id of a cached settled state.
 #[derive(Clone)]
-enum Progress {
+enum RunState {
     Simulating(Box<World>),
     Cached(StateId),
 }
 
 #[derive(Clone)]
 pub(super) struct SimulatedRun<'a> {
-    sampled: &'a SampledEstate,
-    progress: Progress,
-    stop: &'a AtomicBool,
+    sampled_estate: &'a SampledEstate,
+    state: RunState,
+    stop_flag: &'a AtomicBool,
     pub(super) schedule: FailureSchedule<'a>,
     pub(super) random: ChaCha12Rng,
     /// The pending events whose times were drawn at random.
-    open: Vec<PendingEvent>,
-    history: Timestamps,
-    recorder: Option<Recorder>,
-    pub(super) log: OutageRecorder,
+    pending_events: Vec<PendingEvent>,
+    timestamps: Timestamps,
+    recorder: Option<OutcomeRecorder>,
+    pub(super) outage_recorder: OutageRecorder,
     level_tracker: LevelTracker<'a>,
-    work: PackageSimulation<'a>,
+    packages: PackageSimulation<'a>,
     /// The time of the latest event.
     pub(super) now: SimTime,
     steps: u64,
-    /// Reused buffers: the failures and repairs of one moment, and the wide draws of a cache lookup.
-    lines: Vec<u16>,
+    /// A reused buffer for the script steps of the failure or repair that is being handled.
+    due_script_steps: Vec<u16>,
+    /// A reused buffer for the durations that a cache lookup draws from wide ranges.
     wide_draws: Vec<Millis>,
 }
 
 impl<'a> SimulatedRun<'a> {
-    pub(super) fn begin(
+    pub(super) fn new(
         sampled: &'a SampledEstate,
         start: World,
         seed: u64,
@@ -197,63 +212,63 @@ impl<'a> SimulatedRun<'a> {
         let schedule = FailureSchedule::new(sampled, &mut random);
         let level = sampled.watch.level(&sampled.scenario.estate, &start);
         SimulatedRun {
-            sampled,
-            progress: Progress::Simulating(Box::new(start)),
-            stop,
+            sampled_estate: sampled,
+            state: RunState::Simulating(Box::new(start)),
+            stop_flag: stop,
             schedule,
             random,
-            open: Vec::new(),
-            history: Timestamps::default(),
+            pending_events: Vec::new(),
+            timestamps: Timestamps::default(),
             recorder: None,
-            log: OutageRecorder::begin(level),
-            level_tracker: LevelTracker::of(sampled),
-            work: PackageSimulation::default(),
+            outage_recorder: OutageRecorder::new(level),
+            level_tracker: LevelTracker::new(sampled),
+            packages: PackageSimulation::default(),
             now: SimTime::START,
             steps: 0,
-            lines: Vec::new(),
+            due_script_steps: Vec::new(),
             wide_draws: Vec::new(),
         }
     }
 
     /// Processes the next event of the cluster or the failure schedule. Returns `false` at the end of the
     /// run.
-    pub(super) fn advance(&mut self, memo: &mut Option<Memo>, output: &mut Step) -> bool {
-        match (&self.progress, memo) {
+    pub(super) fn advance(&mut self, memo: &mut Option<OutcomeMemo>, output: &mut StepOutput) -> bool {
+        match (&self.state, memo) {
             _ if self.is_stopped() => false,
-            (Progress::Cached(state), Some(memo)) => {
+            (RunState::Cached(state), Some(memo)) => {
                 let state = *state;
                 self.handle_trigger(state, memo)
             }
-            (Progress::Simulating(_), memo) => {
+            (RunState::Simulating(_), memo) => {
                 let advanced = self.simulate_step(output);
                 if let Some(memo) = memo.as_mut().filter(|_| advanced) {
                     self.enter_cache(memo);
                 }
                 advanced
             }
-            (Progress::Cached(_), None) => unreachable!("only what is remembered is a rest"),
+            (RunState::Cached(_), None) => unreachable!("only what is remembered is a rest"),
         }
     }
 
     /// Simulates the next event with the engine. Returns `false` at the end of the run.
-    fn simulate_step(&mut self, output: &mut Step) -> bool {
-        let scenario = &self.sampled.scenario;
-        let Progress::Simulating(world) = &mut self.progress else { return false };
-        while self.schedule.next() <= world.queue.next_due().unwrap_or(scenario.horizon) {
-            if self.stop.load(Ordering::Relaxed) {
+    fn simulate_step(&mut self, output: &mut StepOutput) -> bool {
+        let scenario = &self.sampled_estate.scenario;
+        let RunState::Simulating(world) = &mut self.state else { return false };
+        while self.schedule.next_change_time() <= world.queue.next_due().unwrap_or(scenario.horizon) {
+            if self.stop_flag.load(Ordering::Relaxed) {
                 return false;
             }
             // A failure or repair before the cluster has settled changes the outcome, so it can't be cached.
             self.recorder = None;
-            let at = self.schedule.next();
-            let change = self.schedule.advance(&mut self.random, |line| {
-                world.queue.schedule(at, Event::ScriptStepDue(line));
+            let at = self.schedule.next_change_time();
+            let change = self.schedule.advance(&mut self.random, |step| {
+                world.queue.schedule(at, Event::ScriptStepDue(step));
             });
-            self.log.note(change);
+            self.outage_recorder.record_failure(change);
         }
         let advanced = match self.recorder.take() {
             Some(recorder) if world.queue.next_due().is_some_and(|due| due <= scenario.horizon) => {
-                self.recorder = recorder.step(scenario, world, &mut self.random, output);
+                self.recorder = recorder.record_step(scenario, world, &mut self.random, output);
                 true
             }
             _ => step_into(scenario, world, &mut Drawn(&mut self.random), output),
@@ -261,15 +276,15 @@ impl<'a> SimulatedRun<'a> {
         if advanced {
             self.steps += 1;
             self.now = world.now;
-            let estate = scenario.in_force(world.estate);
-            for change in self.work.changes(estate, world, &output.services_ended) {
-                self.work.apply_change(estate, world.now, change);
+            let estate = scenario.estate_version(world.estate);
+            for change in self.packages.changes_after_step(estate, world, &output.services_ended) {
+                self.packages.apply_change(estate, world.now, change);
                 if let Some(recorder) = &mut self.recorder {
                     recorder.record_package_change(world.now, change);
                 }
             }
-            let level = self.level_tracker.level(estate, world);
-            if self.log.record_level(world.now, level)
+            let level = self.level_tracker.current_level(estate, world);
+            if self.outage_recorder.record_level(world.now, level)
                 && let Some(recorder) = &mut self.recorder
             {
                 recorder.record_level(world.now, level);
@@ -279,62 +294,67 @@ impl<'a> SimulatedRun<'a> {
     }
 
     /// Switches to a cached state if the cluster has settled, and stores the recorded outcome.
-    fn enter_cache(&mut self, memo: &mut Memo) {
-        let Progress::Simulating(world) = &mut self.progress else { return };
-        let opened = self.recorder.as_ref().map_or(0, |recorder| recorder.opened().len());
-        if world.queue.len() > self.open.len() + opened {
+    fn enter_cache(&mut self, memo: &mut OutcomeMemo) {
+        let RunState::Simulating(world) = &mut self.state else { return };
+        let opened = self.recorder.as_ref().map_or(0, |recorder| recorder.pending_events().len());
+        if world.queue.len() > self.pending_events.len() + opened {
             return;
         }
-        let estate = self.sampled.scenario.in_force(world.estate);
-        let is_due =
-            |open: &PendingEvent| world.queue.find(|event| event == open.event) == [(open.due, open.event)];
-        let (mut open, gone): (Vec<PendingEvent>, Vec<PendingEvent>) =
-            self.open.iter().partition(|open| is_due(open));
-        open.extend(self.recorder.iter().flat_map(Recorder::opened).filter(|open| is_due(open)));
-        if !state_key::is_at_rest(estate, world, &open) {
+        let estate = self.sampled_estate.scenario.estate_version(world.estate);
+        let is_due = |pending: &PendingEvent| {
+            world.queue.find(|event| event == pending.event) == [(pending.due, pending.event)]
+        };
+        let (mut pending, gone): (Vec<PendingEvent>, Vec<PendingEvent>) =
+            self.pending_events.iter().partition(|pending| is_due(pending));
+        pending.extend(
+            self.recorder.iter().flat_map(OutcomeRecorder::pending_events).filter(|pending| is_due(pending)),
+        );
+        if !state_key::is_cacheable(estate, world, &pending) {
             return;
         }
-        let Some(state) = memo.state(state_key::of(estate, world, &open)) else { return };
+        let Some(state) = memo.intern_state(state_key::from_world(estate, world, &pending)) else { return };
         if let Some(recorder) = self.recorder.take() {
-            let began = recorder.at;
-            let (from, trigger) = (recorder.state, recorder.trigger);
-            let others = gone.iter().filter(|open| trigger != Trigger::PendingEvent(open.event));
-            let was_interrupted = others.clone().any(|open| open.due <= world.now);
-            let all_open = recorder.opened().len() + self.open.len() == open.len() + gone.len();
-            let closed = others.map(|open| open.event).collect();
-            let (path, end) = recorder.end(state, world, closed);
+            let began = recorder.trigger_time;
+            let (from, trigger) = (recorder.start_state, recorder.trigger);
+            let others = gone.iter().filter(|pending| trigger != Trigger::PendingEvent(pending.event));
+            let was_interrupted = others.clone().any(|pending| pending.due <= world.now);
+            let all_open =
+                recorder.pending_events().len() + self.pending_events.len() == pending.len() + gone.len();
+            let closed = others.map(|pending| pending.event).collect();
+            let (path, outcome) = recorder.finish(state, world, closed);
             // An outcome that depended on unexpired history is not valid for runs without that history.
-            if !was_interrupted && all_open && (!end.used_history || self.history.has_expired(began)) {
-                memo.add(from, trigger, &path, end);
+            if !was_interrupted && all_open && (!outcome.used_history || self.timestamps.has_expired(began)) {
+                memo.insert_outcome(from, trigger, &path, outcome);
             }
         }
-        self.open = open;
-        self.history.read(estate, world);
-        self.progress = Progress::Cached(state);
+        self.pending_events = pending;
+        self.timestamps.copy_from_world(estate, world);
+        self.state = RunState::Cached(state);
     }
 
-    /// Handles a trigger from the cache if possible, and simulates it otherwise.
-    fn handle_trigger(&mut self, state: StateId, memo: &Memo) -> bool {
-        let horizon = self.sampled.scenario.horizon;
-        let next = self.open.iter().map(|open| open.due).min();
-        let at = self.schedule.next().min(next.unwrap_or(SimTime(u64::MAX)));
+    /// Handles the next failure, repair or pending event from the cache if possible, and otherwise hands it
+    /// to the engine. Returns `false` at the end of the run.
+    fn handle_trigger(&mut self, state: StateId, memo: &OutcomeMemo) -> bool {
+        let horizon = self.sampled_estate.scenario.horizon;
+        let next = self.pending_events.iter().map(|pending| pending.due).min();
+        let at = self.schedule.next_change_time().min(next.unwrap_or(SimTime(u64::MAX)));
         if at > horizon {
             return false;
         }
-        self.lines.clear();
+        self.due_script_steps.clear();
         self.now = at;
         // If two events have the same time, only the engine knows their order.
-        let together = next == Some(self.schedule.next());
-        let trigger = match self.open.iter().position(|open| open.due == at) {
-            _ if together => None,
-            Some(position) => Some(Trigger::PendingEvent(self.open[position].event)),
+        let is_tie = next == Some(self.schedule.next_change_time());
+        let trigger = match self.pending_events.iter().position(|pending| pending.due == at) {
+            _ if is_tie => None,
+            Some(position) => Some(Trigger::PendingEvent(self.pending_events[position].event)),
             None => {
-                let lines = &mut self.lines;
-                let change = self.schedule.advance(&mut self.random, |line| lines.push(line));
-                self.log.note(change);
-                match self.lines[..] {
+                let lines = &mut self.due_script_steps;
+                let change = self.schedule.advance(&mut self.random, |step| lines.push(step));
+                self.outage_recorder.record_failure(change);
+                match self.due_script_steps[..] {
                     [] => return true,
-                    [line] => Some(Trigger::Line(line)),
+                    [step] => Some(Trigger::ScriptStep(step)),
                     _ => None,
                 }
             }
@@ -342,9 +362,9 @@ impl<'a> SimulatedRun<'a> {
         let drawn_before = self.random.get_word_pos();
         self.wide_draws.clear();
         let known = trigger.and_then(|trigger| memo.outcomes(state, trigger));
-        let end = known.and_then(|tree| tree.find(&mut self.random, &mut self.wide_draws));
-        match end.filter(|end| self.can_apply_outcome(at, end, trigger)) {
-            Some(end) => self.apply_outcome(at, end, trigger),
+        let outcome = known.and_then(|tree| tree.draw_outcome(&mut self.random, &mut self.wide_draws));
+        match outcome.filter(|outcome| self.can_apply_outcome(at, outcome, trigger)) {
+            Some(outcome) => self.apply_outcome(at, outcome, trigger),
             None => {
                 self.random.set_word_pos(drawn_before);
                 self.leave_cache(state, at, trigger, memo);
@@ -353,75 +373,88 @@ impl<'a> SimulatedRun<'a> {
         true
     }
 
-    /// Whether a cached outcome applies: no other event interrupts it, and no history that it would consult
-    /// still counts.
-    fn can_apply_outcome(&self, at: SimTime, end: &CachedOutcome, trigger: Option<Trigger>) -> bool {
-        let last = at + end.lasts;
-        let others = self.open.iter().filter(|open| trigger != Some(Trigger::PendingEvent(open.event)));
-        self.schedule.next() > last
-            && last <= self.sampled.scenario.horizon
-            && others.map(|open| open.due).all(|due| due > last)
-            && self.drawn_events_come_after(at, last, end)
-            && (!end.used_history || self.history.has_expired(at))
+    /// Returns whether a cached outcome applies: no other event interrupts it, and no history that it would
+    /// consult still counts.
+    fn can_apply_outcome(&self, at: SimTime, outcome: &CachedOutcome, trigger: Option<Trigger>) -> bool {
+        let last = at + outcome.duration;
+        let others = self
+            .pending_events
+            .iter()
+            .filter(|pending| trigger != Some(Trigger::PendingEvent(pending.event)));
+        self.schedule.next_change_time() > last
+            && last <= self.sampled_estate.scenario.horizon
+            && others.map(|pending| pending.due).all(|due| due > last)
+            && self.are_drawn_events_later(at, last, outcome)
+            && (!outcome.used_history || self.timestamps.has_expired(at))
     }
 
-    /// Whether all randomly timed events of an outcome come after the cluster has settled at `last`.
-    fn drawn_events_come_after(&self, at: SimTime, last: SimTime, end: &CachedOutcome) -> bool {
-        end.opened.iter().all(|opened| at + opened.from + self.wide_draws[opened.draw] > last)
+    /// Returns whether all randomly timed events of an outcome come after the cluster has settled at `last`.
+    fn are_drawn_events_later(&self, at: SimTime, last: SimTime, outcome: &CachedOutcome) -> bool {
+        outcome
+            .drawn_events
+            .iter()
+            .all(|opened| at + opened.start_offset + self.wide_draws[opened.draw_index] > last)
     }
 
-    fn apply_outcome(&mut self, at: SimTime, end: &CachedOutcome, trigger: Option<Trigger>) {
-        let is_over = |open: &PendingEvent| {
-            trigger == Some(Trigger::PendingEvent(open.event)) || end.closed.contains(&open.event)
+    fn apply_outcome(&mut self, at: SimTime, outcome: &CachedOutcome, trigger: Option<Trigger>) {
+        let is_over = |pending: &PendingEvent| {
+            trigger == Some(Trigger::PendingEvent(pending.event))
+                || outcome.cancelled_events.contains(&pending.event)
         };
-        self.open.retain(|open| !is_over(open));
-        for opened in &end.opened {
-            let due = at + opened.from + self.wide_draws[opened.draw];
-            self.open.push(PendingEvent { event: opened.event, due });
+        self.pending_events.retain(|pending| !is_over(pending));
+        for opened in &outcome.drawn_events {
+            let due = at + opened.start_offset + self.wide_draws[opened.draw_index];
+            self.pending_events.push(PendingEvent { event: opened.event, due });
         }
-        for (after, level) in &end.levels {
-            self.log.record_level(at + *after, *level);
+        for (after, level) in &outcome.level_changes {
+            self.outage_recorder.record_level(at + *after, *level);
         }
-        let estate = &self.sampled.scenario.estate;
-        for (after, change) in &end.changes {
-            self.work.apply_change(estate, at + *after, *change);
+        let estate = &self.sampled_estate.scenario.estate;
+        for (after, change) in &outcome.package_changes {
+            self.packages.apply_change(estate, at + *after, *change);
         }
-        self.history.apply_outcome(estate, at, end);
-        self.steps += end.steps;
-        self.now = at + end.lasts;
-        self.progress = Progress::Cached(end.to);
+        self.timestamps.apply_outcome(estate, at, outcome);
+        self.steps += outcome.steps;
+        self.now = at + outcome.duration;
+        self.state = RunState::Cached(outcome.end_state);
     }
 
     /// Rebuilds the full world from a cached state, so that the engine can simulate the trigger.
-    fn leave_cache(&mut self, state: StateId, at: SimTime, trigger: Option<Trigger>, memo: &Memo) {
-        let estate = &self.sampled.scenario.estate;
-        let mut world = state_key::world(estate, memo.state_key(state), &self.history, &self.open, at);
-        for line in &self.lines {
-            world.queue.schedule(at, Event::ScriptStepDue(*line));
+    fn leave_cache(&mut self, state: StateId, at: SimTime, trigger: Option<Trigger>, memo: &OutcomeMemo) {
+        let estate = &self.sampled_estate.scenario.estate;
+        let mut world = state_key::restore_world(
+            estate,
+            memo.state_key(state),
+            &self.timestamps,
+            &self.pending_events,
+            at,
+        );
+        for step in &self.due_script_steps {
+            world.queue.schedule(at, Event::ScriptStepDue(*step));
         }
-        self.recorder = trigger.map(|trigger| Recorder::begin(state, trigger, at));
-        self.progress = Progress::Simulating(Box::new(world));
+        self.recorder = trigger.map(|trigger| OutcomeRecorder::new(state, trigger, at));
+        self.state = RunState::Simulating(Box::new(world));
     }
 
     pub(super) fn is_stopped(&self) -> bool {
-        self.stop.load(Ordering::Relaxed)
+        self.stop_flag.load(Ordering::Relaxed)
     }
 
-    /// Whether the cluster is settled in a cached state.
+    /// Returns whether the cluster is settled in a cached state.
     pub(super) fn is_cached(&self) -> bool {
-        matches!(self.progress, Progress::Cached(_))
+        matches!(self.state, RunState::Cached(_))
     }
 
-    /// Whether the cluster is settled in a cached state, with no randomly timed event pending.
-    pub(super) fn is_at_rest(&self) -> bool {
-        self.is_cached() && self.open.is_empty()
+    /// Returns whether the cluster is settled in a cached state, with no randomly timed event pending.
+    pub(super) fn is_idle(&self) -> bool {
+        self.is_cached() && self.pending_events.is_empty()
     }
 
     /// Finishes the run, and returns its totals and the trace records of its packages.
-    fn end(mut self, horizon: SimTime) -> (RunTally, Vec<Record>) {
-        self.log.end(horizon);
-        let (work, output) = self.work.end(horizon);
-        (RunTally { steps: self.steps, work, ..self.log.tally }, output)
+    fn finish(mut self, horizon: SimTime) -> (RunTally, Vec<Record>) {
+        self.outage_recorder.finish(horizon);
+        let (work, output) = self.packages.finish(horizon);
+        (RunTally { steps: self.steps, work, ..self.outage_recorder.tally }, output)
     }
 }
 

@@ -10,24 +10,25 @@ use crate::sample::moments::Moments;
 pub struct RunTally {
     /// The downtime in milliseconds, multiplied by the number of unavailable parts.
     pub down: u64,
-    /// The milliseconds of downtime in which everything was Online, but with a wrong configuration.
+    /// The milliseconds of downtime in which everything was Online, but an SSIS service had a wrong
+    /// configuration.
     pub looked_well: u64,
     /// Each outage, with its duration and the index of the last failure before it.
     pub outages: Vec<(Millis, Option<u32>)>,
-    /// The counts for each recurring package.
+    /// The started, refused and interrupted executions of each recurring SSIS package.
     pub work: Vec<PackageCounts>,
-    /// The number of engine steps.
+    /// The number of simulation steps that the run took.
     pub steps: u64,
 }
 
 /// The executions of one recurring package in one run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct PackageCounts {
-    /// The number of executions that started.
+    /// The number of package executions that started.
     pub started: u64,
     /// The number of executions that could not start, because the SSIS service was not running.
     pub refused: u64,
-    /// The number of executions that were interrupted.
+    /// The number of package executions that were interrupted.
     pub lost: u64,
     /// The total time that the interrupted executions had run, in milliseconds.
     pub lost_time: u64,
@@ -36,20 +37,20 @@ pub struct PackageCounts {
 /// The totals of many sampled runs.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Tally {
-    /// The number of runs.
+    /// The number of sampled runs.
     pub lives: u64,
     /// The number of runs without an outage.
     pub flawless: u64,
-    /// The sum and the sum of squares of [`RunTally::down`].
+    /// The sum and the sum of squares of the downtime of each run ([`RunTally::down`]).
     pub down: Moments,
-    /// The sum of [`RunTally::looked_well`].
+    /// The total milliseconds in which everything was Online, but an SSIS service had a wrong configuration.
     pub looked_well: u128,
     /// The distribution of outage durations.
     pub outages: Histogram,
     /// The number and total length of the outages that each failure caused. The last entry is for outages
     /// without a failure.
     pub causes: Vec<(u64, u128)>,
-    /// The totals for each recurring package.
+    /// The execution totals of each recurring SSIS package.
     pub work: Vec<WorkTally>,
     /// The number of engine steps in all runs.
     pub steps: u128,
@@ -58,18 +59,18 @@ pub struct Tally {
 /// The executions of one recurring package in many runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct WorkTally {
-    /// The sum of [`PackageCounts::started`].
+    /// The number of package executions that started, in all runs.
     pub started: u128,
-    /// The sum of [`PackageCounts::refused`].
+    /// The number of package executions that could not start, in all runs.
     pub refused: u128,
-    /// The sum and the sum of squares of [`PackageCounts::lost`].
+    /// The sum and the sum of squares of the number of interrupted executions in each run.
     pub lost: Moments,
-    /// The sum of [`PackageCounts::lost_time`].
+    /// The total time that the interrupted executions of all runs had run, in milliseconds.
     pub lost_time: u128,
 }
 
 impl WorkTally {
-    fn add(&mut self, run: &PackageCounts) {
+    fn add_run(&mut self, run: &PackageCounts) {
         self.started += u128::from(run.started);
         self.refused += u128::from(run.refused);
         self.lost.add(run.lost);
@@ -86,12 +87,19 @@ impl WorkTally {
 
 impl Tally {
     /// Creates empty totals for an estate with this many recurring failures and packages.
-    pub fn of_nothing(failures: usize, packages: usize) -> Tally {
+    pub fn empty(failures: usize, packages: usize) -> Tally {
         let causes = vec![(0, 0); failures + 1];
         Tally { causes, work: vec![WorkTally::default(); packages], ..Tally::default() }
     }
 
-    /// Adds the results of one run.
+    /// Former name of [`Self::empty`].
+    #[deprecated(note = "renamed: `empty`")]
+    #[doc(hidden)]
+    pub fn of_nothing(failures: usize, packages: usize) -> Tally {
+        Self::empty(failures, packages)
+    }
+
+    /// Adds the results of one sampled run to the totals.
     pub fn add(&mut self, run: &RunTally) {
         self.lives += 1;
         self.flawless += u64::from(run.outages.is_empty());
@@ -99,16 +107,17 @@ impl Tally {
         self.looked_well += u128::from(run.looked_well);
         self.steps += u128::from(run.steps);
         self.add_outages(&run.outages);
-        self.work.iter_mut().zip(&run.work).for_each(|(work, run)| work.add(run));
+        self.work.iter_mut().zip(&run.work).for_each(|(work, run)| work.add_run(run));
     }
 
     pub(super) fn add_outages(&mut self, outages: &[(Millis, Option<u32>)]) {
-        let nothing = self.causes.len() - 1;
+        let no_failure = self.causes.len() - 1;
         for (length, cause) in outages {
             self.outages.add(*length);
-            let (count, together) = &mut self.causes[cause.map_or(nothing, |failure| failure as usize)];
+            let (count, total_length) =
+                &mut self.causes[cause.map_or(no_failure, |failure| failure as usize)];
             *count += 1;
-            *together += u128::from(length.0);
+            *total_length += u128::from(length.0);
         }
     }
 
@@ -120,9 +129,9 @@ impl Tally {
         self.looked_well += other.looked_well;
         self.outages.merge(&other.outages);
         self.steps += other.steps;
-        for ((count, together), (more, longer)) in self.causes.iter_mut().zip(&other.causes) {
+        for ((count, total_length), (more, longer)) in self.causes.iter_mut().zip(&other.causes) {
             *count += more;
-            *together += longer;
+            *total_length += longer;
         }
         self.work.iter_mut().zip(&other.work).for_each(|(work, more)| work.merge(more));
     }

@@ -1,6 +1,6 @@
 //! Definitions of availability for sampling.
 
-use crate::decisions::ssis::{self, Effective};
+use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::world::{Machine, World};
@@ -28,7 +28,8 @@ pub struct Level {
 }
 
 impl Availability {
-    /// The number of equal parts that can be unavailable separately.
+    /// Returns the number of equal parts of the service that can be unavailable separately: the number of
+    /// nodes for [`Availability::Nodes`], otherwise one.
     pub fn parts(&self, estate: &Estate) -> u16 {
         match self {
             Availability::Nodes => u16::try_from(estate.cluster.nodes.len()).expect("at most 64 nodes"),
@@ -38,7 +39,7 @@ impl Availability {
 
     /// Measures the availability in one state.
     pub fn level(&self, estate: &Estate, world: &World) -> Level {
-        let whole = Level { lacking: 0, looks_well: false };
+        let available = Level { lacking: 0, looks_well: false };
         match self {
             Availability::Every(resources) => level_of_resources(estate, world, resources),
             Availability::Any(parts) => {
@@ -46,12 +47,12 @@ impl Availability {
                 let worst = Level { lacking: 1, looks_well: levels().any(|level| level.looks_well) };
                 levels().find(|level| level.lacking == 0).unwrap_or(worst)
             }
-            Availability::Quorum if world.working_members().is_empty() => Level { lacking: 1, ..whole },
-            Availability::Quorum => whole,
+            Availability::Quorum if world.working_members().is_empty() => Level { lacking: 1, ..available },
+            Availability::Quorum => available,
             Availability::Nodes => {
                 let is_off = |node: &NodeId| world.nodes[*node].machine != Machine::On;
                 let off = world.nodes.ids().filter(is_off).count();
-                Level { lacking: u16::try_from(off).expect("at most 64 nodes"), ..whole }
+                Level { lacking: u16::try_from(off).expect("at most 64 nodes"), ..available }
             }
         }
     }
@@ -61,8 +62,9 @@ fn level_of_resources(estate: &Estate, world: &World, resources: &[ResourceId]) 
     if !resources.iter().all(|resource| world.serving(estate, *resource)) {
         return Level { lacking: 1, looks_well: false };
     }
-    let wrong =
-        |resource: &ResourceId| ssis::effective(estate, world, *resource).is_some_and(Effective::is_wrong);
+    let wrong = |resource: &ResourceId| {
+        ssis::effective(estate, world, *resource).is_some_and(EffectiveConfig::is_wrong)
+    };
     let looks_well = resources.iter().any(wrong);
     Level { lacking: u16::from(looks_well), looks_well }
 }

@@ -1,4 +1,4 @@
-//! Changes to a domain, and to how a client comes, that may satisfy a KDC.
+//! Changes to Active Directory or to a client's settings that can make a KDC allow a double hop.
 
 use std::fmt;
 
@@ -7,95 +7,97 @@ use crate::delegation::directory::Directory;
 use crate::delegation::hop::{FirstHop, Hop, ImpersonationLevel};
 use crate::delegation::spn;
 
-/// A change.
+/// A change to Active Directory or to a client's settings that can make a double hop work.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Change {
-    /// An SPN belongs to this account and to no other.
+    /// Registers an SPN for one account, and removes it from all others.
     Register {
-        /// The name.
+        /// The SPN to register.
         spn: String,
-        /// The account.
+        /// The account that gets the SPN.
         account: String,
     },
-    /// `msDS-AllowedToDelegateTo` of the accounts lists the SPN.
+    /// Adds an SPN to `msDS-AllowedToDelegateTo` of some accounts.
     List {
-        /// The accounts that the SSIS service acts as, on one node or another.
+        /// The accounts that the SSIS service uses on its possible owner nodes.
         accounts: Vec<String>,
-        /// The name.
+        /// The SPN to which they may then delegate.
         spn: String,
     },
-    /// `msDS-AllowedToActOnBehalfOfOtherIdentity` of the store's account lists the accounts.
+    /// Adds accounts to `msDS-AllowedToActOnBehalfOfOtherIdentity` of the package store's account.
     AllowToAct {
-        /// The store's account.
+        /// The account of the server that holds the package store.
         account: String,
-        /// The accounts that the SSIS service acts as.
+        /// The accounts that the SSIS service uses on the network.
         accounts: Vec<String>,
     },
-    /// `TRUSTED_TO_AUTH_FOR_DELEGATION` is set.
+    /// Allows protocol transition, by setting `TRUSTED_TO_AUTH_FOR_DELEGATION`.
     TrustToAuth {
-        /// The accounts that the SSIS service acts as.
+        /// The accounts that the SSIS service uses on the network.
         accounts: Vec<String>,
     },
-    /// `TRUSTED_FOR_DELEGATION` is set.
+    /// Allows unconstrained delegation, by setting `TRUSTED_FOR_DELEGATION`.
     TrustForDelegation {
         /// The account that owns the SPN the client asks for.
         account: String,
     },
-    /// `NOT_DELEGATED` is taken off the user.
+    /// Clears `NOT_DELEGATED` ("sensitive and cannot be delegated") on the user's account.
     NotSensitive {
-        /// The user.
+        /// The name of the user's account.
         user: String,
     },
-    /// The user leaves Protected Users.
+    /// Removes the user from the Protected Users group.
     NotProtected {
-        /// The user.
+        /// The name of the user's account.
         user: String,
     },
-    /// The user types the name of the node on which the service runs.
+    /// Makes the user connect to the name of the node that runs the service.
     TypeTheNode {
-        /// The node.
+        /// The name of the node that runs the SSIS service.
         node: String,
     },
-    /// The client comes by Kerberos.
+    /// Makes the client log on with Kerberos.
     ComeByKerberos,
-    /// The client asks for forwardable tickets.
+    /// Makes the client request forwardable tickets.
     AskForwardable,
-    /// Credential Guard is off.
+    /// Turns off Credential Guard on the client.
     NoCredentialGuard,
-    /// The client lets the service impersonate.
+    /// Makes the client grant the impersonation level Impersonate.
     AllowImpersonate,
-    /// The client lets the service delegate.
+    /// Makes the client grant the impersonation level Delegate.
     AllowDelegate,
 }
 
 impl Change {
-    /// Makes it.
+    /// Applies the change to a directory and a hop.
     pub fn apply(&self, directory: &mut Directory, hop: &mut Hop) {
         match self {
-            Change::Register { spn, account } => register(directory, spn, account),
+            Change::Register { spn, account } => register_spn(directory, spn, account),
             Change::List { accounts, spn } => {
-                each(directory, accounts, |account| account.allowed_to_delegate_to.push(spn.clone()));
-            }
-            Change::AllowToAct { account, accounts } => {
-                each(directory, std::slice::from_ref(account), |of| {
-                    of.allowed_to_act.extend_from_slice(accounts);
+                update_accounts(directory, accounts, |account| {
+                    account.allowed_to_delegate_to.push(spn.clone())
                 });
             }
-            Change::TrustToAuth { accounts } => each(directory, accounts, |account| {
+            Change::AllowToAct { account, accounts } => {
+                update_accounts(directory, std::slice::from_ref(account), |target| {
+                    target.allowed_to_act.extend_from_slice(accounts);
+                });
+            }
+            Change::TrustToAuth { accounts } => update_accounts(directory, accounts, |account| {
                 account.flags = account.flags.with(UserAccountControl::TRUSTED_TO_AUTH_FOR_DELEGATION);
             }),
             Change::TrustForDelegation { account } => {
-                each(directory, std::slice::from_ref(account), |account| {
+                update_accounts(directory, std::slice::from_ref(account), |account| {
                     account.flags = account.flags.with(UserAccountControl::TRUSTED_FOR_DELEGATION);
                 });
             }
-            Change::NotSensitive { user } => each(directory, std::slice::from_ref(user), |user| {
+            Change::NotSensitive { user } => update_accounts(directory, std::slice::from_ref(user), |user| {
                 user.flags = user.flags.without(UserAccountControl::NOT_DELEGATED);
             }),
             Change::NotProtected { user } => {
-                each(directory, std::slice::from_ref(user), |user| user.protected = false);
+                update_accounts(directory, std::slice::from_ref(user), |user| user.protected = false);
             }
-            Change::TypeTheNode { node } => hop.front.spn = spn::of_dcom(node),
+            Change::TypeTheNode { node } => hop.front.spn = spn::dcom_spn(node),
             Change::ComeByKerberos => hop.client.first_hop = FirstHop::Kerberos,
             Change::AskForwardable => {
                 (hop.client.asks_forwardable, hop.client.asks_forwardable_ticket) = (true, None);
@@ -106,9 +108,9 @@ impl Change {
         }
     }
 
-    /// What else it does.
+    /// Describes the side effects of the change for users.
     pub fn side_effect(&self) -> String {
-        let everywhere = |accounts: &[String]| match accounts.len() {
+        let every_owner_note = |accounts: &[String]| match accounts.len() {
             0 | 1 => "",
             _ => "; every possible owner of the service needs this (delegation:D-37)",
         };
@@ -123,24 +125,24 @@ impl Change {
             Change::List { accounts, .. } => {
                 format!(
                     "allows delegation to this SPN only (delegation:D-20, delegation:D-27){}",
-                    everywhere(accounts)
+                    every_owner_note(accounts)
                 )
             }
             Change::AllowToAct { accounts, .. } => {
                 format!(
                     "allows delegation to every SPN of that account (delegation:D-22){}",
-                    everywhere(accounts)
+                    every_owner_note(accounts)
                 )
             }
             Change::TrustToAuth { accounts } => format!(
                 "the service can then act as users who never connected to it (delegation:D-15, delegation:D-25){}",
-                everywhere(accounts)
+                every_owner_note(accounts)
             ),
-            other => other.known_side_effect().to_owned(),
+            other => other.static_side_effect().to_owned(),
         }
     }
 
-    fn known_side_effect(&self) -> &'static str {
+    fn static_side_effect(&self) -> &'static str {
         match self {
             Change::TrustForDelegation { .. } => {
                 "whoever controls the account can then act as its users on any server (delegation:D-04)"
@@ -175,15 +177,15 @@ impl fmt::Display for Change {
                 write!(f, "register `{spn}` for `{account}`, after removing it from any other account")
             }
             Change::List { accounts, spn } => {
-                write!(f, "add `{spn}` to msDS-AllowedToDelegateTo of {}", quoted(accounts))
+                write!(f, "add `{spn}` to msDS-AllowedToDelegateTo of {}", quoted_list(accounts))
             }
             Change::AllowToAct { account, accounts } => write!(
                 f,
                 "add {} to msDS-AllowedToActOnBehalfOfOtherIdentity of `{account}`",
-                quoted(accounts)
+                quoted_list(accounts)
             ),
             Change::TrustToAuth { accounts } => {
-                write!(f, "set TRUSTED_TO_AUTH_FOR_DELEGATION on {}", quoted(accounts))
+                write!(f, "set TRUSTED_TO_AUTH_FOR_DELEGATION on {}", quoted_list(accounts))
             }
             Change::TrustForDelegation { account } => write!(f, "set TRUSTED_FOR_DELEGATION on `{account}`"),
             Change::NotSensitive { user } => write!(f, "clear NOT_DELEGATED on `{user}`"),
@@ -202,11 +204,11 @@ impl fmt::Display for Change {
     }
 }
 
-fn quoted(accounts: &[String]) -> String {
+fn quoted_list(accounts: &[String]) -> String {
     accounts.iter().map(|account| format!("`{account}`")).collect::<Vec<_>>().join(", ")
 }
 
-fn each(
+fn update_accounts(
     directory: &mut Directory,
     names: &[String],
     change: impl Fn(&mut crate::delegation::account::Account),
@@ -217,7 +219,7 @@ fn each(
     directory.accounts.iter_mut().filter(|account| is_meant(account)).for_each(change);
 }
 
-fn register(directory: &mut Directory, name: &str, owner: &str) {
+fn register_spn(directory: &mut Directory, name: &str, owner: &str) {
     for account in &mut directory.accounts {
         account.spns.retain(|registered| !spn::same(registered, name));
         if account.name.eq_ignore_ascii_case(owner) {

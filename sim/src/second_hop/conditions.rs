@@ -1,63 +1,79 @@
-//! The documentation's two conditions: separate (virtual) servers, and a client on neither. Each of the four cells is
-//! tried in the model.
+//! Simulates the four combinations of Microsoft's two conditions for a double hop: SSIS and SQL Server are
+//! separate (virtual) servers, and the client is on neither.
 
-use super::follow::follow;
-use super::placement::Placement;
-use super::regroup::{apart, together};
-use super::target::Target;
+use super::follow::simulate_store_access;
+use super::placement::RolePlacement;
+use super::regroup::{with_ssis_in_own_role, with_ssis_in_sql_role};
+use super::target::StoreTarget;
 use crate::decisions::clients::{Answer, ssis_on};
-use crate::delegation::mode::Mode;
+use crate::delegation::mode::KdcMode;
 use crate::model::client::Access;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::ssis::SqlTarget;
 use crate::world::World;
 
-/// A cell.
+/// One combination of the two conditions for a double hop, with its simulated result.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Cell {
+pub struct ConditionCase {
     /// Whether SSIS and SQL Server are separate (virtual) servers.
     pub separate: bool,
-    /// Whether the user is at a computer that runs neither.
+    /// Whether the user is at a computer that runs neither SSIS nor SQL Server.
     pub third_computer: bool,
-    /// The result.
+    /// The result of the user's request under these conditions.
     pub answer: Answer,
 }
 
-/// The four cells for an instance, with the groups in a place. `None` where SSIS is not clustered, or does not run, or
-/// the instance is not of the cluster.
-pub fn cells(estate: &Estate, placement: &Placement, mode: Mode, target: Target) -> Option<Vec<Cell>> {
-    let Target::Msdb(SqlTarget::Clustered { resource: sql, .. }) = target else { return None };
+/// Simulates all four combinations of the double-hop conditions for one SQL Server instance. Returns `None`
+/// unless both SSIS and the instance are clustered and SSIS is running.
+pub fn simulate_conditions(
+    estate: &Estate,
+    placement: &RolePlacement,
+    mode: KdcMode,
+    target: StoreTarget,
+) -> Option<Vec<ConditionCase>> {
+    let StoreTarget::Msdb(SqlTarget::Clustered { resource: sql, .. }) = target else { return None };
     let world = placement.world(estate);
-    let (ssis, node) = clustered_ssis(estate, &world)?;
+    let (ssis, node) = find_clustered_ssis(estate, &world)?;
     let client = estate.clients.ids().next()?;
-    let one = together(estate, ssis, sql)?.0;
-    let two = match estate.resources[ssis].group == estate.resources[sql].group {
-        true => apart(estate, ssis, node),
+    let same_role = with_ssis_in_sql_role(estate, ssis, sql)?.0;
+    let separate_roles = match estate.resources[ssis].group == estate.resources[sql].group {
+        true => with_ssis_in_own_role(estate, ssis, node),
         false => estate.clone(),
     };
     let mut cells = Vec::new();
-    for (separate, estate) in [(true, two), (false, one)] {
+    for (separate, estate) in [(true, separate_roles), (false, same_role)] {
         let world = placement.world(&estate);
-        let node = clustered_ssis(&estate, &world)?.1;
+        let node = find_clustered_ssis(&estate, &world)?.1;
         for third_computer in [true, false] {
-            let mut seated = estate.clone();
-            seated.clients[client].node = (!third_computer).then_some(node);
-            grant_dcom_access(&mut seated, client);
-            let answer = follow(&seated, &world, mode, client, target).answer;
-            cells.push(Cell { separate, third_computer, answer });
+            let mut with_client = estate.clone();
+            with_client.clients[client].node = (!third_computer).then_some(node);
+            grant_dcom_access(&mut with_client, client);
+            let answer = simulate_store_access(&with_client, &world, mode, client, target).answer;
+            cells.push(ConditionCase { separate, third_computer, answer });
         }
     }
     Some(cells)
 }
 
-/// DCOM's permissions are another matter, and come before both conditions.
+/// Grants a client DCOM access on every node, because a DCOM refusal would hide the effect of the two
+/// conditions.
 fn grant_dcom_access(estate: &mut Estate, client: ClientId) {
     for node in estate.cluster.nodes.ids() {
         estate.cluster.nodes[node].dcom[client.index()] = Access::Granted;
     }
 }
 
-fn clustered_ssis(estate: &Estate, world: &World) -> Option<(ResourceId, NodeId)> {
+fn find_clustered_ssis(estate: &Estate, world: &World) -> Option<(ResourceId, NodeId)> {
     estate.cluster.nodes.ids().find_map(|node| Some((ssis_on(estate, world, node)?.1.by?, node)))
 }
+
+/// Former name of [`ConditionCase`].
+#[deprecated(note = "renamed: `ConditionCase`")]
+#[doc(hidden)]
+pub use self::ConditionCase as Cell;
+
+/// Former name of [`simulate_conditions`].
+#[deprecated(note = "renamed: `simulate_conditions`")]
+#[doc(hidden)]
+pub use self::simulate_conditions as cells;

@@ -1,4 +1,5 @@
-//! The accounts of an estate's domain: those it states, and those that every domain has of its nodes, names and users.
+//! Builds the Active Directory accounts of an estate: those that it lists, and default ones for its nodes,
+//! network names, services and users.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -6,172 +7,194 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::names;
 use crate::delegation::account::{Account, AccountKind};
 use crate::delegation::directory::Directory;
-use crate::model::domain::{Known, StatedAccount};
+use crate::model::domain::{FullDirectory, StatedAccount};
 use crate::model::estate::Estate;
 use crate::model::resource::{Resource, ResourceKind};
 use crate::model::service::NetworkIdentity;
 use crate::model::service::ServiceKind;
 use crate::model::storage::{StoreKind, Volume};
 
-/// The accounts, and what is assumed of them.
-pub fn known(estate: &Estate) -> &Known {
-    estate.domain.known(|| make(estate))
+/// Returns the estate's domain accounts and the assumptions made about them. The result is cached.
+pub fn directory_with_assumptions(estate: &Estate) -> &FullDirectory {
+    estate.domain.full_directory(|| build_directory(estate))
 }
 
-/// The accounts.
+/// Returns the Active Directory accounts of an estate, including the default ones.
 pub fn directory(estate: &Estate) -> &Directory {
-    &known(estate).directory
+    &directory_with_assumptions(estate).directory
 }
 
-fn make(estate: &Estate) -> Known {
-    let mut expected = expected(estate);
+fn build_directory(estate: &Estate) -> FullDirectory {
+    let mut expected = default_accounts(estate);
     expected.drop_stated_spns(&estate.domain.stated);
     let mut accounts: Vec<Account> = estate
         .domain
         .stated
         .iter()
-        .map(|stated| stated_account(stated, expected.get(&stated.name)))
+        .map(|stated| merge_with_defaults(stated, expected.get(&stated.name)))
         .collect();
-    let has_names: BTreeMap<String, bool> =
-        estate.domain.stated.iter().map(|stated| (folded(&stated.name), stated.spns.is_some())).collect();
+    let states_spns: BTreeMap<String, bool> = estate
+        .domain
+        .stated
+        .iter()
+        .map(|stated| (normalize_name(&stated.name), stated.spns.is_some()))
+        .collect();
     let mut assumed = Vec::new();
-    for like in expected.list {
-        let stated = has_names.get(&folded(&like.name));
+    for default in expected.list {
+        let stated = states_spns.get(&normalize_name(&default.name));
         if stated != Some(&true) {
-            assumed.extend(like.assumed);
+            assumed.extend(default.assumption_text);
         }
         if stated.is_none() {
-            accounts.push(Account { spns: like.spns, ..Account::new(like.name, like.kind) });
+            accounts.push(Account { spns: default.spns, ..Account::new(default.name, default.kind) });
         }
     }
-    assumed.extend(estate.resources.iter().filter_map(names_of_a_machine));
-    assumed.extend(nothing_stated(&accounts));
-    Known { directory: Directory { accounts }, assumed }
+    assumed.extend(estate.resources.iter().filter_map(unregistered_spn_assumption));
+    assumed.extend(no_delegation_assumption(&accounts));
+    FullDirectory { directory: Directory { accounts }, assumed }
 }
 
-fn stated_account(stated: &StatedAccount, like: Option<&Expected>) -> Account {
-    let told = like.map_or_else(|| kind_of(&stated.name), |like| like.kind);
-    let mut account = Account::new(stated.name.clone(), stated.kind.unwrap_or(told));
+fn merge_with_defaults(stated: &StatedAccount, default: Option<&DefaultAccount>) -> Account {
+    let default_kind = default.map_or_else(|| guess_account_kind(&stated.name), |default| default.kind);
+    let mut account = Account::new(stated.name.clone(), stated.kind.unwrap_or(default_kind));
     account.flags = account.flags.with(stated.flags);
-    let spns = || like.map(|like| like.spns.clone()).unwrap_or_default();
+    let spns = || default.map(|default| default.spns.clone()).unwrap_or_default();
     account.spns = stated.spns.clone().unwrap_or_else(spns);
     account.allowed_to_delegate_to.clone_from(&stated.allowed_to_delegate_to);
     account.allowed_to_act.clone_from(&stated.allowed_to_act);
     account.protected = stated.protected;
     account.groups.extend_from_slice(&stated.groups);
-    account.enc_types = stated.enc_types.or(account.enc_types);
+    account.enc_types = stated.encryption_types.or(account.enc_types);
     account.has_aes_keys = stated.has_aes_keys.unwrap_or(true);
     account.token_groups_readable = stated.token_groups_readable.unwrap_or(true);
     account
 }
 
-/// What an account is taken to have where the estate does not say.
-struct Expected {
+/// The attributes that an account is assumed to have unless the estate states them.
+struct DefaultAccount {
     name: String,
     kind: AccountKind,
     spns: Vec<String>,
-    assumed: Option<String>,
+    assumption_text: Option<String>,
 }
 
-/// All of them, each once.
+/// The default accounts of an estate, indexed by lowercase name.
 #[derive(Default)]
-struct AllExpected {
-    list: Vec<Expected>,
+struct DefaultAccounts {
+    list: Vec<DefaultAccount>,
     positions: BTreeMap<String, usize>,
 }
 
-impl AllExpected {
-    fn get(&self, name: &str) -> Option<&Expected> {
-        self.positions.get(&folded(name)).map(|at| &self.list[*at])
+impl DefaultAccounts {
+    fn get(&self, name: &str) -> Option<&DefaultAccount> {
+        self.positions.get(&normalize_name(name)).map(|at| &self.list[*at])
     }
 
-    /// Stops assuming the SPNs that another account lists: an SPN belongs to one account unless the estate says otherwise.
+    /// Stops assuming the SPNs that another account lists: an SPN belongs to one account unless the estate
+    /// says otherwise.
     fn drop_stated_spns(&mut self, stated: &[StatedAccount]) {
-        let listed: BTreeSet<String> =
-            stated.iter().flat_map(|account| account.spns.iter().flatten()).map(|spn| folded(spn)).collect();
+        let listed: BTreeSet<String> = stated
+            .iter()
+            .flat_map(|account| account.spns.iter().flatten())
+            .map(|spn| normalize_name(spn))
+            .collect();
         for account in &mut self.list {
             let count = account.spns.len();
-            account.spns.retain(|spn| !listed.contains(&folded(spn)));
-            account.assumed.take_if(|_| account.spns.len() < count);
+            account.spns.retain(|spn| !listed.contains(&normalize_name(spn)));
+            account.assumption_text.take_if(|_| account.spns.len() < count);
         }
     }
 
-    /// One more, or more of one that is there.
-    fn add(&mut self, name: String, kind: AccountKind, spns: Vec<String>, assumed: Option<String>) {
-        match self.positions.entry(folded(&name)) {
+    /// Adds a default account, or adds the SPNs to an existing one of the same name.
+    fn insert_or_merge(
+        &mut self,
+        name: String,
+        kind: AccountKind,
+        spns: Vec<String>,
+        assumed: Option<String>,
+    ) {
+        match self.positions.entry(normalize_name(&name)) {
             Entry::Occupied(at) => {
                 let known = &mut self.list[*at.get()];
                 known.spns.extend(spns);
-                known.assumed = known.assumed.take().or(assumed);
+                known.assumption_text = known.assumption_text.take().or(assumed);
             }
             Entry::Vacant(at) => {
                 at.insert(self.list.len());
-                self.list.push(Expected { name, kind, spns, assumed });
+                self.list.push(DefaultAccount { name, kind, spns, assumption_text: assumed });
             }
         }
     }
 }
 
-/// The accounts that every domain has of what the estate has.
-fn expected(estate: &Estate) -> AllExpected {
+/// Lists the accounts that a domain would have for the estate's nodes, network names, services and users.
+fn default_accounts(estate: &Estate) -> DefaultAccounts {
     let domain = estate.domain.dns_name.as_deref();
-    let mut expected = AllExpected::default();
+    let mut expected = DefaultAccounts::default();
     for node in estate.cluster.nodes.iter() {
-        let spns = names::of_host(&node.name, domain);
-        expected.add(format!("{}$", node.name), AccountKind::Computer, spns, None);
+        let spns = names::host_spns(&node.name, domain);
+        expected.insert_or_merge(format!("{}$", node.name), AccountKind::Computer, spns, None);
     }
     for resource in estate.resources.iter() {
-        expect_of_resource(resource, domain, &mut expected);
+        add_resource_account(resource, domain, &mut expected);
     }
     for service in estate.services.iter() {
         if let NetworkIdentity::Account(account) = NetworkIdentity::of(&service.account) {
             let node = &estate.cluster.nodes[service.node].name;
             let spn = match &service.kind {
-                ServiceKind::SqlServer { instance } => Some(names::asked_for(node, instance, None, domain)),
+                ServiceKind::SqlServer { instance } => {
+                    Some(names::requested_sql_spn(node, instance, None, domain))
+                }
                 _ => None,
             };
             let assumed = spn
                 .as_ref()
                 .map(|spn| format!("the SPN of SQL Server on `{node}` is registered for `{account}`: {spn}"));
-            expected.add(account.clone(), kind_of(&account), Vec::from_iter(spn), assumed);
+            expected.insert_or_merge(
+                account.clone(),
+                guess_account_kind(&account),
+                Vec::from_iter(spn),
+                assumed,
+            );
         }
     }
     for client in estate.clients.iter() {
-        expected.add(client.credentials.user.clone(), AccountKind::User, Vec::new(), None);
+        expected.insert_or_merge(client.credentials.user.clone(), AccountKind::User, Vec::new(), None);
     }
     for store in estate.stores.iter() {
         let StoreKind::Folder { volume: Volume::Share, path, .. } = &store.kind else { continue };
         let Some(host) = names::file_server(path) else { continue };
         let name = format!("{}$", host.split('.').next().unwrap_or(host));
         if expected.get(&name).is_none() {
-            expected.add(name, AccountKind::Computer, names::of_host(host, domain), None);
+            expected.insert_or_merge(name, AccountKind::Computer, names::host_spns(host, domain), None);
         }
     }
     expected
 }
 
-fn expect_of_resource(resource: &Resource, domain: Option<&str>, expected: &mut AllExpected) {
+fn add_resource_account(resource: &Resource, domain: Option<&str>, expected: &mut DefaultAccounts) {
     match &resource.kind {
         ResourceKind::NetworkName { dns_name } => {
             let kind = AccountKind::VirtualComputerObject;
-            expected.add(format!("{dns_name}$"), kind, names::of_host(dns_name, domain), None);
+            expected.insert_or_merge(format!("{dns_name}$"), kind, names::host_spns(dns_name, domain), None);
         }
         ResourceKind::SqlServer {
             identity: NetworkIdentity::Account(account), virtual_server_name, ..
         } => {
-            let spns = names::of_instance(resource, domain);
+            let spns = names::instance_spns(resource, domain);
             let assumed = format!(
                 "the SPNs of SQL Server on `{virtual_server_name}` are registered for `{account}`: {}",
                 spns.join(", ")
             );
-            expected.add(account.clone(), kind_of(account), spns, Some(assumed));
+            expected.insert_or_merge(account.clone(), guess_account_kind(account), spns, Some(assumed));
         }
         _ => {}
     }
 }
 
-/// Of a SQL Server that runs as the node's account: it would register its names there at its start.
-fn names_of_a_machine(resource: &Resource) -> Option<String> {
+/// Describes the assumption that a SQL Server running as the computer account has no SPNs. In reality it
+/// would register them at startup.
+fn unregistered_spn_assumption(resource: &Resource) -> Option<String> {
     match &resource.kind {
         ResourceKind::SqlServer { identity: NetworkIdentity::Machine, virtual_server_name, .. } => {
             Some(format!(
@@ -182,21 +205,26 @@ fn names_of_a_machine(resource: &Resource) -> Option<String> {
     }
 }
 
-fn kind_of(account: &str) -> AccountKind {
+fn guess_account_kind(account: &str) -> AccountKind {
     if account.ends_with('$') { AccountKind::ManagedServiceAccount } else { AccountKind::User }
 }
 
-fn nothing_stated(accounts: &[Account]) -> Option<String> {
+fn no_delegation_assumption(accounts: &[Account]) -> Option<String> {
     let is_bare = |account: &Account| {
         account.allowed_to_delegate_to.is_empty()
             && account.allowed_to_act.is_empty()
             && !account.is_trusted_for_delegation()
             && !account.is_trusted_to_auth()
     };
-    let nothing = accounts.iter().all(is_bare);
-    nothing.then(|| "no account has delegation rights, which is the default after setup".to_owned())
+    let has_no_rights = accounts.iter().all(is_bare);
+    has_no_rights.then(|| "no account has delegation rights, which is the default after setup".to_owned())
 }
 
-fn folded(name: &str) -> String {
+fn normalize_name(name: &str) -> String {
     name.trim().to_lowercase()
 }
+
+/// Former name of [`directory_with_assumptions`].
+#[deprecated(note = "renamed: `directory_with_assumptions`")]
+#[doc(hidden)]
+pub use self::directory_with_assumptions as known;

@@ -1,13 +1,13 @@
-//! Follows one client to one store.
+//! Simulates one client's access to one SSIS package store.
 
 use super::domain;
 use super::names;
-use super::target::Target;
+use super::target::StoreTarget;
 use crate::decisions::clients::{self, Answer, Connect};
 use crate::delegation::hop::{Hop, MiddleService, SameMachine, TargetService};
-use crate::delegation::mode::Mode;
-use crate::delegation::play::{play, play_local, play_single};
-use crate::delegation::played::Played;
+use crate::delegation::mode::KdcMode;
+use crate::delegation::play::{simulate_hop, simulate_local_connection, simulate_single_hop};
+use crate::delegation::played::HopTrace;
 use crate::delegation::spn;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -19,90 +19,102 @@ use crate::model::storage::StoreKind;
 use crate::model::version::WindowsVersion;
 use crate::world::World;
 
-/// What is known of the way from a client to a store at a moment.
+/// The result of a client's attempt to reach a package store through the SSIS service.
 #[derive(Debug, Clone)]
 pub struct StoreAccess {
-    /// The answer of the documented rules.
+    /// The result according to Microsoft's documented rules.
     pub answer: Answer,
-    /// The exchanges, when it came to any.
+    /// The simulated Kerberos and NTLM exchanges; `None` if the request failed before authentication.
     pub way: Option<CredentialPath>,
 }
 
-/// The way of the credentials.
+/// The simulated path of a user's credentials from the client to a package store.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CredentialPath {
-    /// What was simulated.
+    /// The client, middle service and target that were simulated.
     pub hop: Hop,
-    /// Which kind of way it is.
+    /// Whether the path is a single hop, a local connection or a double hop.
     pub kind: CredentialPathKind,
-    /// The result.
-    pub played: Played,
-    /// The same over the network name, where both services are on one machine (`delegation:D-03`).
-    pub over_the_name: Option<Played>,
+    /// The exchanges and the result of the simulation.
+    pub played: HopTrace,
+    /// The result if the SSIS service used the network name instead of a local protocol. It is set only if
+    /// both services are on one computer (`delegation:D-03`).
+    pub over_the_name: Option<HopTrace>,
 }
 
-/// How far credentials must go.
+/// How far a user's credentials must travel to reach a package store.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CredentialPathKind {
     /// The user is on the SSIS node: the user's own credentials go to the store.
     FromTheHost,
-    /// The service has the store on its own machine.
+    /// The package store is on the same computer as the SSIS service.
     OneMachine,
-    /// The service would have to delegate.
+    /// The package store is on another computer, so the SSIS service would have to delegate.
     SecondHop,
 }
 
 impl CredentialPath {
-    /// Whether the user arrives.
+    /// Whether the simulated connection reaches the package store.
     pub fn arrives(&self) -> bool {
         self.played.is_ok()
     }
 }
 
-/// Follows a client to a store.
-pub fn follow(estate: &Estate, world: &World, mode: Mode, client: ClientId, target: Target) -> StoreAccess {
-    let (store, meant) = target.meant();
+/// Simulates a client's request to list the packages in a store.
+pub fn simulate_store_access(
+    estate: &Estate,
+    world: &World,
+    mode: KdcMode,
+    client: ClientId,
+    target: StoreTarget,
+) -> StoreAccess {
+    let (store, requested) = target.requested_store();
     let request = Request { store, action: RequestAction::List, package: None };
-    let answer = clients::ask_for(estate, world, client, request, meant);
+    let answer = clients::ask_for(estate, world, client, request, requested);
     let way = match answer.connect {
-        Connect::Ok => answer.store.and_then(|_| way_to(estate, world, mode, &answer, target)),
+        Connect::Ok => answer.store.and_then(|_| credential_path_to(estate, world, mode, &answer, target)),
         // The steps after DCOM show whether granting access would be enough.
-        Connect::DeniedDcom => way_to(estate, world, mode, &answer, target),
+        Connect::DeniedDcom => credential_path_to(estate, world, mode, &answer, target),
         Connect::Unavailable => None,
     };
     StoreAccess { answer, way }
 }
 
-/// The way of the credentials behind an answer, to the store that it is from; none where the client did not get in, or
-/// the store does not answer.
-pub fn way(estate: &Estate, world: &World, mode: Mode, answer: &Answer) -> Option<CredentialPath> {
-    way_to(estate, world, mode, answer, Target::of_store(estate, answer.store?))
-}
-
-fn way_to(
+/// Simulates the authentication behind a client's answer. Returns `None` if the request reached no SSIS
+/// service or no store.
+pub fn credential_path(
     estate: &Estate,
     world: &World,
-    mode: Mode,
+    mode: KdcMode,
     answer: &Answer,
-    target: Target,
+) -> Option<CredentialPath> {
+    credential_path_to(estate, world, mode, answer, StoreTarget::of_store(estate, answer.store?))
+}
+
+fn credential_path_to(
+    estate: &Estate,
+    world: &World,
+    mode: KdcMode,
+    answer: &Answer,
+    target: StoreTarget,
 ) -> Option<CredentialPath> {
     let node = answer.node?;
-    let back = back(estate, world, target, node)?;
+    let back = store_target_service(estate, world, target, node)?;
     let client = &estate.clients[answer.client];
     let directory = domain::directory(estate);
     let policy = estate.domain.policy;
     if client.node == Some(node) {
         let hop = Hop { policy, ..Hop::single(client.credentials.clone(), back) };
         let (kind, played) = match hop.back.same_machine {
-            Some(_) => (CredentialPathKind::OneMachine, play_local(directory, mode, &hop)),
-            None => (CredentialPathKind::FromTheHost, play_single(directory, mode, &hop)),
+            Some(_) => (CredentialPathKind::OneMachine, simulate_local_connection(directory, mode, &hop)),
+            None => (CredentialPathKind::FromTheHost, simulate_single_hop(directory, mode, &hop)),
         };
         return Some(CredentialPath { hop, kind, played, over_the_name: None });
     }
     let typed = client.connects_to.as_ref().map_or("", |name| name.name.as_str());
-    let front = front(estate, world, answer.client, node, typed)?;
+    let front = ssis_middle_service(estate, world, answer.client, node, typed)?;
     let hop = Hop { policy, ..Hop::new(client.credentials.clone(), front, back) };
-    let played = play(directory, mode, &hop);
+    let played = simulate_hop(directory, mode, &hop);
     let kind = if hop.back.same_machine.is_some() {
         CredentialPathKind::OneMachine
     } else {
@@ -111,24 +123,25 @@ fn way_to(
     let over_the_name = hop.back.same_machine.filter(|how| !how.own_name).map(|how| {
         let over = SameMachine { local_protocol: false, ..how };
         let back = TargetService { same_machine: Some(over), ..hop.back.clone() };
-        play(directory, mode, &Hop { back, ..hop.clone() })
+        simulate_hop(directory, mode, &Hop { back, ..hop.clone() })
     });
     Some(CredentialPath { hop, kind, played, over_the_name })
 }
 
-/// The SSIS service on a node, as a client that typed a name finds it.
-fn front(
+/// Describes the SSIS service on a node as the middle service of a double hop. `typed` is the server name
+/// that the user entered.
+fn ssis_middle_service(
     estate: &Estate,
     world: &World,
     client: ClientId,
     node: NodeId,
     typed: &str,
 ) -> Option<MiddleService> {
-    let (service, _) = clients::ssis_for(estate, world, client, node)?;
+    let (service, _) = clients::ssis_service_for_client(estate, world, client, node)?;
     let machine = format!("{}$", estate.cluster.nodes[node].name);
-    let names: Vec<String> = names_online_on(estate, world, node).collect();
+    let names: Vec<String> = network_name_accounts_on(estate, world, node).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    let spn = spn::of_dcom(typed);
+    let spn = spn::dcom_spn(typed);
     let front = match NetworkIdentity::of(&estate.services[service].account) {
         NetworkIdentity::Machine => MiddleService::on_node(&machine, &names, spn),
         NetworkIdentity::Account(account) => MiddleService::new(account, spn),
@@ -140,7 +153,7 @@ fn front(
 }
 
 /// The accounts of the network names that are online on a node.
-fn names_online_on<'a>(
+fn network_name_accounts_on<'a>(
     estate: &'a Estate,
     world: &'a World,
     node: NodeId,
@@ -155,54 +168,73 @@ fn names_online_on<'a>(
     })
 }
 
-/// What holds the store, as the SSIS service on a node finds it: a server, or the node itself.
-fn back(estate: &Estate, world: &World, target: Target, node: NodeId) -> Option<TargetService> {
+/// Describes the server that holds a package store, as seen from the SSIS service on `node`.
+fn store_target_service(
+    estate: &Estate,
+    world: &World,
+    target: StoreTarget,
+    node: NodeId,
+) -> Option<TargetService> {
     let domain = estate.domain.dns_name.as_deref();
     let node_name = |node: NodeId| estate.cluster.nodes[node].name.as_str();
     match target {
-        Target::Msdb(SqlTarget::Clustered { resource, .. }) => {
+        StoreTarget::Msdb(SqlTarget::Clustered { resource, .. }) => {
             let ResourceKind::SqlServer { virtual_server_name, instance_name, identity, tcp_port, .. } =
                 &estate.resources[resource].kind
             else {
                 return None;
             };
-            let there = world.owner_of(estate, resource);
-            let spn = names::asked_for(virtual_server_name, instance_name, *tcp_port, domain);
-            let here = SameMachine { local_protocol: true, own_name: false, loopback_check: true };
-            let back = TargetService::sql_server(identity.on(node_name(there)), spn);
-            Some(TargetService { same_machine: (there == node).then_some(here), ..back })
+            let sql_node = world.owner_of(estate, resource);
+            let spn = names::requested_sql_spn(virtual_server_name, instance_name, *tcp_port, domain);
+            let local = SameMachine { local_protocol: true, own_name: false, loopback_check: true };
+            let back = TargetService::sql_server(identity.on(node_name(sql_node)), spn);
+            Some(TargetService { same_machine: (sql_node == node).then_some(local), ..back })
         }
-        Target::Msdb(SqlTarget::Local { service, .. }) => {
+        StoreTarget::Msdb(SqlTarget::Local { service, .. }) => {
             let service = &estate.services[service];
             let ServiceKind::SqlServer { instance } = &service.kind else { return None };
-            let there = node_name(service.node);
-            let spn = names::asked_for(there, instance, None, domain);
-            let here = SameMachine { local_protocol: true, own_name: true, loopback_check: true };
-            let back = TargetService::sql_server(NetworkIdentity::of(&service.account).on(there), spn);
-            Some(TargetService { same_machine: (service.node == node).then_some(here), ..back })
+            let sql_node = node_name(service.node);
+            let spn = names::requested_sql_spn(sql_node, instance, None, domain);
+            let local = SameMachine { local_protocol: true, own_name: true, loopback_check: true };
+            let back = TargetService::sql_server(NetworkIdentity::of(&service.account).on(sql_node), spn);
+            Some(TargetService { same_machine: (service.node == node).then_some(local), ..back })
         }
-        Target::Share(_) => {
+        StoreTarget::Share(_) => {
             let host = target.file_server(estate)?;
             let short = host.split('.').next().unwrap_or(&host);
-            Some(TargetService::file_server(format!("{short}$"), spn::of_file_server(&host)))
+            Some(TargetService::file_server(format!("{short}$"), spn::file_server_spn(&host)))
         }
-        Target::Folder(store) => {
+        StoreTarget::Folder(store) => {
             let StoreKind::Folder { path, .. } = &estate.stores[store].kind else { return None };
-            let here = SameMachine { local_protocol: true, own_name: true, loopback_check: false };
+            let local = SameMachine { local_protocol: true, own_name: true, loopback_check: false };
             let back = TargetService::file_server(format!("{}$", node_name(node)), path.clone());
-            Some(TargetService { same_machine: Some(here), ..back })
+            Some(TargetService { same_machine: Some(local), ..back })
         }
-        Target::Msdb(SqlTarget::Nothing) => None,
+        StoreTarget::Msdb(SqlTarget::Nothing) => None,
     }
 }
 
-/// [`StoreAccess`].
+/// Former name of [`StoreAccess`].
 #[deprecated(note = "renamed: `StoreAccess`")]
+#[doc(hidden)]
 pub type Followed = StoreAccess;
 
-/// [`CredentialPath`].
+/// Former name of [`CredentialPath`].
 #[deprecated(note = "renamed: `CredentialPath`")]
+#[doc(hidden)]
 pub type Way = CredentialPath;
 
-/// The same as [`CredentialPathKind`], for programs that know it by this name.
+/// Former name of [`CredentialPathKind`].
+#[deprecated(note = "renamed: `CredentialPathKind`")]
+#[doc(hidden)]
 pub use self::CredentialPathKind as WayKind;
+
+/// Former name of [`simulate_store_access`].
+#[deprecated(note = "renamed: `simulate_store_access`")]
+#[doc(hidden)]
+pub use self::simulate_store_access as follow;
+
+/// Former name of [`credential_path`].
+#[deprecated(note = "renamed: `credential_path`")]
+#[doc(hidden)]
+pub use self::credential_path as way;

@@ -1,47 +1,50 @@
-//! What would satisfy the KDC: the smallest sets of changes with which the user arrives, found by trying them. None of
-//! them makes delegation by this service supported (`delegation:D-77`).
+//! Searches by simulation for the smallest sets of changes with which a KDC allows the double hop. None of
+//! them makes Microsoft support delegation by SSIS (`delegation:D-77`).
 
 use super::change::Change;
 use super::domain;
 use super::follow::{CredentialPath, CredentialPathKind};
-use super::remedy::{Denied, Remedy};
+use super::remedy::{DeniedRequest, Remedy};
 use crate::decisions::clients;
 use crate::delegation::directory::Directory;
 use crate::delegation::hop::{FirstHop, Hop, ImpersonationLevel};
-use crate::delegation::mode::Mode;
-use crate::delegation::play::{play, play_single};
+use crate::delegation::mode::KdcMode;
+use crate::delegation::play::{simulate_hop, simulate_single_hop};
 use crate::delegation::spn;
 use crate::model::ids::*;
 use crate::model::service::NetworkIdentity;
 
-/// No set of more changes is tried.
-const MOST_CHANGES: usize = 3;
+/// The maximum number of changes that one remedy combines.
+const MAX_CHANGES: usize = 3;
 
-/// The smallest sets of changes, those of one change first; empty where nothing is refused by the KDC.
-pub fn kdc_only(denied: Denied<'_>) -> Vec<Remedy> {
-    let Some(way) = denied.followed.way.as_ref().filter(|way| is_in_question(way)) else { return Vec::new() };
-    let fronts = front_accounts(denied);
-    let changes = candidates(denied, &way.hop, &fronts);
-    let directory = &relevant(denied, &way.hop, &fronts);
+/// Finds the minimal sets of changes with which the KDC allows a request, smallest first. The result is empty
+/// if the KDC allows it already.
+pub fn find_kdc_remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
+    let Some(path) = denied.followed.way.as_ref().filter(|path| is_refused(path)) else {
+        return Vec::new();
+    };
+    let fronts = ssis_network_accounts(denied);
+    let changes = candidate_changes(denied, &path.hop, &fronts);
+    let directory = &relevant_directory(denied, &path.hop, &fronts);
     let mut found: Vec<Vec<usize>> = Vec::new();
-    for size in 1..=MOST_CHANGES {
-        for set in subsets(changes.len(), size) {
+    for size in 1..=MAX_CHANGES {
+        for set in index_combinations(changes.len(), size) {
             let contains = |smaller: &Vec<usize>| smaller.iter().all(|change| set.contains(change));
             let chosen = set.iter().map(|at| &changes[*at]);
-            if !found.iter().any(contains) && arrives(directory, denied.mode, way, chosen) {
+            if !found.iter().any(contains) && succeeds_with_changes(directory, denied.mode, path, chosen) {
                 found.push(set);
             }
         }
     }
-    found.iter().map(|set| told(set.iter().map(|at| &changes[*at]))).collect()
+    found.iter().map(|set| describe_changes(set.iter().map(|at| &changes[*at]))).collect()
 }
 
-fn is_in_question(way: &CredentialPath) -> bool {
-    !way.arrives()
+fn is_refused(path: &CredentialPath) -> bool {
+    !path.arrives()
 }
 
-/// Every set of that many numbers below `count`, ascending.
-fn subsets(count: usize, size: usize) -> Vec<Vec<usize>> {
+/// Lists every combination of `size` indexes below `count`, each in ascending order.
+fn index_combinations(count: usize, size: usize) -> Vec<Vec<usize>> {
     let mut sets = vec![Vec::new()];
     for _ in 0..size {
         let longer = |set: &Vec<usize>| {
@@ -53,32 +56,32 @@ fn subsets(count: usize, size: usize) -> Vec<Vec<usize>> {
     sets
 }
 
-fn arrives<'c>(
+fn succeeds_with_changes<'c>(
     directory: &Directory,
-    mode: Mode,
-    way: &CredentialPath,
+    mode: KdcMode,
+    path: &CredentialPath,
     changes: impl Iterator<Item = &'c Change>,
 ) -> bool {
-    let (mut directory, mut hop) = (directory.clone(), way.hop.clone());
+    let (mut directory, mut hop) = (directory.clone(), path.hop.clone());
     for change in changes {
         change.apply(&mut directory, &mut hop);
     }
-    match way.kind {
-        CredentialPathKind::FromTheHost => play_single(&directory, mode, &hop).is_ok(),
+    match path.kind {
+        CredentialPathKind::FromTheHost => simulate_single_hop(&directory, mode, &hop).is_ok(),
         CredentialPathKind::OneMachine | CredentialPathKind::SecondHop => {
-            play(&directory, mode, &hop).is_ok()
+            simulate_hop(&directory, mode, &hop).is_ok()
         }
     }
 }
 
-fn told<'c>(changes: impl Iterator<Item = &'c Change> + Clone) -> Remedy {
+fn describe_changes<'c>(changes: impl Iterator<Item = &'c Change> + Clone) -> Remedy {
     let change: Vec<String> = changes.clone().map(ToString::to_string).collect();
     let effects: Vec<String> = changes.map(Change::side_effect).collect();
     Remedy { change: change.join("; "), effect: effects.join("; ") }
 }
 
-/// What may be at fault here, what is least intrusive first.
-fn candidates(denied: Denied<'_>, hop: &Hop, fronts: &[String]) -> Vec<Change> {
+/// Lists the changes that could fix a refused hop, least intrusive first.
+fn candidate_changes(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) -> Vec<Change> {
     let directory = domain::directory(denied.estate);
     let (user, spn) = (&hop.client.user, &hop.back.spn);
     let mut changes = vec![
@@ -113,31 +116,37 @@ fn candidates(denied: Denied<'_>, hop: &Hop, fronts: &[String]) -> Vec<Change> {
     changes
 }
 
-/// The accounts that any of the changes may touch, and whoever owns the names.
-fn relevant(denied: Denied<'_>, hop: &Hop, fronts: &[String]) -> Directory {
+/// Returns a directory with only the accounts that the candidate changes can affect, and the owners of the
+/// SPNs involved.
+fn relevant_directory(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) -> Directory {
     let node = denied.followed.answer.node.map(|node| &denied.estate.cluster.nodes[node].name);
-    let of_node = node.map(|node| spn::of_dcom(node)).unwrap_or_default();
+    let of_node = node.map(|node| spn::dcom_spn(node)).unwrap_or_default();
     let mut accounts =
         vec![hop.client.user.as_str(), &hop.front.account, &hop.front.acts_as, &hop.back.account];
     accounts.extend(fronts.iter().map(String::as_str));
-    domain::directory(denied.estate).about(&accounts, &[&hop.front.spn, &hop.back.spn, &of_node])
+    domain::directory(denied.estate).subset_for(&accounts, &[&hop.front.spn, &hop.back.spn, &of_node])
 }
 
-/// The accounts that the SSIS service acts as on the nodes where it may run.
-fn front_accounts(denied: Denied<'_>) -> Vec<String> {
+/// Lists the accounts that the SSIS service uses on its possible owner nodes.
+fn ssis_network_accounts(denied: DeniedRequest<'_>) -> Vec<String> {
     let estate = denied.estate;
     let here = denied.followed.answer.node.and_then(|node| clients::ssis_on(estate, denied.world, node));
     let Some((service, running)) = here else { return Vec::new() };
-    let of = |service: ServiceId| {
+    let account_of = |service: ServiceId| {
         let info = &estate.services[service];
         NetworkIdentity::of(&info.account).on(&estate.cluster.nodes[info.node].name)
     };
-    let mut accounts = vec![of(service)];
+    let mut accounts = vec![account_of(service)];
     if let Some(resource) = running.by {
         let others = estate.resources[resource].possible_owners.iter();
-        accounts.extend(others.filter_map(|node| estate.service_of(resource, node)).map(of));
+        accounts.extend(others.filter_map(|node| estate.service_of(resource, node)).map(account_of));
     }
     accounts.sort();
     accounts.dedup();
     accounts
 }
+
+/// Former name of [`find_kdc_remedies`].
+#[deprecated(note = "renamed: `find_kdc_remedies`")]
+#[doc(hidden)]
+pub use self::find_kdc_remedies as kdc_only;

@@ -1,5 +1,5 @@
-//! The double hop of an estate: which client can reach which store in whose name, by the documented rule and by what a
-//! KDC would do. The two are different answers to different questions and are never mixed (`delegation:D-77`).
+//! Decides which client can reach which SSIS package store, both by Microsoft's documented rule and by
+//! simulating a KDC. The two results are always kept separate (`delegation:D-77`).
 
 pub mod change;
 pub mod conditions;
@@ -15,5 +15,6 @@ pub mod table;
 pub mod target;
 pub mod words;
 
-/// Microsoft's statement about delegation by this service (`delegation:D-71`, `D-72`).
+/// The note for users that Microsoft does not support delegation by the SSIS service (`delegation:D-71`,
+/// `D-72`).
 pub const NOT_SUPPORTED: &str = "not supported by Microsoft for this service";

@@ -1,12 +1,13 @@
-//! The accounts and SPNs of what an estate has.
+//! Builds the host names and service principal names (SPNs) of an estate's computers and SQL Server
+//! instances.
 
 use crate::delegation::spn::{self, SqlEndpoint};
 use crate::model::resource::{Resource, ResourceKind};
 
-/// The port of the default instance.
+/// The TCP port of a default SQL Server instance.
 const DEFAULT_PORT: u16 = 1433;
 
-/// A host's full name, where the domain has one.
+/// Appends the DNS domain, if there is one, to a host name that has none.
 pub fn full_name(host: &str, domain: Option<&str>) -> String {
     match domain {
         Some(domain) if !host.contains('.') => format!("{host}.{domain}"),
@@ -14,8 +15,8 @@ pub fn full_name(host: &str, domain: Option<&str>) -> String {
     }
 }
 
-/// What a computer or a network name is registered under (`delegation:D-36`).
-pub fn of_host(host: &str, domain: Option<&str>) -> Vec<String> {
+/// Returns the `HOST/` SPNs of a computer or a network name (`delegation:D-36`).
+pub fn host_spns(host: &str, domain: Option<&str>) -> Vec<String> {
     let mut spns = vec![format!("HOST/{host}")];
     let full = format!("HOST/{}", full_name(host, domain));
     if !spns.contains(&full) {
@@ -24,41 +25,57 @@ pub fn of_host(host: &str, domain: Option<&str>) -> Vec<String> {
     spns
 }
 
-/// What a failover cluster instance is registered under (`delegation:D-35`); nothing for other resources.
-pub fn of_instance(resource: &Resource, domain: Option<&str>) -> Vec<String> {
+/// Returns the SPNs of a SQL Server failover cluster instance, and none for other resources
+/// (`delegation:D-35`).
+pub fn instance_spns(resource: &Resource, domain: Option<&str>) -> Vec<String> {
     let ResourceKind::SqlServer { virtual_server_name, instance_name, tcp_port, .. } = &resource.kind else {
         return Vec::new();
     };
     let host = full_name(virtual_server_name, domain);
-    let by_name = match is_default(instance_name) {
+    let by_name = match is_default_instance(instance_name) {
         true => SqlEndpoint::DefaultInstance,
         false => SqlEndpoint::NamedInstance(instance_name),
     };
-    let asked = asked_for(virtual_server_name, instance_name, *tcp_port, domain);
-    let mut spns = vec![spn::of_sql_server(&host, by_name)];
+    let asked = requested_sql_spn(virtual_server_name, instance_name, *tcp_port, domain);
+    let mut spns = vec![spn::sql_server_spn(&host, by_name)];
     if !spns.contains(&asked) {
         spns.push(asked);
     }
     spns
 }
 
-/// What a client asks for that connects to an instance on a host.
-pub fn asked_for(host: &str, instance: &str, port: Option<u16>, domain: Option<&str>) -> String {
+/// Returns the SPN that a client requests when it connects to a SQL Server instance.
+pub fn requested_sql_spn(host: &str, instance: &str, port: Option<u16>, domain: Option<&str>) -> String {
     let host = full_name(host, domain);
-    let endpoint = match (port, is_default(instance)) {
+    let endpoint = match (port, is_default_instance(instance)) {
         (Some(port), _) => SqlEndpoint::Tcp(port),
         (None, true) => SqlEndpoint::Tcp(DEFAULT_PORT),
         (None, false) => SqlEndpoint::NamedInstance(instance),
     };
-    spn::of_sql_server(&host, endpoint)
+    spn::sql_server_spn(&host, endpoint)
 }
 
-/// The computer of a path to a share.
+/// Returns the server name in a UNC path.
 pub fn file_server(path: &str) -> Option<&str> {
     let rest = path.strip_prefix(r"\\")?;
     rest.split('\\').next().filter(|host| !host.is_empty())
 }
 
-fn is_default(instance: &str) -> bool {
+fn is_default_instance(instance: &str) -> bool {
     instance.eq_ignore_ascii_case("MSSQLSERVER")
 }
+
+/// Former name of [`host_spns`].
+#[deprecated(note = "renamed: `host_spns`")]
+#[doc(hidden)]
+pub use self::host_spns as of_host;
+
+/// Former name of [`instance_spns`].
+#[deprecated(note = "renamed: `instance_spns`")]
+#[doc(hidden)]
+pub use self::instance_spns as of_instance;
+
+/// Former name of [`requested_sql_spn`].
+#[deprecated(note = "renamed: `requested_sql_spn`")]
+#[doc(hidden)]
+pub use self::requested_sql_spn as asked_for;

@@ -1,4 +1,4 @@
-//! Where the groups are that matter to a double hop.
+//! Assignments of roles to owner nodes, for testing a double hop after every possible failover.
 
 use crate::decisions::placement;
 use crate::model::estate::Estate;
@@ -7,40 +7,42 @@ use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
-/// Some roles, each with an owner node. Unless others are named, they are those with SSIS or SQL Server.
+/// An owner node for each of some roles. By default, these are the roles that contain SSIS or SQL Server.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Placement(pub Vec<(GroupId, NodeId)>);
+pub struct RolePlacement(pub Vec<(GroupId, NodeId)>);
 
-impl Placement {
-    /// The estate's own placement.
-    pub fn stated(estate: &Estate) -> Placement {
-        Placement::stated_for(estate, &groups(estate))
+impl RolePlacement {
+    /// Returns the owner nodes that the estate states for the roles with SSIS or SQL Server.
+    pub fn stated(estate: &Estate) -> RolePlacement {
+        RolePlacement::from_stated_owners(estate, &roles_with_ssis_or_sql(estate))
     }
 
-    /// The stated owners of some roles.
-    pub fn stated_for(estate: &Estate, roles: &[GroupId]) -> Placement {
-        Placement(roles.iter().map(|role| (*role, estate.groups[*role].owner_node)).collect())
+    /// Returns the owner nodes that the estate states for the given roles.
+    pub fn from_stated_owners(estate: &Estate, roles: &[GroupId]) -> RolePlacement {
+        RolePlacement(roles.iter().map(|role| (*role, estate.groups[*role].owner_node)).collect())
     }
 
-    /// Every placement, the estate's own first. `None` when there are more than `most`.
-    pub fn all(estate: &Estate, most: usize) -> Option<Vec<Placement>> {
-        Placement::all_for(estate, &groups(estate), most)
+    /// Lists every placement of the roles with SSIS or SQL Server, the estate's own first. Returns `None` if
+    /// there are more than `limit`.
+    pub fn all(estate: &Estate, limit: usize) -> Option<Vec<RolePlacement>> {
+        RolePlacement::all_for_roles(estate, &roles_with_ssis_or_sql(estate), limit)
     }
 
-    /// Every placement of some roles, the stated one first. `None` when there are more than `most`.
-    pub fn all_for(estate: &Estate, roles: &[GroupId], most: usize) -> Option<Vec<Placement>> {
-        let mut placements = vec![Placement::default()];
+    /// Lists every placement of the given roles, the estate's own first. Returns `None` if there are more
+    /// than `limit`.
+    pub fn all_for_roles(estate: &Estate, roles: &[GroupId], limit: usize) -> Option<Vec<RolePlacement>> {
+        let mut placements = vec![RolePlacement::default()];
         for &group in roles {
-            let hosts = hosts(estate, group);
-            if placements.len().checked_mul(hosts.len())? > most {
+            let hosts = candidate_owners(estate, group);
+            if placements.len().checked_mul(hosts.len())? > limit {
                 return None;
             }
-            let with = |placement: &Placement| {
+            let with = |placement: &RolePlacement| {
                 let mut more = Vec::new();
                 for host in &hosts {
                     let mut owners = placement.0.clone();
                     owners.push((group, *host));
-                    more.push(Placement(owners));
+                    more.push(RolePlacement(owners));
                 }
                 more
             };
@@ -49,21 +51,21 @@ impl Placement {
         Some(placements)
     }
 
-    /// The owner of a group, where it is one that matters.
+    /// Returns the owner node of a role, if the placement includes that role.
     pub fn owner(&self, group: GroupId) -> Option<NodeId> {
         self.0.iter().find(|(known, _)| *known == group).map(|(_, owner)| *owner)
     }
 
-    /// The estate as it settles with the groups there.
+    /// Builds the initial simulation state with the roles on these nodes.
     pub fn world(&self, estate: &Estate) -> World {
         let mut placed = estate.clone();
         for (group, owner) in &self.0 {
             placed.groups[*group].owner_node = *owner;
         }
-        World::new(&Scenario::of_nothing(placed))
+        World::new(&Scenario::without_script(placed))
     }
 
-    /// Its name, for people.
+    /// Describes the placement for users, such as `Sales on N1, SSIS on N2`.
     pub fn name(&self, estate: &Estate) -> String {
         let place = |(group, node): &(GroupId, NodeId)| {
             format!("{} on {}", estate.groups[*group].name, estate.cluster.nodes[*node].name)
@@ -74,7 +76,7 @@ impl Placement {
 }
 
 /// The groups that have an SSIS service or a SQL Server.
-fn groups(estate: &Estate) -> Vec<GroupId> {
+fn roles_with_ssis_or_sql(estate: &Estate) -> Vec<GroupId> {
     let matters = |resource: &ResourceId| match &estate.resources[*resource].kind {
         ResourceKind::SqlServer { .. } => true,
         ResourceKind::GenericService { installed, .. } => {
@@ -85,10 +87,15 @@ fn groups(estate: &Estate) -> Vec<GroupId> {
     estate.groups.ids().filter(|group| estate.groups[*group].resources.iter().any(matters)).collect()
 }
 
-/// The nodes that run and may own everything in a group, its owner first.
-fn hosts(estate: &Estate, group: GroupId) -> Vec<NodeId> {
+/// Lists the current owner of a role, followed by its other possible owners that are up.
+fn candidate_owners(estate: &Estate, group: GroupId) -> Vec<NodeId> {
     let owner = estate.groups[group].owner_node;
     let possible = placement::possible_owners(estate, group);
     let others = possible.iter().filter(|node| *node != owner && estate.cluster.nodes[*node].starts_up);
     std::iter::once(owner).chain(others).collect()
 }
+
+/// Former name of [`RolePlacement`].
+#[deprecated(note = "renamed: `RolePlacement`")]
+#[doc(hidden)]
+pub use self::RolePlacement as Placement;

@@ -1,13 +1,18 @@
-//! The same estate with the SSIS service in another group: the choice that the documentation weighs.
+//! Copies an estate with SSIS moved into or out of SQL Server's role, the two layouts that Microsoft
+//! compares.
 
 use crate::model::client::{ConnectName, NameTarget};
 use crate::model::estate::{Estate, in_priority_order, virtual_machines};
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 
-/// With the SSIS resource in the group of a SQL Server, and a name of that group as every client's server name. `None`
-/// where that group has no network name.
-pub fn together(estate: &Estate, ssis: ResourceId, sql: ResourceId) -> Option<(Estate, ConnectName)> {
+/// Copies an estate with SSIS in the role of a SQL Server, and with all clients connecting to that role's
+/// network name. Returns `None` if the role has no network name.
+pub fn with_ssis_in_sql_role(
+    estate: &Estate,
+    ssis: ResourceId,
+    sql: ResourceId,
+) -> Option<(Estate, ConnectName)> {
     let group = estate.resources[sql].group;
     let name = estate.network_names(group).next()?;
     let ResourceKind::NetworkName { dns_name } = &estate.resources[name].kind else { return None };
@@ -18,13 +23,13 @@ pub fn together(estate: &Estate, ssis: ResourceId, sql: ResourceId) -> Option<(E
     changed.groups[group].resources.push(ssis);
     changed.groups[group].resources.sort();
     changed.resources[ssis].group = group;
-    connect_all_to(&mut changed, &typed);
+    set_all_server_names(&mut changed, &typed);
     Some((changed, typed))
 }
 
-/// With the SSIS resource alone in a group of its own, on the node where it is, and that node as every client's server
+/// Copies an estate with SSIS alone in a new role on `node`, and with all clients connecting to that node's
 /// name.
-pub fn apart(estate: &Estate, ssis: ResourceId, node: NodeId) -> Estate {
+pub fn with_ssis_in_own_role(estate: &Estate, ssis: ResourceId, node: NodeId) -> Estate {
     let mut changed = estate.clone();
     let old = changed.resources[ssis].group;
     let mut own = changed.groups[old].clone();
@@ -41,12 +46,22 @@ pub fn apart(estate: &Estate, ssis: ResourceId, node: NodeId) -> Estate {
         changed.resources[provider].dependents.retain(|dependent| *dependent != ssis);
     }
     let name = changed.cluster.nodes[node].name.clone();
-    connect_all_to(&mut changed, &ConnectName { name, target: NameTarget::Node(node) });
+    set_all_server_names(&mut changed, &ConnectName { name, target: NameTarget::Node(node) });
     changed
 }
 
-fn connect_all_to(estate: &mut Estate, typed: &ConnectName) {
+fn set_all_server_names(estate: &mut Estate, typed: &ConnectName) {
     for client in estate.clients.ids() {
         estate.clients[client].connects_to = Some(typed.clone());
     }
 }
+
+/// Former name of [`with_ssis_in_sql_role`].
+#[deprecated(note = "renamed: `with_ssis_in_sql_role`")]
+#[doc(hidden)]
+pub use self::with_ssis_in_sql_role as together;
+
+/// Former name of [`with_ssis_in_own_role`].
+#[deprecated(note = "renamed: `with_ssis_in_own_role`")]
+#[doc(hidden)]
+pub use self::with_ssis_in_own_role as apart;

@@ -1,115 +1,120 @@
-//! What makes a denied request allowed by the documented rule, each tried in the model.
+//! Finds the changes that make a denied SSIS request succeed under Microsoft's documented rule, by simulating
+//! each.
 
 use super::domain;
-use super::follow::{CredentialPathKind, StoreAccess, follow};
-use super::placement::Placement;
-use super::regroup::together;
-use super::target::Target;
+use super::follow::{CredentialPathKind, StoreAccess, simulate_store_access};
+use super::placement::RolePlacement;
+use super::regroup::with_ssis_in_sql_role;
+use super::target::StoreTarget;
 use crate::decisions::clients::{self, RequestVerdict};
 use crate::delegation::hop::Hop;
-use crate::delegation::mode::Mode;
-use crate::delegation::play::play_single;
+use crate::delegation::mode::KdcMode;
+use crate::delegation::play::simulate_single_hop;
 use crate::model::client::Access;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::ssis::SqlTarget;
 use crate::world::World;
 
-/// A change and its effect.
+/// A proposed change that makes a denied request succeed, as text for users.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Remedy {
-    /// What is changed.
+    /// The description of the change to make.
     pub change: String,
-    /// Its simulated result, and its side effects.
+    /// The simulated result of the change, and its side effects.
     pub effect: String,
 }
 
-/// A request that was denied.
+/// A client's denied request to a package store, with the state in which it was made.
 #[derive(Debug, Clone, Copy)]
-pub struct Denied<'a> {
-    /// The estate.
+pub struct DeniedRequest<'a> {
+    /// The estate in which the request was made.
     pub estate: &'a Estate,
-    /// Where its groups are.
-    pub placement: &'a Placement,
-    /// The estate there.
+    /// The owner nodes of the roles at the time of the request.
+    pub placement: &'a RolePlacement,
+    /// The simulation state with the roles on those nodes.
     pub world: &'a World,
-    /// The KDC.
-    pub mode: Mode,
-    /// Who asked.
+    /// The KDC implementation to simulate.
+    pub mode: KdcMode,
+    /// The client that made the request.
     pub client: ClientId,
-    /// For what.
-    pub target: Target,
-    /// The result.
+    /// The package store that the client requested.
+    pub target: StoreTarget,
+    /// The result of the request.
     pub followed: &'a StoreAccess,
 }
 
-/// The remedies that work.
-pub fn remedies(denied: Denied<'_>) -> Vec<Remedy> {
+/// Lists the changes with which a denied request succeeds in the simulation.
+pub fn remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
     match denied.followed.answer.verdict {
         RequestVerdict::DeniedDoubleHop => {
-            [same_group(denied), on_the_host(denied), local_service(denied)].into_iter().flatten().collect()
+            [try_same_role(denied), try_client_on_ssis_node(denied), try_ssis_on_client(denied)]
+                .into_iter()
+                .flatten()
+                .collect()
         }
-        RequestVerdict::DeniedDcom => {
-            [grant_access(denied), on_the_host(denied)].into_iter().flatten().collect()
-        }
+        RequestVerdict::DeniedDcom => [try_granting_dcom_access(denied), try_client_on_ssis_node(denied)]
+            .into_iter()
+            .flatten()
+            .collect(),
         _ => Vec::new(),
     }
 }
 
-/// The user may use the service's DCOM application on the node.
-fn grant_access(denied: Denied<'_>) -> Option<Remedy> {
+/// Tries granting the user DCOM access to the SSIS service on its node.
+fn try_granting_dcom_access(denied: DeniedRequest<'_>) -> Option<Remedy> {
     let node = denied.followed.answer.node?;
     let mut changed = denied.estate.clone();
     changed.cluster.nodes[node].dcom[denied.client.index()] = Access::Granted;
-    let followed = follow(&changed, denied.world, denied.mode, denied.client, denied.target);
+    let followed = simulate_store_access(&changed, denied.world, denied.mode, denied.client, denied.target);
     let change = format!(
         "on `{}`, add the user to Distributed COM Users, grant launch, activation and access permissions on the SSIS application in dcomcnfg, then restart SSIS",
         changed.cluster.nodes[node].name
     );
-    allowed(
+    remedy_if_allowed(
         &followed,
         change,
         "repeat this on every node, because the cluster does not copy these permissions (ssis:S-20)",
     )
 }
 
-/// Both services in one group: one virtual server.
-fn same_group(denied: Denied<'_>) -> Option<Remedy> {
-    let Target::Msdb(SqlTarget::Clustered { resource: sql, .. }) = denied.target else { return None };
+/// Tries moving SSIS into the role of SQL Server, so that both are one virtual server.
+fn try_same_role(denied: DeniedRequest<'_>) -> Option<Remedy> {
+    let StoreTarget::Msdb(SqlTarget::Clustered { resource: sql, .. }) = denied.target else { return None };
     let node = denied.followed.answer.node?;
     let ssis = clients::ssis_on(denied.estate, denied.world, node)?.1.by?;
-    let (changed, typed) = together(denied.estate, ssis, sql)?;
+    let (changed, typed) = with_ssis_in_sql_role(denied.estate, ssis, sql)?;
     let group = changed.resources[ssis].group;
     let world = denied.placement.world(&changed);
-    let followed = follow(&changed, &world, denied.mode, denied.client, denied.target);
+    let followed = simulate_store_access(&changed, &world, denied.mode, denied.client, denied.target);
     let change = format!(
         "put `{}` in the role `{}`, with its disk and its configuration, and connect to `{}`",
         changed.resources[ssis].name, changed.groups[group].name, typed.name
     );
-    let side = "both then fail over together and compete for CPU and memory; with RestartAction 2, a failure of SSIS can also move SQL Server";
-    allowed(&followed, change, side)
+    let side_effects = "both then fail over together and compete for CPU and memory; with RestartAction 2, a failure of SSIS can also move SQL Server";
+    remedy_if_allowed(&followed, change, side_effects)
 }
 
-/// The user works on the computer on which the service runs.
-fn on_the_host(denied: Denied<'_>) -> Option<Remedy> {
+/// Tries running the client on the node that runs the SSIS service.
+fn try_client_on_ssis_node(denied: DeniedRequest<'_>) -> Option<Remedy> {
     let node = denied.followed.answer.node?;
     let mut changed = denied.estate.clone();
     let name = changed.cluster.nodes[node].name.clone();
     let client = &mut changed.clients[denied.client];
     (client.node, client.computer) = (Some(node), name);
-    let followed = follow(&changed, denied.world, denied.mode, denied.client, denied.target);
+    let followed = simulate_store_access(&changed, denied.world, denied.mode, denied.client, denied.target);
     let change =
         "run Management Studio on the node that owns SSIS, for example through Remote Desktop".to_owned();
-    let side = "the owner changes after a failover, and users must log on to a cluster node";
-    allowed(&followed, change, side)
+    let side_effects = "the owner changes after a failover, and users must log on to a cluster node";
+    remedy_if_allowed(&followed, change, side_effects)
 }
 
-/// A service on the user's own computer that points at the instance.
-fn local_service(denied: Denied<'_>) -> Option<Remedy> {
-    let Target::Msdb(_) = denied.target else { return None };
-    let way = denied.followed.way.as_ref().filter(|way| way.kind != CredentialPathKind::FromTheHost)?;
-    let hop = Hop { policy: way.hop.policy, ..Hop::single(way.hop.client.clone(), way.hop.back.clone()) };
-    let played = play_single(domain::directory(denied.estate), denied.mode, &hop);
+/// Tries running an SSIS service on the user's own computer, configured for the same SQL Server instance.
+fn try_ssis_on_client(denied: DeniedRequest<'_>) -> Option<Remedy> {
+    let StoreTarget::Msdb(_) = denied.target else { return None };
+    let path = denied.followed.way.as_ref().filter(|path| path.kind != CredentialPathKind::FromTheHost)?;
+    let hop = Hop { policy: path.hop.policy, ..Hop::single(path.hop.client.clone(), path.hop.back.clone()) };
+    let played = simulate_single_hop(domain::directory(denied.estate), denied.mode, &hop);
     let computer = &denied.estate.clients[denied.client].computer;
     let change =
         format!("run the SSIS service on `{computer}`, with the instance as ServerName in its configuration");
@@ -121,10 +126,15 @@ fn local_service(denied: Denied<'_>) -> Option<Remedy> {
     })
 }
 
-fn allowed(followed: &StoreAccess, change: String, side: &str) -> Option<Remedy> {
+fn remedy_if_allowed(followed: &StoreAccess, change: String, side_effects: &str) -> Option<Remedy> {
     let answer = &followed.answer;
     (answer.verdict == RequestVerdict::Allowed).then(|| Remedy {
         change,
-        effect: format!("allowed: {} ({}); {side}", answer.detail, answer.rules.join(", ")),
+        effect: format!("allowed: {} ({}); {side_effects}", answer.detail, answer.rules.join(", ")),
     })
 }
+
+/// Former name of [`DeniedRequest`].
+#[deprecated(note = "renamed: `DeniedRequest`")]
+#[doc(hidden)]
+pub use self::DeniedRequest as Denied;

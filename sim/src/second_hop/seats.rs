@@ -1,4 +1,4 @@
-//! The estate's clients, and a client on each node.
+//! Adds test clients to an estate, such as one on each node.
 
 use crate::delegation::hop;
 use crate::model::client::{Access, Client, ConnectName, NameTarget};
@@ -6,10 +6,11 @@ use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::storage::StoreKind;
 
-/// The user, if the estate has no client.
-const SOMEBODY: &str = "somebody";
+/// The user name of added clients if the estate has no client to copy.
+const DEFAULT_USER: &str = "somebody";
 
-/// The estate with a client at every node, who is the first client's user and types what that client types.
+/// Adds a client on every node that has none. Each copies the user and the server name of the estate's first
+/// client.
 pub fn with_client_on_each_node(mut estate: Estate) -> Estate {
     let typed = estate.clients.iter().next().and_then(|first| first.connects_to.clone());
     for node in estate.cluster.nodes.ids() {
@@ -18,36 +19,37 @@ pub fn with_client_on_each_node(mut estate: Estate) -> Estate {
         }
         let name = estate.cluster.nodes[node].name.clone();
         let own = ConnectName { name: name.clone(), target: NameTarget::Node(node) };
-        add(&mut estate, &name, Some(node), typed.clone().or(Some(own)));
+        add_client(&mut estate, &name, Some(node), typed.clone().or(Some(own)));
     }
     estate
 }
 
-/// One more client at a computer, with the user and the rights of the first.
-pub fn add(
+/// Adds a client on a computer, with the user and permissions of the estate's first client.
+pub fn add_client(
     estate: &mut Estate,
     computer: &str,
     node: Option<NodeId>,
     connects_to: Option<ConnectName>,
 ) -> ClientId {
     let first = estate.clients.ids().next();
-    let like = first.map(|first| &estate.clients[first]);
+    let template = first.map(|first| &estate.clients[first]);
     let client = Client {
         name: computer.to_owned(),
         computer: computer.to_owned(),
         node,
-        user: like.map_or_else(|| SOMEBODY.to_owned(), |like| like.user.clone()),
-        credentials: like.map_or_else(|| hop::Client::new(SOMEBODY), |like| like.credentials.clone()),
+        user: template.map_or_else(|| DEFAULT_USER.to_owned(), |template| template.user.clone()),
+        credentials: template
+            .map_or_else(|| hop::ClientSettings::new(DEFAULT_USER), |template| template.credentials.clone()),
         connects_to,
     };
     let client = estate.clients.push(client);
-    give_rights_of(estate, first);
-    estate.domain.forget();
+    copy_client_permissions(estate, first);
+    estate.domain.clear_directory_cache();
     client
 }
 
-/// The client that was added last may do what the first client may.
-pub(crate) fn give_rights_of(estate: &mut Estate, first: Option<ClientId>) {
+/// Gives the most recently added client the DCOM and folder permissions of the client `first`.
+pub(crate) fn copy_client_permissions(estate: &mut Estate, first: Option<ClientId>) {
     for node in estate.cluster.nodes.ids() {
         let dcom = &mut estate.cluster.nodes[node].dcom;
         let access = first.map_or(Access::NotStated, |first| dcom[first.index()]);
@@ -60,8 +62,14 @@ pub(crate) fn give_rights_of(estate: &mut Estate, first: Option<ClientId>) {
     }
 }
 
-/// The same as [`with_client_on_each_node`].
+/// Former name of [`with_client_on_each_node`].
 #[deprecated(note = "renamed: `with_client_on_each_node`")]
+#[doc(hidden)]
 pub fn with_node_seats(estate: Estate) -> Estate {
     with_client_on_each_node(estate)
 }
+
+/// Former name of [`add_client`].
+#[deprecated(note = "renamed: `add_client`")]
+#[doc(hidden)]
+pub use self::add_client as add;

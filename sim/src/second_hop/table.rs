@@ -1,61 +1,61 @@
-//! Every client to every store, with the groups in every place.
+//! Builds the access table: the result for every client, package store and placement of roles.
 
-use super::follow::{StoreAccess, follow};
-use super::kdc_only::kdc_only;
-use super::placement::Placement;
-use super::remedy::{Denied, Remedy, remedies};
-use super::target::Target;
-use crate::delegation::mode::Mode;
+use super::follow::{StoreAccess, simulate_store_access};
+use super::kdc_only::find_kdc_remedies;
+use super::placement::RolePlacement;
+use super::remedy::{DeniedRequest, Remedy, remedies};
+use super::target::StoreTarget;
+use crate::delegation::mode::KdcMode;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 
-/// No table has more rows.
-pub const MOST_ROWS: usize = 4_096;
+/// The maximum number of rows in an access table.
+pub const MAX_ROWS: usize = 4_096;
 
-/// One way.
+/// One row of the access table: the result for one client, package store and placement of roles.
 #[derive(Debug, Clone)]
 pub struct Row {
-    /// Who.
+    /// The client that makes the request.
     pub client: ClientId,
-    /// To what.
-    pub target: Target,
-    /// Where the groups are.
-    pub placement: Placement,
-    /// The result.
+    /// The package store that the client requests.
+    pub target: StoreTarget,
+    /// The owner nodes of the roles for this row.
+    pub placement: RolePlacement,
+    /// The result of the request.
     pub followed: StoreAccess,
-    /// What makes it allowed by the documented rule.
+    /// The changes that make the request succeed under Microsoft's documented rule.
     pub remedies: Vec<Remedy>,
-    /// What would satisfy the KDC.
+    /// The changes with which the KDC would allow the request, although Microsoft does not support that.
     pub kdc_only: Vec<Remedy>,
 }
 
-/// What is asked about.
+/// The clients, package stores and placements to include in an access table.
 #[derive(Debug, Clone, Default)]
 pub struct Selection {
-    /// These clients; all when empty.
+    /// The clients to include; all if the list is empty.
     pub clients: Vec<ClientId>,
-    /// These stores; all when empty.
-    pub targets: Vec<Target>,
-    /// Only with the groups where the estate states them.
+    /// The package stores to include; all if the list is empty.
+    pub targets: Vec<StoreTarget>,
+    /// Whether to test the roles only on the owner nodes that the estate states.
     pub as_stated: bool,
 }
 
-/// The table of an estate; `None` when it would have more than [`MOST_ROWS`].
-pub fn table(estate: &Estate, mode: Mode, selection: &Selection) -> Option<Vec<Row>> {
+/// Builds the access table of an estate. Returns `None` if it would have more than [`MAX_ROWS`] rows.
+pub fn table(estate: &Estate, mode: KdcMode, selection: &Selection) -> Option<Vec<Row>> {
     let clients: Vec<ClientId> = match selection.clients.as_slice() {
         [] => estate.clients.ids().collect(),
-        some => some.to_vec(),
+        selected => selected.to_vec(),
     };
     let targets = match selection.targets.as_slice() {
-        [] => Target::all(estate),
-        some => some.to_vec(),
+        [] => StoreTarget::all(estate),
+        selected => selected.to_vec(),
     };
-    let ways = clients.len() * targets.len();
+    let requests = clients.len() * targets.len();
     let placements = match selection.as_stated {
-        true => vec![Placement::stated(estate)],
-        false => Placement::all(estate, MOST_ROWS)?,
+        true => vec![RolePlacement::stated(estate)],
+        false => RolePlacement::all(estate, MAX_ROWS)?,
     };
-    if ways * placements.len() > MOST_ROWS {
+    if requests * placements.len() > MAX_ROWS {
         return None;
     }
     let mut rows = Vec::new();
@@ -64,15 +64,27 @@ pub fn table(estate: &Estate, mode: Mode, selection: &Selection) -> Option<Vec<R
         for client in &clients {
             for target in &targets {
                 let (client, target) = (*client, *target);
-                let followed = follow(estate, &world, mode, client, target);
-                let denied =
-                    Denied { estate, placement, world: &world, mode, client, target, followed: &followed };
-                let (remedies, kdc_only) = (remedies(denied), kdc_only(denied));
+                let followed = simulate_store_access(estate, &world, mode, client, target);
+                let denied = DeniedRequest {
+                    estate,
+                    placement,
+                    world: &world,
+                    mode,
+                    client,
+                    target,
+                    followed: &followed,
+                };
+                let (remedies, kdc_only) = (remedies(denied), find_kdc_remedies(denied));
                 rows.push(Row { client, target, placement: placement.clone(), followed, remedies, kdc_only });
             }
         }
     }
-    let order = |target: &Target| targets.iter().position(|known| known == target);
+    let order = |target: &StoreTarget| targets.iter().position(|known| known == target);
     rows.sort_by_key(|row| (row.client, order(&row.target)));
     Some(rows)
 }
+
+/// Former name of [`MAX_ROWS`].
+#[deprecated(note = "renamed: `MAX_ROWS`")]
+#[doc(hidden)]
+pub use self::MAX_ROWS as MOST_ROWS;

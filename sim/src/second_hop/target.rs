@@ -1,8 +1,8 @@
-//! What people want to reach.
+//! The SSIS package stores that clients can request.
 
 use super::names;
 use crate::decisions::clients::RequestedStore;
-use crate::model::availability_group::Instance;
+use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
@@ -11,10 +11,10 @@ use crate::model::service::ServiceKind;
 use crate::model::ssis::{FolderStore, ServiceConfig, SqlTarget};
 use crate::model::storage::{StoreKind, Volume};
 
-/// A store.
+/// An SSIS package store that a client requests: msdb, a folder or a file share.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Target {
-    /// The msdb of an instance.
+pub enum StoreTarget {
+    /// The msdb database of a SQL Server instance.
     Msdb(SqlTarget),
     /// A folder on a disk of the node, or of the cluster.
     Folder(StoreId),
@@ -22,105 +22,121 @@ pub enum Target {
     Share(StoreId),
 }
 
-impl Target {
-    /// Every msdb, and every folder that a configuration names. The msdb of a stand-alone instance that hosts
-    /// an availability replica counts only if a configuration names it too.
-    pub fn all(estate: &Estate) -> Vec<Target> {
+impl StoreTarget {
+    /// Lists every msdb database, and every folder that an SSIS configuration names. The msdb of a
+    /// stand-alone instance that hosts an availability replica counts only if a configuration names it too.
+    pub fn all(estate: &Estate) -> Vec<StoreTarget> {
         let mut targets = Vec::new();
         for (store, info) in estate.stores.pairs() {
-            let is_meant = match info.kind {
+            let is_relevant = match info.kind {
                 StoreKind::ClusteredMsdb(_) => true,
-                StoreKind::LocalMsdb(service) => !is_beside_ssis(estate, service) || is_named(estate, store),
-                StoreKind::Folder { exists, .. } => exists && is_named(estate, store),
+                StoreKind::LocalMsdb(service) => {
+                    !is_replica_instance_with_ssis(estate, service)
+                        || is_named_in_configuration(estate, store)
+                }
+                StoreKind::Folder { exists, .. } => exists && is_named_in_configuration(estate, store),
             };
-            if is_meant {
-                targets.push(Target::of_store(estate, store));
+            if is_relevant {
+                targets.push(StoreTarget::of_store(estate, store));
             }
         }
         targets
     }
 
-    /// The target that a store is.
-    pub fn of_store(estate: &Estate, store: StoreId) -> Target {
+    /// Converts a store id to the target of a request.
+    pub fn of_store(estate: &Estate, store: StoreId) -> StoreTarget {
         match estate.stores[store].kind {
-            StoreKind::ClusteredMsdb(resource) => Target::Msdb(SqlTarget::Clustered { resource, store }),
-            StoreKind::LocalMsdb(service) => Target::Msdb(SqlTarget::Local { service, store }),
-            StoreKind::Folder { volume: Volume::Share, .. } => Target::Share(store),
-            StoreKind::Folder { volume: Volume::Local(_) | Volume::Disk(_), .. } => Target::Folder(store),
+            StoreKind::ClusteredMsdb(resource) => StoreTarget::Msdb(SqlTarget::Clustered { resource, store }),
+            StoreKind::LocalMsdb(service) => StoreTarget::Msdb(SqlTarget::Local { service, store }),
+            StoreKind::Folder { volume: Volume::Share, .. } => StoreTarget::Share(store),
+            StoreKind::Folder { volume: Volume::Local(_) | Volume::Disk(_), .. } => {
+                StoreTarget::Folder(store)
+            }
         }
     }
 
-    /// What a request for it asks.
-    pub fn meant(self) -> (StoreName, RequestedStore) {
+    /// Returns the kind of store and the exact store that a request for this target names.
+    pub fn requested_store(self) -> (StoreName, RequestedStore) {
         match self {
-            Target::Msdb(instance) => (StoreName::Msdb, RequestedStore::Instance(instance)),
-            Target::Folder(store) | Target::Share(store) => {
+            StoreTarget::Msdb(instance) => (StoreName::Msdb, RequestedStore::Instance(instance)),
+            StoreTarget::Folder(store) | StoreTarget::Share(store) => {
                 (StoreName::FileSystem, RequestedStore::Folder(store))
             }
         }
     }
 
-    /// Its name, for people.
+    /// Former name of [`Self::requested_store`].
+    #[deprecated(note = "renamed: `requested_store`")]
+    #[doc(hidden)]
+    pub fn meant(self) -> (StoreName, RequestedStore) {
+        self.requested_store()
+    }
+
+    /// Describes the package store for users, such as `msdb of SQL1`.
     pub fn name(self, estate: &Estate) -> String {
         match self {
-            Target::Msdb(SqlTarget::Clustered { resource, .. }) => match &estate.resources[resource].kind {
-                ResourceKind::SqlServer { virtual_server_name, instance_name, .. } => {
-                    format!("msdb of {}", instance(virtual_server_name, instance_name))
+            StoreTarget::Msdb(SqlTarget::Clustered { resource, .. }) => {
+                match &estate.resources[resource].kind {
+                    ResourceKind::SqlServer { virtual_server_name, instance_name, .. } => {
+                        format!("msdb of {}", instance_display_name(virtual_server_name, instance_name))
+                    }
+                    _ => format!("msdb of {}", estate.resources[resource].name),
                 }
-                _ => format!("msdb of {}", estate.resources[resource].name),
-            },
-            Target::Msdb(SqlTarget::Local { service, .. }) => {
+            }
+            StoreTarget::Msdb(SqlTarget::Local { service, .. }) => {
                 let service = &estate.services[service];
                 let node = &estate.cluster.nodes[service.node].name;
                 match &service.kind {
-                    ServiceKind::SqlServer { instance: name } => format!("msdb of {}", instance(node, name)),
+                    ServiceKind::SqlServer { instance: name } => {
+                        format!("msdb of {}", instance_display_name(node, name))
+                    }
                     _ => format!("msdb of {node}"),
                 }
             }
-            Target::Msdb(SqlTarget::Nothing) => "msdb of an unknown instance".to_owned(),
-            Target::Folder(store) => match &estate.stores[store].kind {
+            StoreTarget::Msdb(SqlTarget::Nothing) => "msdb of an unknown instance".to_owned(),
+            StoreTarget::Folder(store) => match &estate.stores[store].kind {
                 StoreKind::Folder { volume: Volume::Local(node), path, .. } => {
                     format!("folder {path} on {}", estate.cluster.nodes[*node].name)
                 }
-                _ => format!("folder {}", path(estate, store)),
+                _ => format!("folder {}", folder_path(estate, store)),
             },
-            Target::Share(store) => format!("share {}", path(estate, store)),
+            StoreTarget::Share(store) => format!("share {}", folder_path(estate, store)),
         }
     }
 
-    /// The computer that the share is on.
+    /// Returns the name of the file server, if the store is a file share.
     pub fn file_server(self, estate: &Estate) -> Option<String> {
         match self {
-            Target::Share(store) => names::file_server(path(estate, store)).map(str::to_owned),
+            StoreTarget::Share(store) => names::file_server(folder_path(estate, store)).map(str::to_owned),
             _ => None,
         }
     }
 }
 
-fn instance(host: &str, name: &str) -> String {
+fn instance_display_name(host: &str, name: &str) -> String {
     match name.eq_ignore_ascii_case("MSSQLSERVER") {
         true => host.to_owned(),
         false => format!(r"{host}\{name}"),
     }
 }
 
-fn path(estate: &Estate, store: StoreId) -> &str {
+fn folder_path(estate: &Estate, store: StoreId) -> &str {
     match &estate.stores[store].kind {
         StoreKind::Folder { path, .. } => path,
         _ => "",
     }
 }
 
-/// Whether an instance is there for an availability group, in an estate that also has SSIS.
-fn is_beside_ssis(estate: &Estate, service: ServiceId) -> bool {
+/// Whether a stand-alone SQL Server instance hosts an availability replica, in an estate that also has SSIS.
+fn is_replica_instance_with_ssis(estate: &Estate, service: ServiceId) -> bool {
     estate
         .replicas
         .iter()
-        .any(|replica| matches!(replica.instance, Instance::StandAlone(one) if one == service))
+        .any(|replica| matches!(replica.instance, ReplicaInstance::StandAlone(one) if one == service))
         && estate.services.ids().any(|one| estate.is_ssis(one))
 }
 
-fn is_named(estate: &Estate, store: StoreId) -> bool {
+fn is_named_in_configuration(estate: &Estate, store: StoreId) -> bool {
     let names = |folder: &FolderStore| match folder {
         FolderStore::FileSystem { folder: Some(path), .. } => {
             estate.cluster.nodes.ids().any(|node| path.on(node) == store)
@@ -135,11 +151,11 @@ fn is_named(estate: &Estate, store: StoreId) -> bool {
         .intended
         .iter()
         .any(|intended| [intended.store, intended.sql.and_then(SqlTarget::store)].contains(&Some(store)));
-    // What setup's own files name matters only where nothing says which file is meant.
+    // The default configuration files count only if the estate names no intended file.
     let files: Vec<FileId> =
         estate.intended.iter().filter_map(|intended| intended.configuration_file).collect();
-    let is_meant = |file: &FileId| files.is_empty() || files.contains(file);
-    let held = || estate.file_contents.pairs().filter(|(file, _)| is_meant(file));
+    let is_relevant = |file: &FileId| files.is_empty() || files.contains(file);
+    let held = || estate.file_contents.pairs().filter(|(file, _)| is_relevant(file));
     is_intended
         || held().filter_map(|(_, content)| content.as_ref()).any(|content| {
             match &estate.contents[*content] {
@@ -150,3 +166,8 @@ fn is_named(estate: &Estate, store: StoreId) -> bool {
             }
         })
 }
+
+/// Former name of [`StoreTarget`].
+#[deprecated(note = "renamed: `StoreTarget`")]
+#[doc(hidden)]
+pub use self::StoreTarget as Target;

@@ -1,61 +1,69 @@
-//! The result of a credential path, in sentences.
+//! Describes the result of a simulated credential path in keywords and sentences.
 
 use super::follow::{CredentialPath, CredentialPathKind};
-use crate::delegation::played::{Arrival, Played};
+use crate::delegation::played::{Arrival, HopTrace};
 use crate::delegation::refusal::{KrbError, Refusal};
 
-/// The user arrives.
+/// The keyword for a connection that the KDC allows.
 pub const ALLOWED: &str = "allowed";
-/// The KDC refuses, or a service cannot open a ticket.
+/// The keyword for a connection that the KDC refuses, or whose ticket a service cannot decrypt.
 pub const REFUSED: &str = "refused";
-/// It does not come to the KDC.
+/// The keyword for a request that never involves the KDC.
 pub const NOT_ASKED: &str = "not-asked";
 
-/// What the KDC would do, in a word: `allowed`, `not-asked`, the error of Kerberos, or `refused` where the error is
-/// another or not established.
-pub fn kdc_word(way: Option<&CredentialPath>) -> &'static str {
-    let is_asked = |way: &&CredentialPath| way.kind != CredentialPathKind::OneMachine || !way.arrives();
-    let Some(way) = way.filter(is_asked) else { return NOT_ASKED };
-    match way.played.failed() {
+/// Returns the keyword for the KDC's answer: `allowed`, `not-asked`, the name of a Kerberos error, or
+/// `refused` for any other error.
+pub fn kdc_word(path: Option<&CredentialPath>) -> &'static str {
+    let is_asked = |path: &&CredentialPath| path.kind != CredentialPathKind::OneMachine || !path.arrives();
+    let Some(path) = path.filter(is_asked) else { return NOT_ASKED };
+    match path.played.failed() {
         None => ALLOWED,
         Some(step) => step.refusal().and_then(Refusal::krb_error).map_or(REFUSED, KrbError::name),
     }
 }
 
-/// What the KDC would do.
-pub fn kdc(way: &CredentialPath) -> String {
-    match way.kind {
-        CredentialPathKind::OneMachine if way.arrives() => {
+/// Describes in one sentence how the KDC would answer.
+pub fn describe_kdc_result(path: &CredentialPath) -> String {
+    match path.kind {
+        CredentialPathKind::OneMachine if path.arrives() => {
             "not needed, because both services run on one node (delegation:D-01)".to_owned()
         }
-        _ => outcome(&way.played),
+        _ => describe_hop_result(&path.played),
     }
 }
 
-/// How a hop ended, in a sentence.
-fn outcome(played: &Played) -> String {
-    if let Some(step) = played.failed() {
+/// Describes in one sentence how a simulated hop ended.
+fn describe_hop_result(trace: &HopTrace) -> String {
+    if let Some(step) = trace.failed() {
         let why = step.refusal().map(ToString::to_string).unwrap_or_default();
         return format!("refused at {}: {why} ({})", step.kind.name(), step.rules.join(", "));
     }
-    let by = played.mechanism.map_or("the user's own credentials", |mechanism| mechanism.name());
-    match &played.arrival {
-        Arrival::As(account) => format!("allowed by {by}: the server sees `{account}`"),
-        Arrival::TicketToItself | Arrival::Anonymous | Arrival::Never => format!("allowed by {by}"),
+    let mechanism_name = trace.mechanism.map_or("the user's own credentials", |mechanism| mechanism.name());
+    match &trace.arrival {
+        Arrival::As(account) => format!("allowed by {mechanism_name}: the server sees `{account}`"),
+        Arrival::TicketToItself | Arrival::Anonymous | Arrival::Never => {
+            format!("allowed by {mechanism_name}")
+        }
     }
 }
 
-/// What happens to the user's token where both services are on one machine.
-pub fn token_path(way: &CredentialPath) -> Option<String> {
-    if way.kind != CredentialPathKind::OneMachine || !way.arrives() {
+/// Explains why a connection works while both services share a computer; `None` for any other connection.
+pub fn token_path(path: &CredentialPath) -> Option<String> {
+    if path.kind != CredentialPathKind::OneMachine || !path.arrives() {
         return None;
     }
-    let good = "derived: works only while both services run on this node (delegation:D-01, delegation:D-02)";
-    Some(match &way.over_the_name {
+    let caveat =
+        "derived: works only while both services run on this node (delegation:D-01, delegation:D-02)";
+    Some(match &path.over_the_name {
         Some(over) => format!(
-            "{good}; Kerberos to the network name would need delegation, {} (delegation:D-03)",
-            outcome(over)
+            "{caveat}; Kerberos to the network name would need delegation, {} (delegation:D-03)",
+            describe_hop_result(over)
         ),
-        None => good.to_owned(),
+        None => caveat.to_owned(),
     })
 }
+
+/// Former name of [`describe_kdc_result`].
+#[deprecated(note = "renamed: `describe_kdc_result`")]
+#[doc(hidden)]
+pub use self::describe_kdc_result as kdc;

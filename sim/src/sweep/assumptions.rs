@@ -21,18 +21,25 @@ pub struct Verdicts {
 
 /// The results of a sweep under all combinations of assumption values.
 #[derive(Debug, Clone, Default)]
-pub struct Varied {
+pub struct AssumptionSensitivity {
     /// Every simulated combination, with whether each promise is broken.
     pub played: BTreeMap<Combination, Vec<bool>>,
     /// The assumptions that were varied.
     pub knobs: BTreeSet<Assumption>,
-    /// The assumptions for which changing that value alone changes a verdict in some combination.
+    /// The assumptions whose value alone decides whether some promise is broken, in some combination.
     pub that_matter: BTreeSet<Assumption>,
-    /// The number of skipped combinations: beyond the limit, or not valid for the estate.
+    /// The number of combinations of assumption values that were skipped: beyond the limit, or invalid for
+    /// the estate.
     pub left_out: usize,
 }
 
-/// The values to try for an assumption, the stated one first. A duration is also tried as zero and doubled.
+/// Former name of [`AssumptionSensitivity`].
+#[deprecated(note = "renamed: `AssumptionSensitivity`")]
+#[doc(hidden)]
+pub use self::AssumptionSensitivity as Varied;
+
+/// Returns the values to try for an assumption, the estate's own first. A duration is also tried as zero and
+/// doubled.
 pub fn values(stated: &Assumptions, assumption: Assumption) -> Vec<String> {
     let own = stated.text(assumption);
     let others: Vec<String> = match assumption.info().domain {
@@ -54,16 +61,16 @@ pub fn vary(
     stated: &Assumptions,
     first: &Verdicts,
     mut simulate: impl FnMut(&Combination) -> Option<Verdicts>,
-) -> Varied {
-    let mut varied = Varied::default();
+) -> AssumptionSensitivity {
+    let mut varied = AssumptionSensitivity::default();
     let mut known: BTreeMap<Combination, Option<Vec<bool>>> = BTreeMap::new();
     let mut found = first.knobs.clone();
     while !found.is_subset(&varied.knobs) {
         varied.knobs.extend(&found);
-        let (combinations, left_out) = combinations(stated, &varied.knobs);
+        let (combinations, left_out) = list_combinations(stated, &varied.knobs);
         varied.left_out = left_out;
         for combination in &combinations {
-            let changed = changes(stated, combination);
+            let changed = changed_values(stated, combination);
             known.entry(changed).or_insert_with_key(|changed| {
                 let verdicts = if changed.is_empty() { Some(first.clone()) } else { simulate(changed) };
                 found.extend(verdicts.iter().flat_map(|verdicts| verdicts.knobs.iter().copied()));
@@ -72,22 +79,26 @@ pub fn vary(
         }
         varied.played.clear();
         for combination in combinations {
-            match &known[&changes(stated, &combination)] {
+            match &known[&changed_values(stated, &combination)] {
                 Some(broken) => drop(varied.played.insert(combination, broken.clone())),
                 None => varied.left_out += 1,
             }
         }
     }
     varied.knobs.retain(|assumption| values(stated, *assumption).len() > 1);
-    varied.that_matter =
-        varied.knobs.iter().copied().filter(|assumption| matters(&varied.played, *assumption)).collect();
+    varied.that_matter = varied
+        .knobs
+        .iter()
+        .copied()
+        .filter(|assumption| changes_verdict(&varied.played, *assumption))
+        .collect();
     varied
 }
 
-/// Lists the combinations up to the limit, the stated one first, and counts those beyond it.
-fn combinations(stated: &Assumptions, knobs: &BTreeSet<Assumption>) -> (Vec<Combination>, usize) {
+/// Lists the combinations of assumption values up to the limit, the estate's own first, and counts the rest.
+fn list_combinations(stated: &Assumptions, assumptions: &BTreeSet<Assumption>) -> (Vec<Combination>, usize) {
     let all: Vec<(Assumption, Vec<String>)> =
-        knobs.iter().map(|assumption| (*assumption, values(stated, *assumption))).collect();
+        assumptions.iter().map(|assumption| (*assumption, values(stated, *assumption))).collect();
     let count = all.iter().fold(1usize, |count, (_, values)| count.saturating_mul(values.len()));
     let combination = |number: usize| {
         let mut rest = number;
@@ -98,20 +109,20 @@ fn combinations(stated: &Assumptions, knobs: &BTreeSet<Assumption>) -> (Vec<Comb
         };
         all.iter().map(&mut take).collect()
     };
-    let played = count.min(MAX_COMBINATIONS);
-    ((0..played).map(combination).collect(), count - played)
+    let listed = count.min(MAX_COMBINATIONS);
+    ((0..listed).map(combination).collect(), count - listed)
 }
 
-/// The values of a combination that differ from the estate's.
-fn changes(stated: &Assumptions, combination: &Combination) -> Combination {
+/// Returns the assumption values of a combination that differ from the estate's.
+fn changed_values(stated: &Assumptions, combination: &Combination) -> Combination {
     let differs = |(assumption, value): &(&Assumption, &String)| stated.text(**assumption) != **value;
     combination.iter().filter(differs).map(|(assumption, value)| (*assumption, value.clone())).collect()
 }
 
-/// Whether two combinations that differ in this assumption alone have different verdicts.
-fn matters(played: &BTreeMap<Combination, Vec<bool>>, assumption: Assumption) -> bool {
+/// Returns whether two combinations that differ in this assumption alone have different verdicts.
+fn changes_verdict(results: &BTreeMap<Combination, Vec<bool>>, assumption: Assumption) -> bool {
     let mut without: BTreeMap<Combination, &Vec<bool>> = BTreeMap::new();
-    played.iter().any(|(combination, broken)| {
+    results.iter().any(|(combination, broken)| {
         let mut others = combination.clone();
         others.remove(&assumption);
         without.insert(others, broken).is_some_and(|before| before != broken)
@@ -127,17 +138,17 @@ pub use self::MAX_COMBINATIONS as MOST_COMBINATIONS;
 mod tests {
     use super::*;
 
-    fn verdicts(broken: bool, knobs: &[Assumption]) -> Verdicts {
-        Verdicts { broken: vec![broken], knobs: knobs.iter().copied().collect() }
+    fn verdicts(broken: bool, assumptions: &[Assumption]) -> Verdicts {
+        Verdicts { broken: vec![broken], knobs: assumptions.iter().copied().collect() }
     }
 
     #[test]
     fn vary_finds_deciding_assumptions_including_those_used_only_later() {
         let stated = Assumptions::default();
         let first = verdicts(false, &[Assumption::CountNodeDown, Assumption::OrWait]);
-        let mut played = 0;
+        let mut calls = 0;
         let varied = vary(&stated, &first, |changed| {
-            played += 1;
+            calls += 1;
             // Counting lost nodes breaks the promise, but only with a sliding window.
             let counts = changed.contains_key(&Assumption::CountNodeDown);
             let sliding = !changed.contains_key(&Assumption::FailoverWindow);
@@ -145,7 +156,7 @@ mod tests {
             Some(verdicts(counts && sliding, more))
         });
         assert_eq!(varied.knobs.len(), 3);
-        assert_eq!((varied.played.len(), played, varied.left_out), (8, 7, 0));
+        assert_eq!((varied.played.len(), calls, varied.left_out), (8, 7, 0));
         let matter = [Assumption::CountNodeDown, Assumption::FailoverWindow];
         assert_eq!(varied.that_matter, matter.into_iter().collect());
     }
@@ -161,10 +172,10 @@ mod tests {
     #[test]
     fn more_combinations_than_the_limit_are_counted() {
         let stated = Assumptions::default();
-        let knobs: BTreeSet<Assumption> =
+        let assumptions: BTreeSet<Assumption> =
             crate::model::assumptions::ASSUMPTIONS.iter().map(|info| info.knob).collect();
-        let (played, left_out) = combinations(&stated, &knobs);
-        assert_eq!(played.len(), MAX_COMBINATIONS);
+        let (listed, left_out) = list_combinations(&stated, &assumptions);
+        assert_eq!(listed.len(), MAX_COMBINATIONS);
         assert!(left_out > 1000);
     }
 }

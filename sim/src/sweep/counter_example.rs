@@ -1,7 +1,7 @@
 //! Turns a fault sequence that breaks a promise into a scenario that can be replayed.
 
-use super::path::{InitialState, Path};
-use super::{Broken, Exploration};
+use super::path::{Path, SweepInitialState};
+use super::{BrokenPromise, Exploration};
 use crate::model::expectation::{Expectations, PromisesExpectation};
 use crate::model::promise::Promise;
 use crate::model::scenario::Scenario;
@@ -14,7 +14,7 @@ use crate::world::choices::Stated;
 pub struct CounterExample {
     /// The timed faults, the random choices, and the expectation that the promises are kept.
     pub scenario: Scenario,
-    /// The run of that scenario, in which the promise is broken.
+    /// The simulated run of the counterexample's scenario, in which the promise is broken.
     pub run: Run,
     /// The time at which the promise is broken.
     pub broken_at: SimTime,
@@ -24,15 +24,26 @@ pub struct CounterExample {
 
 impl CounterExample {
     /// Builds and runs the scenario for a promise that a sweep found broken.
-    pub fn of(vocabulary: &Scenario, textbook: bool, found: &Exploration, broken: &Broken) -> Self {
-        let promise = &vocabulary.estate.promises[broken.breach.promise];
-        let scenario =
-            scenario_from_path(vocabulary, textbook, &found.starts, &broken.path, promise, broken.breach.at);
+    pub fn of(
+        fault_list: &Scenario,
+        typical_only: bool,
+        found: &Exploration,
+        broken: &BrokenPromise,
+    ) -> Self {
+        let promise = &fault_list.estate.promises[broken.breach.promise];
+        let scenario = scenario_from_path(
+            fault_list,
+            typical_only,
+            &found.starts,
+            &broken.path,
+            promise,
+            broken.breach.at,
+        );
         let run = run::run(&scenario, &mut Stated::new(&scenario.choices));
         CounterExample { run, scenario, broken_at: broken.breach.at, instead: broken.breach.instead.clone() }
     }
 
-    /// Whether the replayed run breaks the promise, as the sweep found.
+    /// Returns whether the replayed run breaks the promise, as the sweep found.
     pub fn is_confirmed(&self, promise: &Promise) -> bool {
         let text = format!("promise: {}", promise.text);
         self.run.judgements.iter().any(|judgement| judgement.text == text && !judgement.held)
@@ -40,24 +51,24 @@ impl CounterExample {
 }
 
 fn scenario_from_path(
-    vocabulary: &Scenario,
-    textbook: bool,
-    starts: &[InitialState],
+    fault_list: &Scenario,
+    typical_only: bool,
+    starts: &[SweepInitialState],
     path: &Path,
     promise: &Promise,
     broken_at: SimTime,
 ) -> Scenario {
-    let replayed_path = path.replay(vocabulary, starts, textbook);
+    let replayed_path = path.replay(fault_list, starts, typical_only);
     // The other promises are checked too, so run until the longest limit.
-    let longest = vocabulary.estate.promises.iter().filter_map(|promise| promise.within).max();
+    let longest = fault_list.estate.promises.iter().filter_map(|promise| promise.within).max();
     let last =
         replayed_path.strikes.last().map_or(SimTime::START, |(at, _)| *at + longest.unwrap_or_default());
     Scenario {
         title: format!("Promised: {}", promise.text),
-        script: replayed_path.script(vocabulary),
+        script: replayed_path.script(fault_list),
         choices: replayed_path.chosen,
         expect: Expectations { promises: Some(PromisesExpectation::Kept), ..Expectations::default() },
         horizon: last.max(broken_at) + Millis(1),
-        ..Scenario::of_nothing(vocabulary.estate.clone())
+        ..Scenario::without_script(fault_list.estate.clone())
     }
 }

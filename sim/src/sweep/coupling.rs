@@ -13,9 +13,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::availability_group::Instance;
+use crate::model::availability_group::ReplicaInstance;
 use crate::model::client::NameTarget;
-use crate::model::cluster::ShareHost;
+use crate::model::cluster::WitnessShareHost;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
@@ -26,49 +26,52 @@ use crate::model::storage::{StoreKind, Volume};
 /// A partition of an estate's roles into sets whose random outcomes can affect each other.
 #[derive(Debug, Clone)]
 pub struct Coupling {
-    /// For each role the first role of its set; `None` in the set that every role depends on, which has the core group.
-    first: IdVec<GroupId, Option<GroupId>>,
-    /// For the first role of each set, the number of its roles.
-    sizes: IdVec<GroupId, usize>,
+    /// For each role, the first role of its set of coupled roles. `None` marks the set that every role
+    /// depends on, which includes the core group.
+    set_leaders: IdVec<GroupId, Option<GroupId>>,
+    /// The number of roles in each set of coupled roles, indexed by the set's first role.
+    set_sizes: IdVec<GroupId, usize>,
 }
 
 impl Coupling {
-    /// The coupling that the settings of an estate cause.
-    pub fn of(estate: &Estate) -> Coupling {
-        Coupling::from_links(estate, links(estate), quorum_roles(estate))
+    /// Computes which roles are coupled by the settings of an estate.
+    pub fn from_estate(estate: &Estate) -> Coupling {
+        Coupling::from_links(estate, coupling_links(estate), quorum_roles(estate))
     }
 
-    /// The coupling in the run of a scenario: with every setting that its script changes, and every DLL that it makes hang.
-    pub fn of_scenario(scenario: &Scenario) -> Coupling {
+    /// Computes which roles are coupled in the run of a scenario, including by the settings that its script
+    /// changes and the resource DLLs that it makes hang.
+    pub fn from_scenario(scenario: &Scenario) -> Coupling {
         let estate = &scenario.estate;
-        let links = std::iter::once(estate).chain(&scenario.later).flat_map(links).collect();
+        let links = std::iter::once(estate).chain(&scenario.later).flat_map(coupling_links).collect();
         let hung = scenario.script.iter().filter_map(|step| role_with_hung_monitor(estate, &step.action));
         Coupling::from_links(estate, links, quorum_roles(estate).chain(hung))
     }
 
-    /// The coupling after one more action, which must not change a setting.
-    pub fn after(&self, estate: &Estate, action: &Action) -> Coupling {
-        let hung = role_with_hung_monitor(estate, action).and_then(|role| self.first[role]);
-        let first = self.first.iter().map(|first| first.filter(|first| Some(*first) != hung));
-        Coupling { first: first.collect(), sizes: self.sizes.clone() }
+    /// Returns which roles are coupled after one more action, which must not change a setting.
+    pub fn after_action(&self, estate: &Estate, action: &Action) -> Coupling {
+        let hung = role_with_hung_monitor(estate, action).and_then(|role| self.set_leaders[role]);
+        let first = self.set_leaders.iter().map(|first| first.filter(|first| Some(*first) != hung));
+        Coupling { set_leaders: first.collect(), set_sizes: self.set_sizes.clone() }
     }
 
-    /// Whether a random outcome of one of two roles can change what happens to the other.
+    /// Returns whether a random outcome of one of two roles can change what happens to the other.
     pub fn are_coupled(&self, one: GroupId, other: GroupId) -> bool {
-        self.first[one].zip(self.first[other]).is_none_or(|(one, other)| one == other)
+        self.set_leaders[one].zip(self.set_leaders[other]).is_none_or(|(one, other)| one == other)
     }
 
-    /// Whether a role depends on nothing but the cluster itself, and nothing depends on it.
+    /// Returns whether a role depends on nothing but the cluster itself, and nothing depends on it.
     pub fn is_independent(&self, role: GroupId) -> bool {
-        self.first[role].is_some_and(|first| self.sizes[first] == 1)
+        self.set_leaders[role].is_some_and(|first| self.set_sizes[first] == 1)
     }
 
-    /// The representative of a role's set; `None` if every role depends on that set.
-    pub(super) fn set_of(&self, role: GroupId) -> Option<GroupId> {
-        self.first[role]
+    /// Returns the first role of a role's set of coupled roles; `None` if every role depends on that set.
+    pub(super) fn set_leader(&self, role: GroupId) -> Option<GroupId> {
+        self.set_leaders[role]
     }
 
-    /// Joins the roles of each link, and marks the sets of the roles that all others depend on.
+    /// Builds the sets of coupled roles by joining the roles of each link, and marks the sets that contain a
+    /// `shared` role, which all others depend on.
     fn from_links(
         estate: &Estate,
         links: Vec<Vec<GroupId>>,
@@ -77,31 +80,31 @@ impl Coupling {
         let mut parents: IdVec<GroupId, GroupId> = estate.groups.ids().collect();
         for link in links {
             for pair in link.windows(2) {
-                let (one, other) = (root(&mut parents, pair[0]), root(&mut parents, pair[1]));
+                let (one, other) = (find_root(&mut parents, pair[0]), find_root(&mut parents, pair[1]));
                 parents[one.max(other)] = one.min(other);
             }
         }
-        let shared: Vec<GroupId> = shared.into_iter().map(|role| root(&mut parents, role)).collect();
+        let shared: Vec<GroupId> = shared.into_iter().map(|role| find_root(&mut parents, role)).collect();
         let first: IdVec<GroupId, Option<GroupId>> = (estate.groups.ids())
-            .map(|role| Some(root(&mut parents, role)).filter(|first| !shared.contains(first)))
+            .map(|role| Some(find_root(&mut parents, role)).filter(|first| !shared.contains(first)))
             .collect();
         let mut sizes: IdVec<GroupId, usize> = estate.groups.iter().map(|_| 0).collect();
         first.iter().flatten().for_each(|first| sizes[*first] += 1);
-        Coupling { first, sizes }
+        Coupling { set_leaders: first, set_sizes: sizes }
     }
 }
 
-/// The roles on which the votes depend: the core group, and the role that serves the witness share.
+/// Returns the roles on which quorum depends: the core group, and the role that serves the witness share.
 fn quorum_roles(estate: &Estate) -> impl Iterator<Item = GroupId> {
-    let share_host = match estate.cluster.share_host() {
-        Some(ShareHost::Resource(server)) => Some(estate.resources[server].group),
-        Some(ShareHost::Node(_) | ShareHost::WitnessOwner) | None => None,
+    let share_host = match estate.cluster.witness_share_host() {
+        Some(WitnessShareHost::Resource(server)) => Some(estate.resources[server].group),
+        Some(WitnessShareHost::Node(_) | WitnessShareHost::WitnessOwner) | None => None,
     };
     estate.core_group().into_iter().chain(share_host)
 }
 
-/// The root of a role in a union-find forest.
-fn root(parents: &mut IdVec<GroupId, GroupId>, mut role: GroupId) -> GroupId {
+/// Returns the root of a role in a union-find forest, and shortens the path to it.
+fn find_root(parents: &mut IdVec<GroupId, GroupId>, mut role: GroupId) -> GroupId {
     while parents[role] != role {
         parents[role] = parents[parents[role]];
         role = parents[role];
@@ -109,8 +112,8 @@ fn root(parents: &mut IdVec<GroupId, GroupId>, mut role: GroupId) -> GroupId {
     role
 }
 
-/// The role in which an action makes a DLL hang. The deadlock ends the monitor process of whichever node owns that role then,
-/// so every role depends on it.
+/// Returns the role in which an action makes a resource DLL hang. The deadlock ends the monitor process of
+/// whichever node owns that role then, so every role depends on it.
 pub(super) fn role_with_hung_monitor(estate: &Estate, action: &Action) -> Option<GroupId> {
     match action {
         Action::Fault(Fault::DllHang(resource)) => Some(estate.resources[*resource].group),
@@ -119,27 +122,26 @@ pub(super) fn role_with_hung_monitor(estate: &Estate, action: &Action) -> Option
     }
 }
 
-/// Lists of roles that are coupled with each other.
-fn links(estate: &Estate) -> Vec<Vec<GroupId>> {
+/// Returns the lists of roles that a setting couples directly, such as by anti-affinity or start order.
+fn coupling_links(estate: &Estate) -> Vec<Vec<GroupId>> {
     let role = |resource: ResourceId| estate.resources[resource].group;
     let classes = (estate.groups.pairs())
         .flat_map(|(id, group)| group.anti_affinity_class_names.iter().map(move |class| (class, id)));
-    let services = estate
-        .resources
-        .ids()
-        .flat_map(|resource| services_of(estate, resource).map(move |service| (service, role(resource))));
+    let services = estate.resources.ids().flat_map(|resource| {
+        installed_services(estate, resource).map(move |service| (service, role(resource)))
+    });
     let registry_values = (estate.checkpoints.iter())
         .flat_map(|checkpoint| checkpoint.covers.iter().map(|entry| (*entry, role(checkpoint.resource))));
     let start_order = estate.group_sets.iter().flat_map(|set| {
         set.providers.iter().map(|provider| [&set.groups[..], &estate.group_sets[*provider].groups].concat())
     });
     let hosted_replicas = estate.replicas.iter().filter_map(|replica| match replica.instance {
-        Instance::Clustered(instance) => Some(vec![role(replica.availability_group), role(instance)]),
-        Instance::StandAlone(_) => None,
+        ReplicaInstance::Clustered(instance) => Some(vec![role(replica.availability_group), role(instance)]),
+        ReplicaInstance::StandAlone(_) => None,
     });
     let identifiers = estate.resources.pairs().flat_map(|(id, resource)| {
         let first_users =
-            resource.shared_identifiers.iter().filter_map(|identifier| identifier.users.first());
+            resource.shared_identifiers.iter().filter_map(|identifier| identifier.resources.first());
         first_users.map(move |first| vec![role(*first), role(id)])
     });
     let affinity = estate.affinity_rules.iter().map(|rule| rule.groups.clone());
@@ -152,20 +154,20 @@ fn links(estate: &Estate) -> Vec<Vec<GroupId>> {
     .chain(identifiers)
     .chain(affinity)
     .chain(sql_server_links(estate))
-    .chain(estate.calls.roles_on_one_chain())
+    .chain(estate.call_graph.roles_per_call_chain())
     .chain([ssis])
     .collect()
 }
 
-/// Availability groups that share an instance of SQL Server, with the role of that instance if it is clustered. Without
-/// replicas, a group can be on any stand-alone instance.
+/// Returns the lists of availability groups that share a SQL Server instance, with the role of that instance
+/// if it is clustered. A group without stated replicas can be on any stand-alone instance.
 fn sql_server_links(estate: &Estate) -> Vec<Vec<GroupId>> {
     let role = |resource: ResourceId| estate.resources[resource].group;
     let (mut links, mut uses) = (Vec::new(), Vec::new());
     for replica in estate.replicas.iter() {
         match replica.instance {
-            Instance::StandAlone(service) => uses.push((service, role(replica.availability_group))),
-            Instance::Clustered(instance) => {
+            ReplicaInstance::StandAlone(service) => uses.push((service, role(replica.availability_group))),
+            ReplicaInstance::Clustered(instance) => {
                 links.push(vec![role(instance), role(replica.availability_group)]);
             }
         }
@@ -176,7 +178,7 @@ fn sql_server_links(estate: &Estate) -> Vec<Vec<GroupId>> {
     let unstated: Vec<GroupId> = estate.resources.ids().filter(lacks_replicas).map(role).collect();
     if let Some(first) = unstated.first().copied() {
         let instances: Vec<ServiceId> =
-            estate.cluster.nodes.ids().flat_map(|node| estate.instances_on(node)).collect();
+            estate.cluster.nodes.ids().flat_map(|node| estate.stand_alone_instances_on(node)).collect();
         uses.extend(instances.iter().map(|service| (*service, first)));
         links.extend((!instances.is_empty()).then_some(unstated));
     }
@@ -189,11 +191,11 @@ fn roles_by_shared_item<T: Ord>(
     uses: impl Iterator<Item = (T, GroupId)>,
 ) -> impl Iterator<Item = Vec<GroupId>> {
     let mut roles: BTreeMap<T, Vec<GroupId>> = BTreeMap::new();
-    uses.for_each(|(thing, role)| roles.entry(thing).or_default().push(role));
+    uses.for_each(|(item, role)| roles.entry(item).or_default().push(role));
     roles.into_values()
 }
 
-fn services_of(estate: &Estate, resource: ResourceId) -> impl Iterator<Item = ServiceId> {
+fn installed_services(estate: &Estate, resource: ResourceId) -> impl Iterator<Item = ServiceId> {
     let installed = match &estate.resources[resource].kind {
         ResourceKind::GenericService { installed, .. } => installed.as_slice(),
         _ => &[],
@@ -201,17 +203,18 @@ fn services_of(estate: &Estate, resource: ResourceId) -> impl Iterator<Item = Se
     installed.iter().flatten().copied()
 }
 
-fn disk(volume: Volume) -> Option<ResourceId> {
+fn disk_of_volume(volume: Volume) -> Option<ResourceId> {
     match volume {
         Volume::Disk(disk) => Some(disk),
         Volume::Local(_) | Volume::Share => None,
     }
 }
 
-/// The SSIS services, and the resources that decide which configuration they read: checkpoints and disks.
+/// Returns the SSIS resources, and those that decide which configuration they read: resources with registry
+/// checkpoints, and disks.
 fn ssis_resources(estate: &Estate) -> Vec<ResourceId> {
     let is_ssis =
-        |resource: &ResourceId| services_of(estate, *resource).any(|service| estate.is_ssis(service));
+        |resource: &ResourceId| installed_services(estate, *resource).any(|service| estate.is_ssis(service));
     let locates =
         |entry: &EntryId| estate.configuration_entries.iter().any(|entries| entries.contains(entry));
     let checkpoints = estate.checkpoints.iter().filter(|checkpoint| checkpoint.covers.iter().any(locates));
@@ -220,25 +223,25 @@ fn ssis_resources(estate: &Estate) -> Vec<ResourceId> {
     let files = named.chain(estate.default_files.iter().flatten().copied());
     (estate.resources.ids().filter(is_ssis))
         .chain(checkpoints.map(|checkpoint| checkpoint.resource))
-        .chain(files.filter_map(|file| disk(estate.files[file].volume)))
+        .chain(files.filter_map(|file| disk_of_volume(estate.files[file].volume)))
         .collect()
 }
 
-/// The resources besides SSIS that a client's request uses: network names, instances with msdb, and disks
-/// with packages.
+/// Returns the resources besides SSIS that a client's request uses: network names, instances with msdb, and
+/// disks with packages.
 fn client_resources(estate: &Estate) -> Vec<ResourceId> {
     if estate.clients.is_empty() {
         return Vec::new();
     }
-    let mut passed = Vec::new();
+    let mut used = Vec::new();
     for client in estate.clients.iter() {
         if let Some(NameTarget::NetworkName(name)) = client.connects_to.as_ref().map(|name| name.target) {
-            passed.push(name);
+            used.push(name);
         }
     }
     for store in estate.stores.iter() {
         if let StoreKind::Folder { volume, .. } = store.kind {
-            passed.extend(disk(volume));
+            used.extend(disk_of_volume(volume));
         }
     }
     for content in estate.contents.iter() {
@@ -247,10 +250,10 @@ fn client_resources(estate: &Estate) -> Vec<ResourceId> {
             let FolderStore::SqlServer { on_node, on_network_name, .. } = &folder.store else { continue };
             for target in on_node.iter().chain(on_network_name.iter().map(|(_, target)| target)) {
                 if let SqlTarget::Clustered { resource, .. } = target {
-                    passed.push(*resource);
+                    used.push(*resource);
                 }
             }
         }
     }
-    passed
+    used
 }

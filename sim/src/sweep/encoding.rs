@@ -16,10 +16,10 @@ use crate::world::faults::Faults;
 use crate::world::{GroupSetWorld, StartWait};
 use crate::world::{NodeWorld, ResourceState, ResourceWorld, RunningPackage, World};
 
-/// The number of groups or resources in one part.
+/// The number of groups or resources in one part of an encoded state.
 const ITEMS_PER_PART: usize = 8;
 
-/// An encoder for the worlds of one estate.
+/// An encoder that turns the simulation states of one estate into bytes, for deduplication.
 #[derive(Debug, Clone)]
 pub struct Encoding<'a> {
     estate: &'a Estate,
@@ -35,11 +35,12 @@ enum HistoryMode {
     Omitted,
 }
 
-/// An encoded world. Every world of an estate has the same number of parts.
+/// A simulation state encoded as a sequence of byte strings (parts). All states of an estate have the same
+/// number of parts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Encoded {
     bytes: Vec<u8>,
-    ends: Vec<u32>,
+    part_ends: Vec<u32>,
 }
 
 impl<'a> Encoding<'a> {
@@ -53,7 +54,7 @@ impl<'a> Encoding<'a> {
         }
     }
 
-    /// Encodes the canonical form of a world.
+    /// Encodes the canonical form of a simulation state, so that equivalent states give equal bytes.
     pub fn encode(&self, world: &World) -> Encoded {
         let (mut parts, ages) = self.encode_current_state(world);
         self.encode_history(world, HistoryMode::Included, &ages, &mut parts);
@@ -64,39 +65,38 @@ impl<'a> Encoding<'a> {
     /// or losses, and drops the phase of health checks that detect nothing.
     pub fn encode_both(&self, world: &World) -> (Encoded, Encoded) {
         let (mut parts, ages) = self.encode_current_state(world);
-        let mut without = PartWriter { encoded: parts.encoded.clone(), times: None };
+        let mut without = PartWriter { encoded: parts.encoded.clone(), collected_times: None };
         self.encode_history(world, HistoryMode::Included, &ages, &mut parts);
         self.encode_history(world, HistoryMode::Omitted, &ages, &mut without);
         (parts.encoded, without.encoded)
     }
 
-    /// Encodes everything but the history, and returns when each resource entered its state.
+    /// Encodes a simulation state without its history, and returns when each resource entered its state.
     fn encode_current_state(&self, world: &World) -> (PartWriter, Vec<StateAge>) {
         let mut parts = PartWriter::default();
-        self.nodes_and_groups(world, &mut parts);
+        self.encode_nodes_and_groups(world, &mut parts);
         self.encode_other_fields(world, &mut parts);
-        let ages = self.resources(world, &mut parts);
+        let ages = self.encode_resources(world, &mut parts);
         encode_queue(world, &mut parts);
         (parts, ages)
     }
 
-    fn nodes_and_groups(&self, world: &World, parts: &mut PartWriter) {
+    fn encode_nodes_and_groups(&self, world: &World, parts: &mut PartWriter) {
         for node in world.nodes.iter() {
-            if canonical::has_history(node) {
-                NodeWorld { losses: Vec::new(), ..canonical::without_old_losses(node, world.now) }
-                    .hash(parts);
+            if canonical::has_membership_history(node) {
+                NodeWorld { losses: Vec::new(), ..canonical::normalized_node(node, world.now) }.hash(parts);
             } else {
                 node.hash(parts);
             }
-            parts.close();
+            parts.end_part();
         }
         for (number, group) in world.groups.iter().enumerate() {
             group.hash(parts);
-            parts.close_after(number + 1 == world.groups.len(), number);
+            parts.end_part_if_full(number + 1 == world.groups.len(), number);
         }
     }
 
-    /// Encodes the fields other than nodes, groups, resources and the event queue.
+    /// Encodes the fields of a simulation state other than nodes, groups, resources and the event queue.
     fn encode_other_fields(&self, world: &World, parts: &mut PartWriter) {
         // Every field is named, so that a new one is not forgotten.
         let World {
@@ -143,7 +143,7 @@ impl<'a> Encoding<'a> {
         (blocked, failbacks, leaving, waited_for, database, votes, before_force).hash(parts);
         (links, networks, witness_reachable, dns_lost, ad_lost, polls).hash(parts);
         (
-            canonical::witness_lost_at(self.estate, world),
+            canonical::normalized_witness_loss_time(self.estate, world),
             self.depends_on_time_of_day.then(|| world.time_of_day()),
         )
             .hash(parts);
@@ -156,29 +156,30 @@ impl<'a> Encoding<'a> {
             let GroupSetWorld { reached, ready, timer } = set;
             (reached, ready, timer.is_some()).hash(parts);
         }
-        let normalized_resource =
+        let rebase_start =
             |run: RunningPackage| RunningPackage { since: canonical::rebase_time(*now, run.since), ..run };
-        running.iter().map(|run| run.map(normalized_resource)).collect::<Vec<_>>().hash(parts);
+        running.iter().map(|run| run.map(rebase_start)).collect::<Vec<_>>().hash(parts);
         if !replication.is_empty() {
             replication.hash(parts);
         }
-        parts.close();
+        parts.end_part();
         (files, checkpoints, packages, services).hash(parts);
-        parts.close();
+        parts.end_part();
     }
 
     /// Encodes the state of each resource, and returns when each entered it.
-    fn resources(&self, world: &World, parts: &mut PartWriter) -> Vec<StateAge> {
+    fn encode_resources(&self, world: &World, parts: &mut PartWriter) -> Vec<StateAge> {
         let mut ages = Vec::with_capacity(world.resources.len());
         for (number, resource) in world.resources.ids().enumerate() {
             let state = canonical::normalized_resource(self.estate, world, resource, |resource| {
                 self.poll_periods[resource]
             });
             let is_online = state.state == ResourceState::Online;
-            let is_only_poll_phase = is_online && canonical::is_on_schedule(self.estate, world, resource);
+            let is_only_poll_phase =
+                is_online && canonical::are_checks_on_schedule(self.estate, world, resource);
             ages.push(StateAge { since: state.since, is_only_poll_phase });
-            parts.resource(&state);
-            parts.close_after(number + 1 == world.resources.len(), number);
+            parts.write_resource(&state);
+            parts.end_part_if_full(number + 1 == world.resources.len(), number);
         }
         ages
     }
@@ -191,15 +192,15 @@ impl<'a> Encoding<'a> {
             failovers.ids().collect::<Vec<_>>().hash(parts);
             failovers = Sparse::default();
         }
-        canonical::forget_histories(self.estate, world.now, &mut failovers, &mut restarts);
+        canonical::normalize_histories(self.estate, world.now, &mut failovers, &mut restarts);
         parts.write_with_separate_times(|parts| (failovers, restarts).hash(parts));
         for (node, state) in world.nodes.pairs().filter(|(_, node)| !node.losses.is_empty()) {
-            let counting = canonical::without_old_losses(state, world.now).losses;
+            let counting = canonical::normalized_node(state, world.now).losses;
             if past == HistoryMode::Omitted || !counting.is_empty() {
                 (node, (past == HistoryMode::Included).then_some(counting)).hash(parts);
             }
         }
-        parts.close();
+        parts.end_part();
         let mut times: Vec<SimTime> = Vec::new();
         let mut last = 0;
         for (number, age) in ages.iter().enumerate() {
@@ -210,11 +211,11 @@ impl<'a> Encoding<'a> {
                     times.len() - 1
                 });
             }
-            parts.push(last as u64);
-            parts.close_after(number + 1 == ages.len(), number);
+            parts.write_varint(last as u64);
+            parts.end_part_if_full(number + 1 == ages.len(), number);
         }
         times.hash(parts);
-        parts.close();
+        parts.end_part();
     }
 }
 
@@ -222,7 +223,7 @@ impl<'a> Encoding<'a> {
 #[derive(Debug, Clone, Copy)]
 struct StateAge {
     since: SimTime,
-    /// Whether that time matters only as the phase of its health checks.
+    /// Whether the time of the state change matters only as the phase of the resource's health checks.
     is_only_poll_phase: bool,
 }
 
@@ -230,29 +231,29 @@ struct StateAge {
 fn encode_queue(world: &World, parts: &mut PartWriter) {
     let due = world.queue.find(|_| true);
     due.iter().for_each(|(_, event)| event.hash(parts));
-    parts.close();
+    parts.end_part();
     due.iter().for_each(|(at, _)| canonical::rebase_time(world.now, *at).hash(parts));
-    parts.close();
+    parts.end_part();
 }
 
 impl Encoded {
-    /// The memory used, in bytes.
-    pub(super) fn size(&self) -> usize {
-        self.bytes.capacity() + self.ends.capacity() * size_of::<u32>()
+    /// Returns the memory used by the encoded state, in bytes.
+    pub(super) fn memory_bytes(&self) -> usize {
+        self.bytes.capacity() + self.part_ends.capacity() * size_of::<u32>()
     }
 
     /// Appends a part with further data that distinguishes states.
     pub fn add(&mut self, part: &impl Hash) {
-        let mut parts = PartWriter { encoded: std::mem::take(self), times: None };
+        let mut parts = PartWriter { encoded: std::mem::take(self), collected_times: None };
         part.hash(&mut parts);
-        parts.close();
+        parts.end_part();
         *self = parts.encoded;
     }
 
-    /// Iterates over the bytes of each part.
+    /// Iterates over the byte strings that make up the encoded state.
     pub fn parts(&self) -> impl Iterator<Item = &[u8]> {
-        let starts = std::iter::once(0).chain(self.ends.iter().copied());
-        starts.zip(&self.ends).map(|(start, end)| &self.bytes[start as usize..*end as usize])
+        let starts = std::iter::once(0).chain(self.part_ends.iter().copied());
+        starts.zip(&self.part_ends).map(|(start, end)| &self.bytes[start as usize..*end as usize])
     }
 }
 
@@ -261,34 +262,36 @@ impl Encoded {
 struct PartWriter {
     encoded: Encoded,
     /// The distinct timestamps seen so far, while they are collected into a separate part.
-    times: Option<Vec<i64>>,
+    collected_times: Option<Vec<i64>>,
 }
 
 impl PartWriter {
     /// Writes two parts: the value with its timestamps replaced by indexes, and then the timestamps.
     fn write_with_separate_times(&mut self, write: impl FnOnce(&mut PartWriter)) {
-        self.times = Some(Vec::new());
+        self.collected_times = Some(Vec::new());
         write(self);
-        self.close();
-        self.times.take().hash(self);
-        self.close();
+        self.end_part();
+        self.collected_times.take().hash(self);
+        self.end_part();
     }
 
-    /// Ends the current part.
-    fn close(&mut self) {
-        self.encoded.ends.push(u32::try_from(self.encoded.bytes.len()).expect("a world has less than 4 GB"));
+    /// Ends the current part of the encoded state.
+    fn end_part(&mut self) {
+        self.encoded
+            .part_ends
+            .push(u32::try_from(self.encoded.bytes.len()).expect("a world has less than 4 GB"));
     }
 
     /// Ends the current part after every [`ITEMS_PER_PART`] items, and after the last.
-    fn close_after(&mut self, is_last: bool, number: usize) {
+    fn end_part_if_full(&mut self, is_last: bool, number: usize) {
         if is_last || number % ITEMS_PER_PART == ITEMS_PER_PART - 1 {
-            self.close();
+            self.end_part();
         }
     }
 
     /// Encodes a resource compactly, without the time at which it entered its state. Most take only a few
     /// flag bits.
-    fn resource(&mut self, resource: &ResourceWorld) {
+    fn write_resource(&mut self, resource: &ResourceWorld) {
         let ResourceWorld {
             state,
             wanted,
@@ -307,7 +310,8 @@ impl PartWriter {
             retried,
             timer,
         } = *resource;
-        let (has_uniform_times, is_sound) = (diagnostics.all_times_equal(since), faults == Faults::default());
+        let (has_uniform_times, has_no_faults) =
+            (diagnostics.all_times_equal(since), faults == Faults::default());
         let has_results = diagnostics != diagnostics.without_results();
         let flags = [
             wanted,
@@ -323,11 +327,11 @@ impl PartWriter {
             timer.is_some(),
             diagnostics.hung,
             has_uniform_times,
-            is_sound,
+            has_no_faults,
             has_results,
         ];
         let bits = flags.iter().fold(0_u64, |bits, flag| bits << 1 | u64::from(*flag));
-        self.push(bits << 6 | (maintenance as u64) << 3 | state as u64);
+        self.write_varint(bits << 6 | (maintenance as u64) << 3 | state as u64);
         if has_results {
             let mut results = diagnostics;
             if has_uniform_times {
@@ -335,13 +339,13 @@ impl PartWriter {
             }
             results.hash(self);
         }
-        if !is_sound {
+        if !has_no_faults {
             faults.hash(self);
         }
     }
 
     /// Appends a number as a varint: seven bits per byte, with the highest bit clear in the last.
-    fn push(&mut self, mut number: u64) {
+    fn write_varint(&mut self, mut number: u64) {
         while number >= 0x80 {
             self.encoded.bytes.push(number as u8 | 0x80);
             number >>= 7;
@@ -364,37 +368,37 @@ impl Hasher for PartWriter {
     }
 
     fn write_u16(&mut self, number: u16) {
-        self.push(number.into());
+        self.write_varint(number.into());
     }
 
     fn write_u32(&mut self, number: u32) {
-        self.push(number.into());
+        self.write_varint(number.into());
     }
 
     fn write_u64(&mut self, number: u64) {
-        self.push(number);
+        self.write_varint(number);
     }
 
     /// Encodes a [`SimTime`] relative to [`NOW`], which most times are close to.
     fn write_i64(&mut self, moment: i64) {
-        if let Some(times) = &mut self.times {
+        if let Some(times) = &mut self.collected_times {
             let known = times.iter().position(|time| *time == moment);
             let number = known.unwrap_or_else(|| {
                 times.push(moment);
                 times.len() - 1
             });
-            return self.push(number as u64);
+            return self.write_varint(number as u64);
         }
         let away = moment.wrapping_sub(NOW.0 as i64);
-        self.push((away << 1 ^ away >> 63) as u64);
+        self.write_varint((away << 1 ^ away >> 63) as u64);
     }
 
     fn write_usize(&mut self, number: usize) {
-        self.push(number as u64);
+        self.write_varint(number as u64);
     }
 
     fn write_isize(&mut self, number: isize) {
-        self.push(number as u64);
+        self.write_varint(number as u64);
     }
 }
 
@@ -402,7 +406,7 @@ impl Hasher for PartWriter {
 mod tests {
     use super::*;
 
-    fn of(number: &impl Hash) -> Vec<u8> {
+    fn hashed_bytes(number: &impl Hash) -> Vec<u8> {
         let mut parts = PartWriter::default();
         number.hash(&mut parts);
         parts.encoded.bytes
@@ -412,7 +416,7 @@ mod tests {
     fn moments_near_now_are_short_and_all_are_different() {
         let moments =
             [0, 1, NOW.0 - (1 << 39), NOW.0 - 1, NOW.0, NOW.0 + 1, u64::MAX - 1, u64::MAX].map(SimTime);
-        let encoded: Vec<Vec<u8>> = moments.iter().map(of).collect();
+        let encoded: Vec<Vec<u8>> = moments.iter().map(hashed_bytes).collect();
         let mut distinct = encoded.clone();
         distinct.sort();
         distinct.dedup();

@@ -17,73 +17,79 @@ use crate::model::ids::GroupId;
 use crate::model::scenario::Action;
 use crate::world::World;
 
-pub(super) struct Enumeration<'a> {
+/// The progress of a sweep through the random outcomes of one fault.
+pub(super) struct OutcomeEnumeration<'a> {
     estate: &'a Estate,
     /// The state before the fault.
     world: &'a World,
     fault: &'a Action,
-    /// The side-by-side enumeration; `None` if every combination must be tried.
-    sets: Option<SideBySide<'a>>,
-    /// The event times of this round, while roles are varied side by side.
-    round: Option<RoundTimes>,
-    /// The states that earlier runs have reached, while every combination is tried.
-    pub(super) seen: Visited,
+    /// The enumeration that varies independent roles in the same run; `None` if every combination must be
+    /// tried.
+    side_by_side: Option<SideBySide<'a>>,
+    /// The event times of the runs that share the cluster-wide choices, while independent roles are varied in
+    /// the same run.
+    round_times: Option<RoundTimes>,
+    /// The states that earlier runs of the same fault have reached. Only used while every combination is
+    /// tried.
+    pub(super) reached_states: Visited,
 }
 
-impl<'a> Enumeration<'a> {
+impl<'a> OutcomeEnumeration<'a> {
     pub(super) fn new(
         estate: &'a Estate,
         coupling: Option<&'a Coupling>,
         world: &'a World,
         fault: &'a Action,
     ) -> Self {
-        Enumeration {
+        OutcomeEnumeration {
             estate,
             world,
             fault,
-            sets: coupling.map(SideBySide::new),
-            round: None,
-            seen: Visited::default(),
+            side_by_side: coupling.map(SideBySide::new),
+            round_times: None,
+            reached_states: Visited::default(),
         }
     }
 
-    /// Whether the next run varies roles side by side, and so must record a timeline.
+    /// Returns whether the next run varies several independent roles at once, and so must record its event
+    /// times.
     pub(super) fn is_side_by_side(&self) -> bool {
-        self.round.is_some()
+        self.round_times.is_some()
     }
 
-    /// The choices of the run after this one; `None` when every outcome was tried.
-    pub(super) fn next(&mut self, run: &mut SweepRun<'_>) -> Option<Exhaustive> {
+    /// Returns the random choices for the run after this one; `None` when every outcome was tried.
+    pub(super) fn next_choices(&mut self, run: &mut SweepRun<'_>) -> Option<Exhaustive> {
         let (estate, world, choices) = (self.estate, self.world, &run.choices);
-        let Some(sets) = &mut self.sets else { return choices.next() };
-        let Some(round) = &mut self.round else {
+        let Some(sets) = &mut self.side_by_side else { return choices.next() };
+        let Some(round) = &mut self.round_times else {
             if sets.has_several_sets(choices) {
                 let hung = world.resources.positions(|resource| resource.faults.dll_hangs.is_some());
                 let hung = hung.into_iter().map(|resource| estate.resources[resource].group);
-                hung.chain(role_with_hung_monitor(estate, self.fault)).for_each(|role| sets.share(role));
+                hung.chain(role_with_hung_monitor(estate, self.fault))
+                    .for_each(|role| sets.mark_cluster_wide(role));
             }
             if !sets.has_several_sets(choices) {
                 return choices.next();
             }
-            (self.round, self.seen) = (Some(RoundTimes::default()), Visited::default());
-            return Some(choices.again_with([]));
+            (self.round_times, self.reached_states) = (Some(RoundTimes::default()), Visited::default());
+            return Some(choices.restart_with([]));
         };
-        round.add(estate, sets, run.timeline.take().expect("a run side by side has a timeline"));
+        round.add_run(estate, sets, run.timeline.take().expect("a run side by side has a timeline"));
         if let Some(next) = sets.next_in_round(choices) {
             return Some(next);
         }
         let is_drained = !world.drains.is_empty() || FaultClass::of(self.fault).is_none();
-        let awaited = std::mem::take(round).awaited(estate, is_drained);
+        let awaited = std::mem::take(round).awaited_varying_roles(estate, is_drained);
         if awaited.is_empty() {
             return sets.next_round(choices);
         }
-        awaited.into_iter().for_each(|role| sets.share(role));
-        self.round = None;
-        Some(choices.again_with([]))
+        awaited.into_iter().for_each(|role| sets.mark_cluster_wide(role));
+        self.round_times = None;
+        Some(choices.restart_with([]))
     }
 
-    /// The roles whose outcomes were multiplied in a run.
+    /// Returns the roles whose random outcomes had to be tried in every combination in a run.
     pub(super) fn coupled_roles(&self, run: &Exhaustive) -> Vec<GroupId> {
-        self.sets.as_ref().map_or_else(Vec::new, |sets| sets.coupled_roles(run))
+        self.side_by_side.as_ref().map_or_else(Vec::new, |sets| sets.coupled_roles(run))
     }
 }

@@ -14,35 +14,36 @@ use crate::world::choices::{ChoicePoint, Choices, Decision};
 /// typical outcomes.
 #[derive(Debug, Clone, Default)]
 pub struct Exhaustive {
-    /// Whether only the typical outcomes are tried.
+    /// Whether only the typical outcome of each random choice is tried.
     pub textbook: bool,
     /// Selects the choice points to enumerate; `None` selects all.
-    sites: Option<fn(ChoicePoint) -> bool>,
-    given: Vec<u32>,
-    /// Options by the role that they concern, for runs in which roles decide in another order than before.
-    given_by_role: BTreeMap<Option<GroupId>, VecDeque<u32>>,
-    /// The role that the next decision concerns.
-    role: Option<GroupId>,
-    taken: Vec<TakenOption>,
-    calls: usize,
+    choice_point_filter: Option<fn(ChoicePoint) -> bool>,
+    prefix: Vec<u32>,
+    /// The options to take first, by the role that they concern. Used when roles may make their random
+    /// choices in another order than in the previous run.
+    prefix_by_role: BTreeMap<Option<GroupId>, VecDeque<u32>>,
+    /// The role that the next random choice concerns.
+    next_role: Option<GroupId>,
+    taken_options: Vec<TakenOption>,
+    choice_count: usize,
     deviations: Vec<(usize, Decision)>,
 }
 
-/// A choice that had several options, with the one that was taken.
+/// A random choice that had several options, with the one that was taken.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct TakenOption {
-    /// The role that it concerns; `None` is the whole cluster.
+    /// The role that the random choice concerns; `None` for the whole cluster.
     pub(super) role: Option<GroupId>,
-    option: u32,
-    options: u32,
+    index: u32,
+    option_count: u32,
 }
 
 /// Advances a list of choices to the prefix of the next combination. After the last one, it empties the list
 /// and returns `false`.
-pub(super) fn advance(decisions: &mut Vec<TakenOption>) -> bool {
+pub(super) fn advance_combination(decisions: &mut Vec<TakenOption>) -> bool {
     while let Some(last) = decisions.pop() {
-        if last.option + 1 < last.options {
-            decisions.push(TakenOption { option: last.option + 1, ..last });
+        if last.index + 1 < last.option_count {
+            decisions.push(TakenOption { index: last.index + 1, ..last });
             return true;
         }
     }
@@ -51,86 +52,108 @@ pub(super) fn advance(decisions: &mut Vec<TakenOption>) -> bool {
 
 impl Exhaustive {
     /// Creates an enumerator that first takes these options, one for each choice that has several.
-    pub fn given(textbook: bool, options: &[u32]) -> Self {
-        Exhaustive { textbook, given: options.to_vec(), ..Exhaustive::default() }
+    pub fn given(typical_only: bool, options: &[u32]) -> Self {
+        Exhaustive { textbook: typical_only, prefix: options.to_vec(), ..Exhaustive::default() }
     }
 
-    /// Enumerates only some choice points, and takes the typical outcome at all others.
-    pub(super) fn at_sites(sites: fn(ChoicePoint) -> bool) -> Self {
-        Exhaustive { sites: Some(sites), ..Exhaustive::default() }
+    /// Creates an enumerator that varies only some choice points, and takes the typical outcome at all
+    /// others.
+    pub(super) fn for_choice_points(sites: fn(ChoicePoint) -> bool) -> Self {
+        Exhaustive { choice_point_filter: Some(sites), ..Exhaustive::default() }
     }
 
-    /// The enumerator for another run, in which each role first takes its options from `decisions`.
-    pub(super) fn again_with(&self, decisions: impl IntoIterator<Item = TakenOption>) -> Self {
-        let mut again = Exhaustive { textbook: self.textbook, sites: self.sites, ..Exhaustive::default() };
+    /// Creates the enumerator for another run, in which each role first takes its options from `decisions`.
+    pub(super) fn restart_with(&self, decisions: impl IntoIterator<Item = TakenOption>) -> Self {
+        let mut again = Exhaustive {
+            textbook: self.textbook,
+            choice_point_filter: self.choice_point_filter,
+            ..Exhaustive::default()
+        };
         for decision in decisions {
-            again.given_by_role.entry(decision.role).or_default().push_back(decision.option);
+            again.prefix_by_role.entry(decision.role).or_default().push_back(decision.index);
         }
         again
     }
 
-    /// The choices so far that had several options.
-    pub(super) fn taken(&self) -> &[TakenOption] {
-        &self.taken
+    /// Returns the random choices so far that had several options.
+    pub(super) fn taken_options(&self) -> &[TakenOption] {
+        &self.taken_options
     }
 
-    /// Extends the prefix of options, which must begin with those already taken.
+    /// Replaces the options that the enumerator takes first. They must begin with those already taken.
+    pub fn extend_prefix(&mut self, options: &[u32]) {
+        self.prefix.clear();
+        self.prefix.extend_from_slice(options);
+    }
+
+    /// Former name of [`Self::extend_prefix`].
+    #[deprecated(note = "renamed: `extend_prefix`")]
+    #[doc(hidden)]
     pub fn go_on_with(&mut self, options: &[u32]) {
-        self.given.clear();
-        self.given.extend_from_slice(options);
+        self.extend_prefix(options)
     }
 
-    /// The option taken at each choice that had several.
+    /// Returns the option taken at each random choice that had several.
     pub fn options(&self) -> Vec<u32> {
-        self.taken.iter().map(|taken| taken.option).collect()
+        self.taken_options.iter().map(|taken| taken.index).collect()
     }
 
-    /// The number of choices so far that had several options.
+    /// Returns the number of random choices so far that had several options.
+    pub fn branching_count(&self) -> usize {
+        self.taken_options.len()
+    }
+
+    /// Former name of [`Self::branching_count`].
+    #[deprecated(note = "renamed: `branching_count`")]
+    #[doc(hidden)]
     pub fn several(&self) -> usize {
-        self.taken.len()
+        self.branching_count()
     }
 
-    /// The length of the given prefix of options.
+    /// Returns the number of options that were fixed in advance for this run.
     pub fn given_count(&self) -> usize {
-        self.given.len()
+        self.prefix.len()
     }
 
-    /// The number of choices made so far.
+    /// Returns the number of random choices made so far, including those with only one option.
     pub fn calls(&self) -> usize {
-        self.calls
+        self.choice_count
     }
 
-    /// The outcomes that were not typical, each with its position among all choices.
+    /// Returns the random outcomes that were not typical, each with its position among all choices.
     pub fn deviations(&self) -> &[(usize, Decision)] {
         &self.deviations
     }
 
-    /// The enumerator for the next combination; `None` after the last.
+    /// Returns the enumerator for the next combination of random outcomes; `None` after the last.
     pub fn next(&self) -> Option<Exhaustive> {
-        let mut decisions = self.taken.clone();
-        advance(&mut decisions).then(|| Exhaustive {
-            given: decisions.iter().map(|taken| taken.option).collect(),
-            ..self.again_with([])
+        let mut decisions = self.taken_options.clone();
+        advance_combination(&mut decisions).then(|| Exhaustive {
+            prefix: decisions.iter().map(|taken| taken.index).collect(),
+            ..self.restart_with([])
         })
     }
 
-    fn take(&mut self, site: ChoicePoint, options: usize) -> usize {
-        self.calls += 1;
-        let role = self.role.take();
-        if self.textbook || options <= 1 || self.sites.is_some_and(|is_enumerated| !is_enumerated(site)) {
+    fn take_option(&mut self, site: ChoicePoint, options: usize) -> usize {
+        self.choice_count += 1;
+        let role = self.next_role.take();
+        if self.textbook
+            || options <= 1
+            || self.choice_point_filter.is_some_and(|is_enumerated| !is_enumerated(site))
+        {
             return 0;
         }
         let options = u32::try_from(options).expect("there are fewer nodes than that");
-        let given = self.given.get(self.taken.len()).copied();
-        let given = given.or_else(|| self.given_by_role.get_mut(&role)?.pop_front());
+        let given = self.prefix.get(self.taken_options.len()).copied();
+        let given = given.or_else(|| self.prefix_by_role.get_mut(&role)?.pop_front());
         let option = given.map_or(0, |given| given.min(options - 1));
-        self.taken.push(TakenOption { role, option, options });
+        self.taken_options.push(TakenOption { role, index: option, option_count: options });
         option as usize
     }
 
-    fn note(&mut self, is_textbook: bool, decision: Decision) {
-        if !is_textbook {
-            self.deviations.push((self.calls - 1, decision));
+    fn record_deviation(&mut self, is_typical: bool, decision: Decision) {
+        if !is_typical {
+            self.deviations.push((self.choice_count - 1, decision));
         }
     }
 }
@@ -138,26 +161,27 @@ impl Exhaustive {
 impl Choices for Exhaustive {
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         let possible: Vec<usize> = (0..weights.len()).filter(|option| weights[*option] > 0).collect();
-        let taken = self.take(site, possible.len());
+        let taken = self.take_option(site, possible.len());
         let option = possible[taken];
-        self.note(option == 0, Decision::Picked(site, option));
+        self.record_deviation(option == 0, Decision::Picked(site, option));
         option
     }
 
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         let durations = durations(site, nominal, &range);
-        let taken = self.take(site, durations.len());
+        let taken = self.take_option(site, durations.len());
         let lasted = durations[taken];
-        self.note(lasted == nominal, Decision::Lasted(site, lasted));
+        self.record_deviation(lasted == nominal, Decision::Lasted(site, lasted));
         lasted
     }
 
     fn next_concerns(&mut self, role: GroupId) {
-        self.role = Some(role);
+        self.next_role = Some(role);
     }
 }
 
-/// The durations to enumerate: the typical one first, then both ends of the range that the estate states.
+/// Returns the durations to enumerate: the typical one first, then both ends of the range that the estate
+/// states.
 pub fn durations(site: ChoicePoint, nominal: Millis, range: &RangeInclusive<Millis>) -> Vec<Millis> {
     let mut durations = vec![nominal];
     match site {
@@ -219,8 +243,8 @@ mod tests {
         let mut choices = Exhaustive::default();
         assert_eq!(choices.duration(ChoicePoint::HeartbeatPhase, Millis(5000), range), Millis(5000));
         assert!(choices.next().is_none());
-        let mut textbook = Exhaustive::given(true, &[]);
-        assert_eq!(make_choices(&mut textbook), [0, 20]);
-        assert!(textbook.next().is_none());
+        let mut typical_only = Exhaustive::given(true, &[]);
+        assert_eq!(make_choices(&mut typical_only), [0, 20]);
+        assert!(typical_only.next().is_none());
     }
 }

@@ -2,40 +2,40 @@
 //! them than of all other faults together.
 
 use super::coupling::Coupling;
-use super::path::starts_up_to;
-use super::timing::role_of;
+use super::path::initial_states_up_to;
+use super::timing::role_of_event;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::scenario::{Action, Fault, Scenario};
 use crate::model::time::SimTime;
 
-/// If an estate has more initial states than this, no path counts as idle.
-const MAX_STARTS: usize = 128;
+/// The most initial states that are searched for unused disk paths. With more, no path counts as unused.
+const MAX_INITIAL_STATES: usize = 128;
 
 /// The disk paths of nodes that don't own the disk and don't get it without a fault. Losing one changes
 /// nothing by itself, so one path per disk represents the others.
 #[derive(Debug, Clone)]
 pub struct IdlePaths {
-    /// For each disk, the nodes with an idle path, except the first.
-    redundant: IdVec<ResourceId, NodeSet>,
+    /// For each disk, the nodes whose path to it is unused, except the first, which represents them.
+    redundant_nodes: IdVec<ResourceId, NodeSet>,
 }
 
 impl IdlePaths {
-    /// Finds the idle disk paths of an estate.
-    pub fn of(estate: &Estate) -> IdlePaths {
-        let hosts = hosts(estate);
+    /// Finds the disk paths of an estate that are unused unless a fault moves the disk.
+    pub fn from_estate(estate: &Estate) -> IdlePaths {
+        let hosts = fault_free_owners(estate);
         let redundant = estate
             .resources
             .iter()
             .map(|disk| disk.possible_owners.difference(hosts[disk.group]).iter().skip(1).collect());
-        IdlePaths { redundant: redundant.collect() }
+        IdlePaths { redundant_nodes: redundant.collect() }
     }
 
-    /// Whether a fault is the loss of an idle path that another one represents.
+    /// Returns whether a fault is the loss of an unused disk path that another such path represents.
     pub fn is_redundant(&self, fault: &Action) -> bool {
         match fault {
             Action::Fault(Fault::DiskPathLoss { disk, node: Some(node) }) => {
-                self.redundant[*disk].contains(*node)
+                self.redundant_nodes[*disk].contains(*node)
             }
             Action::Interruption { fault, .. } => self.is_redundant(fault),
             _ => false,
@@ -43,21 +43,21 @@ impl IdlePaths {
     }
 }
 
-/// The nodes on which each role can be without a fault.
-fn hosts(estate: &Estate) -> IdVec<GroupId, NodeSet> {
-    let scenario = Scenario { horizon: SimTime(u64::MAX), ..Scenario::of_nothing(estate.clone()) };
-    let (starts, restless, are_more) = starts_up_to(&scenario, false, MAX_STARTS);
-    let coupling = Coupling::of(estate);
+/// Returns the nodes that can own each role as long as no fault occurs.
+fn fault_free_owners(estate: &Estate) -> IdVec<GroupId, NodeSet> {
+    let scenario = Scenario { horizon: SimTime(u64::MAX), ..Scenario::without_script(estate.clone()) };
+    let (starts, unsettled, are_more) = initial_states_up_to(&scenario, false, MAX_INITIAL_STATES);
+    let coupling = Coupling::from_estate(estate);
     // A retry or a failback may move a role, and with it those that are coupled with it.
     let mut may_move: Vec<Option<GroupId>> = starts
         .iter()
         .flat_map(|start| start.world.queue.events())
-        .map(|event| role_of(estate, event))
+        .map(|event| role_of_event(estate, event))
         .collect();
     may_move.sort_unstable();
     may_move.dedup();
     let stays = |role: GroupId| {
-        restless == 0
+        unsettled == 0
             && !are_more
             && may_move.iter().all(|moving| moving.is_some_and(|moving| !coupling.are_coupled(moving, role)))
     };

@@ -37,7 +37,8 @@ impl InterchangeableParts {
         }
     }
 
-    /// Finds those that the faults of a scenario can name. Groups are compared only if a fault names a resource.
+    /// Finds the interchangeable nodes and groups that the faults of a scenario can name. Groups are compared
+    /// only if a fault names a resource.
     pub(super) fn for_faults(scenario: &Scenario) -> InterchangeableParts {
         if scenario.script.iter().any(|step| matches!(step.action.target().0, Object::Resource(_))) {
             InterchangeableParts::of(&scenario.estate)
@@ -46,11 +47,18 @@ impl InterchangeableParts {
         }
     }
 
-    /// Whether no two nodes or groups are interchangeable.
-    pub fn are_none(&self) -> bool {
+    /// Returns whether no two nodes or groups are interchangeable.
+    pub fn has_no_symmetry(&self) -> bool {
         let own = |index: usize, first: usize| index == first;
         self.nodes.iter().enumerate().all(|(index, first)| own(index, first.index()))
             && self.groups.iter().enumerate().all(|(index, first)| own(index, first.index()))
+    }
+
+    /// Former name of [`Self::has_no_symmetry`].
+    #[deprecated(note = "renamed: `has_no_symmetry`")]
+    #[doc(hidden)]
+    pub fn are_none(&self) -> bool {
+        self.has_no_symmetry()
     }
 }
 
@@ -68,35 +76,50 @@ impl<'a> Classes<'a> {
     pub fn of(
         estate: &'a Estate,
         representatives: &InterchangeableParts,
-        strikes: FaultTiming,
+        timing: FaultTiming,
         world: &World,
     ) -> Self {
-        if representatives.are_none() || strikes != FaultTiming::AtRest {
+        if representatives.has_no_symmetry() || timing != FaultTiming::AtRest {
             return Classes { estate, nodes: Vec::new(), groups: Vec::new() };
         }
-        let nodes = nodes::in_the_same_condition(&representatives.nodes, world);
-        let groups = groups::in_the_same_condition(estate, &representatives.groups, world);
+        let nodes = nodes::representatives_in_state(&representatives.nodes, world);
+        let groups = groups::representatives_in_state(estate, &representatives.groups, world);
         Classes { estate, nodes, groups }
     }
 
-    /// Whether a fault's target is the representative of its class, so that the fault must be simulated.
-    pub fn stands_for_itself(&self, action: &Action) -> bool {
-        let (node, group) = self.about(action);
+    /// Returns whether a fault's target represents its class of interchangeable nodes or groups, so that the
+    /// fault must be simulated.
+    pub fn is_representative(&self, action: &Action) -> bool {
+        let (node, group) = self.fault_target(action);
         let is_first_node = |node: NodeId| self.nodes.get(node.index()).is_none_or(|first| *first == node);
         let is_first = |group: GroupId| self.groups.get(group.index()).is_none_or(|first| *first == group);
         node.is_none_or(is_first_node) && group.is_none_or(is_first)
     }
 
-    /// The number of equivalent faults that this one represents, itself included.
-    pub fn stands_for(&self, action: &Action) -> usize {
-        let (node, group) = self.about(action);
+    /// Former name of [`Self::is_representative`].
+    #[deprecated(note = "renamed: `is_representative`")]
+    #[doc(hidden)]
+    pub fn stands_for_itself(&self, action: &Action) -> bool {
+        self.is_representative(action)
+    }
+
+    /// Returns the number of equivalent faults that a fault represents, itself included.
+    pub fn represented_count(&self, action: &Action) -> usize {
+        let (node, group) = self.fault_target(action);
         let nodes = node.map_or(1, |node| self.nodes.iter().filter(|first| **first == node).count());
         let groups = group.map_or(1, |group| self.groups.iter().filter(|first| **first == group).count());
         nodes.max(1) * groups.max(1)
     }
 
-    /// The node and the group that a fault targets.
-    fn about(&self, action: &Action) -> (Option<NodeId>, Option<GroupId>) {
+    /// Former name of [`Self::represented_count`].
+    #[deprecated(note = "renamed: `represented_count`")]
+    #[doc(hidden)]
+    pub fn stands_for(&self, action: &Action) -> usize {
+        self.represented_count(action)
+    }
+
+    /// Returns the node and the group that a fault targets.
+    fn fault_target(&self, action: &Action) -> (Option<NodeId>, Option<GroupId>) {
         match action.target() {
             (Object::Node(node), _) => (Some(node), None),
             (Object::Resource(resource), node) => (node, Some(self.estate.resources[resource].group)),
@@ -106,21 +129,21 @@ impl<'a> Classes<'a> {
 }
 
 /// Maps each id to the first id that is interchangeable with it. Only ids with the same key are compared.
-fn first_of_each<I: Id, K: Ord>(
+fn find_representatives<I: Id, K: Ord>(
     count: usize,
     key: impl Fn(I) -> K,
-    are_twins: impl Fn(I, I) -> bool,
+    are_interchangeable: impl Fn(I, I) -> bool,
 ) -> Vec<I> {
     let mut by_key: BTreeMap<K, Vec<I>> = BTreeMap::new();
     (0..count)
         .map(|index| {
-            let thing = I::from_index(index);
-            let firsts = by_key.entry(key(thing)).or_default();
-            match firsts.iter().find(|first| are_twins(**first, thing)) {
+            let id = I::from_index(index);
+            let firsts = by_key.entry(key(id)).or_default();
+            match firsts.iter().find(|first| are_interchangeable(**first, id)) {
                 Some(first) => *first,
                 None => {
-                    firsts.push(thing);
-                    thing
+                    firsts.push(id);
+                    id
                 }
             }
         })

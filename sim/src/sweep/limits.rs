@@ -3,42 +3,49 @@
 
 use super::Settings;
 
-/// The default state limit. A higher one raises all other limits in proportion.
+/// The default limit on the states that a sweep visits. A higher one raises all other limits in proportion.
 pub(super) const DEFAULT_MAX_STATES: usize = 1_000_000;
 
 const MIB: usize = 1 << 20;
 
-/// The work limit for up to two faults. One unit is about the cost of looking at one resource or one pending
-/// event.
+/// The work limit of a sweep with up to two faults. One unit is about the cost of looking at one resource or
+/// one pending event.
 const BASE_WORK_LIMIT: u64 = 8_000_000_000;
 
 /// The factor by which each fault beyond the second raises the work limit.
-const WORK_PER_FAULT: u64 = 20;
+const WORK_FACTOR_PER_FAULT: u64 = 20;
 
-/// The limits of one sweep; memory is in bytes.
+/// The memory limits, in bytes, and the work limit of one sweep.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Limits {
-    /// Memory for the initial states.
-    pub(super) starts: usize,
-    /// Memory for the visited states.
-    pub(super) visited: usize,
-    /// Memory for the cached outcomes of the last faults.
-    pub(super) cache: usize,
-    /// Memory for the states that one batch of jobs finds, until they are merged.
-    pub(super) found: usize,
-    /// Memory per thread for the states reached by the random outcomes of one fault.
-    pub(super) chance: usize,
-    pub(super) work: u64,
+    /// The memory limit for the initial states of a sweep.
+    pub(super) initial_states_bytes: usize,
+    /// The memory limit for the set of visited states.
+    pub(super) visited_bytes: usize,
+    /// The memory limit for the cached outcomes of the last fault of each sequence.
+    pub(super) cache_bytes: usize,
+    /// The memory limit for the states that one batch of jobs finds, until they are merged.
+    pub(super) batch_bytes: usize,
+    /// The memory limit per thread for the states reached by the random outcomes of one fault.
+    pub(super) outcome_states_bytes: usize,
+    pub(super) max_work: u64,
 }
 
 impl Limits {
-    pub(super) fn of(settings: &Settings) -> Limits {
+    pub(super) fn from_settings(settings: &Settings) -> Limits {
         let scale = settings.most_states.div_ceil(DEFAULT_MAX_STATES).max(1);
         let mib = |count: usize| (count * MIB).saturating_mul(scale);
         let work = (2..settings.faults).fold(BASE_WORK_LIMIT.saturating_mul(scale as u64), |work, _| {
-            work.saturating_mul(WORK_PER_FAULT)
+            work.saturating_mul(WORK_FACTOR_PER_FAULT)
         });
-        Limits { starts: mib(32), visited: mib(128), cache: mib(48), found: mib(96), chance: mib(16), work }
+        Limits {
+            initial_states_bytes: mib(32),
+            visited_bytes: mib(128),
+            cache_bytes: mib(48),
+            batch_bytes: mib(96),
+            outcome_states_bytes: mib(16),
+            max_work: work,
+        }
     }
 }
 
@@ -46,22 +53,22 @@ impl Limits {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct JobBudget {
     /// The work limit up to which untypical random outcomes are tried.
-    pub(super) chance: u64,
+    pub(super) max_outcome_work: u64,
     /// The work limit after which no further fault is tried.
-    pub(super) work: u64,
+    pub(super) max_work: u64,
     /// The memory limit for the states that the job finds, in bytes.
-    pub(super) memory: usize,
+    pub(super) max_bytes: usize,
 }
 
 impl JobBudget {
-    /// Computes the budget per job of a batch, from the work and the jobs left in the level.
-    pub(super) fn of(limits: &Limits, work_left: u64, batch: usize, jobs_left: usize) -> JobBudget {
-        /// Most jobs need little, so one may take this many times its share.
+    /// Computes the budget per job of a batch, from the work and the jobs left in the search level.
+    pub(super) fn for_batch(limits: &Limits, work_left: u64, batch: usize, jobs_left: usize) -> JobBudget {
+        /// The multiple of its even share of the work that one job may take. Most jobs need little.
         const MAX_SHARE_FACTOR: usize = 16;
         JobBudget {
-            chance: work_left / batch.max(jobs_left / MAX_SHARE_FACTOR) as u64,
-            work: (limits.work / batch as u64).max(work_left / 8),
-            memory: limits.found / batch,
+            max_outcome_work: work_left / batch.max(jobs_left / MAX_SHARE_FACTOR) as u64,
+            max_work: (limits.max_work / batch as u64).max(work_left / 8),
+            max_bytes: limits.batch_bytes / batch,
         }
     }
 }

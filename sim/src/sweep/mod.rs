@@ -35,18 +35,18 @@ use crate::model::ids::{GroupId, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 use encoding::Encoding;
-use path::{InitialState, Path};
+use path::{Path, SweepInitialState};
 use promise_checker::Breach;
 use weak_points::WeakPoint;
 
-/// When a sweep injects a fault after an earlier one.
+/// The timing of a sweep's later faults, relative to the recovery from the earlier one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Mode {
-    /// Only once the cluster has settled.
+    /// Inject a later fault only once the cluster has settled.
     Settled,
-    /// Only during the recovery, at every time that has an event.
+    /// Inject a later fault only during the recovery, at every time that has an event.
     Stormy,
-    /// Both during and after the recovery.
+    /// Inject a later fault both during and after the recovery.
     #[default]
     Both,
 }
@@ -56,7 +56,7 @@ pub enum Mode {
 pub struct Settings {
     /// The maximum number of faults in a sequence.
     pub faults: usize,
-    /// When later faults are injected.
+    /// Whether later faults are injected during the recovery from an earlier one, after it, or both.
     pub mode: Mode,
     /// Whether only the typical random outcome is tried.
     pub textbook: bool,
@@ -71,8 +71,8 @@ pub struct Settings {
     pub fold: bool,
     /// Whether the outcomes of the last faults are cached for states that differ only in irrelevant history.
     pub remember: bool,
-    /// Whether the random outcomes of independent roles are tried side by side after the last fault, instead of in every
-    /// combination.
+    /// Whether, after the last fault, the random outcomes of independent roles are varied in the same runs
+    /// instead of in every combination.
     pub side_by_side: bool,
 }
 
@@ -96,53 +96,57 @@ impl Default for Settings {
 #[derive(Clone, Copy, PartialEq)]
 enum ResultScope {
     Everything,
-    Promises,
-    CompleteResult,
+    PromisesOnly,
+    CompleteOrNothing,
 }
 
 /// The inputs and precomputed data of one sweep.
 pub(crate) struct Sweep<'a> {
-    wanted: ResultScope,
-
+    scope: ResultScope,
     scenario: &'a Scenario,
     settings: &'a Settings,
     limits: limits::Limits,
-    stop: &'a AtomicBool,
-    look: &'a (dyn Fn(&World) + Sync),
-    starts: Vec<InitialState>,
-    watched: Vec<ResourceId>,
+    stop_flag: &'a AtomicBool,
+    observer: &'a (dyn Fn(&World) + Sync),
+    initial_states: Vec<SweepInitialState>,
+    watched_resources: Vec<ResourceId>,
     interchangeable: interchangeable::InterchangeableParts,
     coupling: coupling::Coupling,
     encoding: Encoding<'a>,
     /// For each promise, whether it is still unbroken by shorter fault sequences.
-    open: Vec<bool>,
+    is_promise_unbroken: Vec<bool>,
 }
 
 impl Sweep<'_> {
     fn is_stopped(&self) -> bool {
-        self.stop.load(Ordering::Relaxed)
+        self.stop_flag.load(Ordering::Relaxed)
     }
 }
 
 /// A broken promise, with the fault sequence that breaks it.
 #[derive(Debug, Clone)]
-pub struct Broken {
+pub struct BrokenPromise {
     /// The promise and the time of its violation.
     pub breach: Breach,
     /// The fault sequence that leads to the violation.
     pub path: Path,
 }
 
+/// Former name of [`BrokenPromise`].
+#[deprecated(note = "renamed: `BrokenPromise`")]
+#[doc(hidden)]
+pub use self::BrokenPromise as Broken;
+
 /// The results and statistics of a sweep.
 #[derive(Debug, Clone, Default)]
 pub struct Exploration {
     /// The initial states of the estate.
-    pub starts: Vec<InitialState>,
+    pub starts: Vec<SweepInitialState>,
     /// One counterexample for each broken promise: with the fewest faults, and then the earliest violation.
-    pub broken: Vec<Broken>,
+    pub broken: Vec<BrokenPromise>,
     /// The outages that single faults cause, the worst first.
     pub weak_points: Vec<WeakPoint>,
-    /// The assumptions that affected any run.
+    /// The assumptions that affected any run of the sweep.
     pub knobs: AssumptionSet,
     /// The number of fault sequences tried.
     pub sequences: u64,
@@ -150,15 +154,15 @@ pub struct Exploration {
     pub courses: u64,
     /// The number of states at which faults were injected.
     pub states: usize,
-    /// The number of states that had been visited already.
+    /// The number of states that the sweep reached again and did not explore twice.
     pub merged: u64,
     /// The number of faults skipped because an interchangeable one represents them.
     pub folded: u64,
     /// The number of states and faults skipped at a limit or after an interruption.
     pub unvisited: u64,
-    /// The number of faults for which not every outcome was simulated.
+    /// The number of faults for which not every random outcome was simulated.
     pub cut: u64,
-    /// The coupled roles whose combinations were too many for those faults.
+    /// The roles that affect each other, and had too many combinations of random outcomes to simulate all.
     pub coupled: BTreeSet<GroupId>,
     /// The number of runs aborted because the cluster did not settle.
     pub restless: u64,
@@ -169,18 +173,18 @@ pub struct Exploration {
 }
 
 impl Exploration {
-    /// Whether the sweep covered every sequence and outcome.
+    /// Returns whether the sweep covered every sequence and outcome.
     pub fn is_complete(&self) -> bool {
         self.unvisited == 0 && self.cut == 0 && self.restless == 0 && !self.interrupted
     }
 
-    /// The counterexample for the promise with this index, if it is broken.
-    pub fn breach_of(&self, promise: usize) -> Option<&Broken> {
+    /// Returns the counterexample for the promise with this index, if it is broken.
+    pub fn breach_of(&self, promise: usize) -> Option<&BrokenPromise> {
         self.broken.iter().find(|broken| broken.breach.promise == promise)
     }
 
-    /// Adds the promises that one level of the search has broken.
-    fn add_broken(&mut self, found: Vec<Broken>) {
+    /// Adds the promises that one level of the search found broken, and keeps the list in promise order.
+    fn add_broken_promises(&mut self, found: Vec<BrokenPromise>) {
         self.broken.extend(found);
         self.broken.sort_by_key(|broken| broken.breach.promise);
     }
@@ -197,58 +201,66 @@ pub fn explore(scenario: &Scenario, settings: &Settings, stop: &AtomicBool) -> E
     run_sweep(scenario, settings, ResultScope::Everything, stop, &|_| {})
 }
 
-/// Like [`explore()`], but without the weak points or an exact count of what is skipped. In a large cluster
-/// those take half of the time.
+/// Runs a sweep that only checks promises, without the weak points or an exact count of what is skipped. In a
+/// large cluster those take half of the time.
 pub fn explore_promises(scenario: &Scenario, settings: &Settings) -> Exploration {
-    run_sweep(scenario, settings, ResultScope::Promises, &AtomicBool::new(false), &|_| {})
+    run_sweep(scenario, settings, ResultScope::PromisesOnly, &AtomicBool::new(false), &|_| {})
 }
 
-/// Like [`explore()`], but returns `None` as soon as it would have to skip anything.
+/// Runs a sweep like [`explore()`], but returns `None` as soon as it would have to skip anything.
 pub fn explore_completely(scenario: &Scenario, settings: &Settings) -> Option<Exploration> {
-    Some(run_sweep(scenario, settings, ResultScope::CompleteResult, &AtomicBool::new(false), &|_| {}))
+    Some(run_sweep(scenario, settings, ResultScope::CompleteOrNothing, &AtomicBool::new(false), &|_| {}))
         .filter(Exploration::is_complete)
 }
 
-/// Like [`explore()`], but simulates every run and calls `look` with the state after each point in time. With
+/// Runs a sweep that simulates every run, and calls `observer` with the state after each point in time. With
 /// several threads, the order of the calls is not defined.
-pub fn explore_and_look(
+pub fn explore_with_observer(
     scenario: &Scenario,
     settings: &Settings,
     stop: &AtomicBool,
-    look: &(dyn Fn(&World) + Sync),
+    observer: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
     let settings = Settings { remember: false, side_by_side: false, ..settings.clone() };
-    run_sweep(scenario, &settings, ResultScope::Everything, stop, look)
+    run_sweep(scenario, &settings, ResultScope::Everything, stop, observer)
 }
+
+/// Former name of [`explore_with_observer`].
+#[deprecated(note = "renamed: `explore_with_observer`")]
+#[doc(hidden)]
+pub use self::explore_with_observer as explore_and_look;
 
 fn run_sweep(
     scenario: &Scenario,
     settings: &Settings,
-    wanted: ResultScope,
-
+    scope: ResultScope,
     stop: &AtomicBool,
-    look: &(dyn Fn(&World) + Sync),
+    observer: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
     let estate = &scenario.estate;
     let mut sweep = Sweep {
-        wanted,
+        scope: scope,
         scenario,
         settings,
-        stop,
-        look,
-        starts: Vec::new(),
-        limits: limits::Limits::of(settings),
-        watched: if wanted == ResultScope::Promises { Vec::new() } else { weak_points::watched(estate) },
+        stop_flag: stop,
+        observer: observer,
+        initial_states: Vec::new(),
+        limits: limits::Limits::from_settings(settings),
+        watched_resources: if scope == ResultScope::PromisesOnly {
+            Vec::new()
+        } else {
+            weak_points::watched(estate)
+        },
         interchangeable: if settings.fold {
             interchangeable::InterchangeableParts::for_faults(scenario)
         } else {
             interchangeable::InterchangeableParts::default()
         },
-        coupling: coupling::Coupling::of(estate),
+        coupling: coupling::Coupling::from_estate(estate),
         encoding: Encoding::of(estate),
-        open: vec![true; estate.promises.len()],
+        is_promise_unbroken: vec![true; estate.promises.len()],
     };
-    explore::explore(&mut sweep)
+    explore::run_search(&mut sweep)
 }
 
 /// Former name of [`sweep_run`].

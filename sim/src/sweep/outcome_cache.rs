@@ -7,51 +7,52 @@
 
 use std::collections::BTreeMap;
 
-use super::fault_injection::tag;
+use super::fault_injection::visit_tag;
 use super::path::Point;
 use super::visited::PairInterner;
 use crate::model::assumptions::AssumptionSet;
 
-/// The interned id of a state without its history.
+/// The interned id of a simulation state without its history of failovers and membership losses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct HistoryFreeState(pub(super) u32);
 
 /// The cacheable outcome of a fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct FaultOutcome {
-    /// Whether the fault was refused.
+    /// Whether the fault was refused because it cannot happen in that state.
     pub(super) is_refused: bool,
     /// Whether the run was aborted because the cluster did not settle.
     pub(super) is_aborted: bool,
     /// The assumptions that affected the run.
     pub(super) assumptions: AssumptionSet,
-    /// The work units of the run. They are charged on every cache hit too, because hits depend on the
-    /// threads.
+    /// The work units that the run cost. They are charged on every cache hit too, because hits depend on the
+    /// number of threads.
     pub(super) work: u64,
 }
 
-/// Outcomes of faults, by state without its history.
+/// A cache of fault outcomes, keyed by the fault and by the state without its history.
 #[derive(Debug, Clone, Default)]
 pub(super) struct OutcomeCache {
     keys: PairInterner,
     /// For each cache entry, its index in `distinct_outcomes`. There are few distinct outcomes.
-    outcomes: Vec<u16>,
+    outcome_indexes: Vec<u16>,
     distinct_outcomes: Vec<FaultOutcome>,
-    /// The indexes of the distinct outcomes, by their work.
-    by_work: BTreeMap<u64, Vec<usize>>,
+    /// The indexes of the distinct outcomes, grouped by their work units for fast lookup.
+    indexes_by_work: BTreeMap<u64, Vec<usize>>,
 }
 
 impl OutcomeCache {
-    /// Returns the cached outcome of a fault at a point, or at one that differs only in history.
-    pub(super) fn outcome(&self, at: &Point, fault: u16) -> Option<FaultOutcome> {
-        let number = self.keys.find(at.present?.0, key(at, fault)).ok()?;
-        Some(self.distinct_outcomes[usize::from(self.outcomes[number as usize])])
+    /// Returns the cached outcome of a fault at a state of the search, or at one that differs only in
+    /// history.
+    pub(super) fn get(&self, at: &Point, fault: u16) -> Option<FaultOutcome> {
+        let number = self.keys.find(at.history_free_state?.0, cache_key(at, fault)).ok()?;
+        Some(self.distinct_outcomes[usize::from(self.outcome_indexes[number as usize])])
     }
 
-    /// Caches the outcome of a fault at a point.
-    pub(super) fn add(&mut self, at: &Point, fault: u16, outcome: FaultOutcome) {
-        let Some(present) = at.present else { return };
-        let alike = self.by_work.entry(outcome.work).or_default();
+    /// Caches the outcome of a fault at a state of the search.
+    pub(super) fn insert(&mut self, at: &Point, fault: u16, outcome: FaultOutcome) {
+        let Some(present) = at.history_free_state else { return };
+        let alike = self.indexes_by_work.entry(outcome.work).or_default();
         let known = alike.iter().copied().find(|known| self.distinct_outcomes[*known] == outcome);
         let which = known.unwrap_or(self.distinct_outcomes.len());
         let Ok(number) = u16::try_from(which) else { return };
@@ -59,19 +60,19 @@ impl OutcomeCache {
             self.distinct_outcomes.push(outcome);
             alike.push(which);
         }
-        if self.keys.number(present.0, key(at, fault)).1 {
-            self.outcomes.push(number);
+        if self.keys.intern(present.0, cache_key(at, fault)).1 {
+            self.outcome_indexes.push(number);
         }
     }
 
-    /// The memory used by the cache, in bytes.
-    pub(super) fn bytes(&self) -> usize {
-        self.keys.size() + self.outcomes.capacity() * size_of::<u16>()
+    /// Returns the memory used by the cache, in bytes.
+    pub(super) fn memory_bytes(&self) -> usize {
+        self.keys.memory_bytes() + self.outcome_indexes.capacity() * size_of::<u16>()
     }
 }
 
-/// The cache key for a fault at a point: the fault, its timing, and which promises apply after the earlier
-/// faults.
-fn key(at: &Point, fault: u16) -> u32 {
-    u32::from(fault) << 3 | tag(at.link.stage, at.only_losses)
+/// Returns the cache key for a fault at a state of the search: the fault, its timing, and which promises
+/// apply after the earlier faults.
+fn cache_key(at: &Point, fault: u16) -> u32 {
+    u32::from(fault) << 3 | visit_tag(at.link.stage, at.only_losses)
 }

@@ -3,7 +3,7 @@
 
 use super::exhaustive::Exhaustive;
 use super::outcome_cache::HistoryFreeState;
-use super::sweep_run::{Ended, FaultTiming, SweepRun};
+use super::sweep_run::{EarlyEnd, FaultTiming, SweepRun};
 use crate::model::decision::Chosen;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::SimTime;
@@ -12,22 +12,29 @@ use crate::world::World;
 /// How far the recovery from a fault is simulated before the next fault is injected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
-    /// Not at all: the next fault follows immediately.
+    /// The next fault follows immediately, before any recovery.
     Struck,
-    /// Through this many points in time, including that of the fault.
+    /// The recovery is simulated through this many points in time, including that of the fault.
     Moments(u32),
-    /// Until the cluster has settled.
+    /// The recovery is simulated until the cluster has settled.
     Rest,
 }
 
 impl Stage {
-    /// The timing of a fault that is injected at this stage.
-    pub fn strikes(self) -> FaultTiming {
+    /// Returns the timing of the next fault, if it is injected at this stage of the recovery.
+    pub fn fault_timing(self) -> FaultTiming {
         match self {
             Stage::Struck => FaultTiming::AtOnce,
             Stage::Moments(_) => FaultTiming::Next,
             Stage::Rest => FaultTiming::AtRest,
         }
+    }
+
+    /// Former name of [`Self::fault_timing`].
+    #[deprecated(note = "renamed: `fault_timing`")]
+    #[doc(hidden)]
+    pub fn strikes(self) -> FaultTiming {
+        self.fault_timing()
     }
 }
 
@@ -38,13 +45,14 @@ pub struct Link {
     pub fault: u16,
     /// The option taken at each random choice that had several.
     pub options: Box<[u32]>,
-    /// How far the recovery is simulated.
+    /// How far the recovery from the fault is simulated before the next fault.
     pub stage: Stage,
 }
 
 impl Link {
-    /// Whether continuing a run that has followed this link can reach `other`.
-    pub(super) fn leads_to(&self, other: &Link) -> bool {
+    /// Returns whether a run that has followed this step of a fault sequence can be continued to reach
+    /// `other`.
+    pub(super) fn is_prefix_of(&self, other: &Link) -> bool {
         let is_earlier = match (self.stage, other.stage) {
             (Stage::Struck, _) | (Stage::Moments(_), Stage::Rest) => true,
             (Stage::Moments(passed), Stage::Moments(count)) => passed <= count,
@@ -59,19 +67,20 @@ impl Link {
 pub struct Point {
     /// The index of the parent point; `None` for an initial state, whose index is in `link.fault`.
     pub before: Option<u32>,
-    /// The step from the parent point to this one.
+    /// The fault and random choices that lead from the parent state to this one.
     pub link: Link,
-    /// Whether all faults were losses of nodes.
+    /// Whether all faults that led to this state were losses of nodes.
     pub only_losses: bool,
-    /// The id of this state without its history, if the last faults are injected here.
-    pub(super) present: Option<HistoryFreeState>,
+    /// The id of this state without its history; `None` unless the last fault of a sequence is injected here
+    /// and its outcome is cached.
+    pub(super) history_free_state: Option<HistoryFreeState>,
 }
 
 impl Point {
-    /// The point for the initial state with this index.
+    /// Creates the root of the search tree for the initial state with this index.
     pub fn start(number: u16) -> Point {
         let link = Link { fault: number, options: Box::default(), stage: Stage::Rest };
-        Point { before: None, link, only_losses: true, present: None }
+        Point { before: None, link, only_losses: true, history_free_state: None }
     }
 }
 
@@ -80,51 +89,57 @@ const FIRST_FAULT_TIME: SimTime = SimTime(60_000);
 
 /// An initial state of a sweep, just before the first fault.
 #[derive(Debug, Clone)]
-pub struct InitialState {
-    /// The simulation state.
+pub struct SweepInitialState {
+    /// The simulation state just before the first fault.
     pub world: World,
-    calls: usize,
-    chosen: Vec<Chosen>,
+    choice_count: usize,
+    untypical_choices: Vec<Chosen>,
 }
 
-/// Computes up to `most` initial states, one for each random outcome, and counts the outcomes that do not
-/// settle.
-pub fn starts(scenario: &Scenario, textbook: bool, most: usize) -> (Vec<InitialState>, u64) {
-    let (starts, restless, _) = starts_up_to(scenario, textbook, most);
-    (starts, restless)
+/// Computes up to `max_count` initial states, one for each random outcome, and counts the outcomes that do
+/// not settle.
+pub fn starts(scenario: &Scenario, typical_only: bool, max_count: usize) -> (Vec<SweepInitialState>, u64) {
+    let (starts, unsettled, _) = initial_states_up_to(scenario, typical_only, max_count);
+    (starts, unsettled)
 }
 
-/// Like [`starts`], but also returns whether there are more than `most`.
-pub(super) fn starts_up_to(
+/// Computes up to `max_count` initial states. Also returns the number of random outcomes that do not settle,
+/// and whether there are more states.
+pub(super) fn initial_states_up_to(
     scenario: &Scenario,
-    textbook: bool,
-    most: usize,
-) -> (Vec<InitialState>, u64, bool) {
-    let scenario = Scenario { horizon: scenario.horizon, ..Scenario::of_nothing(scenario.estate.clone()) };
-    let (mut starts, mut restless) = (Vec::new(), 0);
-    let mut next = Some(Exhaustive::given(textbook, &[]));
-    while let Some(choices) = next.take_if(|_| starts.len() < most) {
+    typical_only: bool,
+    max_count: usize,
+) -> (Vec<SweepInitialState>, u64, bool) {
+    let scenario =
+        Scenario { horizon: scenario.horizon, ..Scenario::without_script(scenario.estate.clone()) };
+    let (mut starts, mut unsettled) = (Vec::new(), 0);
+    let mut next = Some(Exhaustive::given(typical_only, &[]));
+    while let Some(choices) = next.take_if(|_| starts.len() < max_count) {
         let mut run = SweepRun::new(&scenario, World::new(&scenario), choices);
-        let replayed_path = simulate_start(&mut run);
+        let result = simulate_start(&mut run);
         next = run.choices.next();
-        if replayed_path.is_err() {
-            restless += 1;
+        if result.is_err() {
+            unsettled += 1;
             continue;
         }
         let chosen = run.choices.deviations().iter();
         let chosen = chosen.map(|(number, decision)| Chosen { number: *number, decision: *decision });
-        starts.push(InitialState { chosen: chosen.collect(), calls: run.choices.calls(), world: run.world });
+        starts.push(SweepInitialState {
+            untypical_choices: chosen.collect(),
+            choice_count: run.choices.calls(),
+            world: run.world,
+        });
     }
-    (starts, restless, next.is_some())
+    (starts, unsettled, next.is_some())
 }
 
 /// Simulates the start of an estate until it has settled and the first fault may be injected.
-fn simulate_start(run: &mut SweepRun<'_>) -> Result<(), Ended> {
+fn simulate_start(run: &mut SweepRun<'_>) -> Result<(), EarlyEnd> {
     let before_first = SimTime(FIRST_FAULT_TIME.0 - 1);
-    run.come_to_rest()?;
+    run.run_until_settled()?;
     while run.world.queue.next_due().is_some_and(|due| due <= before_first) {
         run.next_moment()?;
-        run.come_to_rest()?;
+        run.run_until_settled()?;
     }
     run.world.now = run.world.now.max(before_first);
     Ok(())
@@ -140,7 +155,7 @@ pub struct Path {
 }
 
 impl Path {
-    /// The path from the initial state to a point.
+    /// Returns the fault sequence that leads from an initial state to a state of the search tree.
     pub fn to(points: &[Point], point: u32) -> Path {
         let mut links = Vec::new();
         let mut here = &points[point as usize];
@@ -152,22 +167,27 @@ impl Path {
         Path { start: here.link.fault, links }
     }
 
-    /// Simulates the path, and returns its final state, the time of each fault, and the untypical random
-    /// outcomes.
-    pub fn replay(&self, scenario: &Scenario, starts: &[InitialState], textbook: bool) -> ReplayedPath {
+    /// Simulates the fault sequence, and returns its final state, the time of each fault, and the untypical
+    /// random outcomes.
+    pub fn replay(
+        &self,
+        scenario: &Scenario,
+        starts: &[SweepInitialState],
+        typical_only: bool,
+    ) -> ReplayedPath {
         let start = &starts[usize::from(self.start)];
-        let mut calls = start.calls;
-        let (world, chosen) = (start.world.clone(), start.chosen.clone());
+        let mut calls = start.choice_count;
+        let (world, chosen) = (start.world.clone(), start.untypical_choices.clone());
         let mut replayed_path = ReplayedPath { world, strikes: Vec::new(), chosen };
-        let mut strikes = FaultTiming::AtRest;
+        let mut timing = FaultTiming::AtRest;
         for link in &self.links {
-            let choices = Exhaustive::given(textbook, &link.options);
+            let choices = Exhaustive::given(typical_only, &link.options);
             let mut run = SweepRun::new(scenario, replayed_path.world.clone(), choices);
-            let at = run.inject(link.fault, strikes).expect("it was simulated before");
+            let at = run.inject(link.fault, timing).expect("it was simulated before");
             continue_run(&mut run, Stage::Struck, link.stage).expect("it was simulated before");
             replayed_path.strikes.push((at, link.fault));
-            calls = replayed_path.note(&run, calls);
-            strikes = link.stage.strikes();
+            calls = replayed_path.record_choices(&run, calls);
+            timing = link.stage.fault_timing();
             replayed_path.world = run.world;
         }
         replayed_path
@@ -176,16 +196,16 @@ impl Path {
     /// Former name of [`Self::replay`].
     #[deprecated(note = "renamed: `replay`")]
     #[doc(hidden)]
-    pub fn play(&self, scenario: &Scenario, starts: &[InitialState], textbook: bool) -> ReplayedPath {
+    pub fn play(&self, scenario: &Scenario, starts: &[SweepInitialState], textbook: bool) -> ReplayedPath {
         self.replay(scenario, starts, textbook)
     }
 }
 
-/// Continues a run from one stage to a later one.
-pub(super) fn continue_run(run: &mut SweepRun<'_>, from: Stage, to: Stage) -> Result<(), Ended> {
+/// Continues a run from one stage of the recovery to a later one.
+pub(super) fn continue_run(run: &mut SweepRun<'_>, from: Stage, to: Stage) -> Result<(), EarlyEnd> {
     match (from, to) {
         (_, Stage::Struck) => Ok(()),
-        (_, Stage::Rest) => run.come_to_rest(),
+        (_, Stage::Rest) => run.run_until_settled(),
         (Stage::Moments(passed), Stage::Moments(count)) => {
             (passed..count).try_for_each(|_| run.next_moment())
         }
@@ -199,7 +219,7 @@ pub(super) fn continue_run(run: &mut SweepRun<'_>, from: Stage, to: Stage) -> Re
 /// The result of replaying a [`Path`].
 #[derive(Debug, Clone)]
 pub struct ReplayedPath {
-    /// The state at the end of the path.
+    /// The simulation state at the end of the fault sequence.
     pub world: World,
     /// The time and script index of each fault.
     pub strikes: Vec<(SimTime, u16)>,
@@ -208,7 +228,7 @@ pub struct ReplayedPath {
 }
 
 impl ReplayedPath {
-    fn note(&mut self, run: &SweepRun<'_>, calls: usize) -> usize {
+    fn record_choices(&mut self, run: &SweepRun<'_>, calls: usize) -> usize {
         let deviations = run.choices.deviations().iter();
         self.chosen.extend(
             deviations.map(|(number, decision)| Chosen { number: calls + number, decision: *decision }),
@@ -216,7 +236,7 @@ impl ReplayedPath {
         calls + run.choices.calls()
     }
 
-    /// The faults as the script of a scenario.
+    /// Returns the replayed faults, with their times, as the script of a scenario.
     pub fn script(&self, scenario: &Scenario) -> Vec<ScriptStep> {
         let line = |(at, fault): &(SimTime, u16)| {
             let action = scenario.script[usize::from(*fault)].action.clone();
@@ -231,10 +251,10 @@ impl ReplayedPath {
 #[doc(hidden)]
 pub type Played = ReplayedPath;
 
-/// Former name of [`InitialState`].
+/// Former name of [`SweepInitialState`].
 #[deprecated(note = "renamed: `InitialState`")]
 #[doc(hidden)]
-pub use self::InitialState as Start;
+pub use self::SweepInitialState as Start;
 
 /// Former name of [`ReplayedPath`].
 #[deprecated(note = "renamed: `ReplayedPath`")]

@@ -19,40 +19,43 @@ pub struct Breach {
 /// Checks the promises that cover the faults of one run.
 #[derive(Debug, Clone)]
 pub struct PromiseChecker {
-    open: Vec<(usize, Option<SimTime>)>,
-    settled: bool,
+    unbroken_promises: Vec<(usize, Option<SimTime>)>,
+    has_settled: bool,
 }
 
 impl PromiseChecker {
     /// Starts checking the promises with these indexes, after a fault at the given time.
     pub fn after(estate: &Estate, promises: impl Iterator<Item = usize>, fault: SimTime) -> Self {
         let limit = |promise: usize| estate.promises[promise].within.map(|within| fault + within);
-        PromiseChecker { open: promises.map(|promise| (promise, limit(promise))).collect(), settled: false }
+        PromiseChecker {
+            unbroken_promises: promises.map(|promise| (promise, limit(promise))).collect(),
+            has_settled: false,
+        }
     }
 
-    /// Whether a settled cluster needs no further checks, given the time of its next event.
+    /// Returns whether a settled cluster needs no further checks, given the time of its next event.
     pub fn is_over(&self, next: Option<SimTime>) -> bool {
-        self.last_limit().is_none_or(|limit| next.is_none_or(|next| next > limit))
+        self.latest_deadline().is_none_or(|limit| next.is_none_or(|next| next > limit))
     }
 
-    /// The latest time limit of a promise that is not broken yet.
-    pub(super) fn last_limit(&self) -> Option<SimTime> {
-        self.open.iter().filter_map(|(_, limit)| *limit).max()
+    /// Returns the latest time limit of a promise that is not broken yet.
+    pub(super) fn latest_deadline(&self) -> Option<SimTime> {
+        self.unbroken_promises.iter().filter_map(|(_, limit)| *limit).max()
     }
 
     /// Checks the current state, which lasts until the next event, and returns the new violations.
     pub fn observe(&mut self, estate: &Estate, run: &SweepRun<'_>, at_rest: bool) -> Vec<Breach> {
         let (world, next) = (&run.world, run.world.queue.next_due());
-        let first_rest = at_rest && !self.settled;
-        self.settled |= at_rest;
-        let counts = |limit: Option<SimTime>| match limit {
+        let has_just_settled = at_rest && !self.has_settled;
+        self.has_settled |= at_rest;
+        let is_due = |limit: Option<SimTime>| match limit {
             Some(limit) => next.is_none_or(|next| next > limit),
-            None => first_rest,
+            None => has_just_settled,
         };
         let mut breaches = Vec::new();
-        self.open.retain(|(promise, limit)| {
+        self.unbroken_promises.retain(|(promise, limit)| {
             let stated = &estate.promises[*promise];
-            let broken = counts(*limit) && !holds(estate, world, stated);
+            let broken = is_due(*limit) && !holds(estate, world, stated);
             if broken {
                 let at = limit.map_or(world.now, |limit| limit.max(world.now));
                 breaches.push(Breach {
@@ -66,9 +69,13 @@ impl PromiseChecker {
         breaches
     }
 
-    /// The time left until the limit of each unbroken promise. It is part of the state when runs are merged.
+    /// Returns the time left until the limit of each unbroken promise. It is part of the state when runs are
+    /// merged.
     pub fn remaining(&self, now: SimTime) -> Vec<(usize, Option<u64>)> {
-        self.open.iter().map(|(promise, limit)| (*promise, limit.map(|limit| limit.since(now).0))).collect()
+        self.unbroken_promises
+            .iter()
+            .map(|(promise, limit)| (*promise, limit.map(|limit| limit.since(now).0)))
+            .collect()
     }
 }
 

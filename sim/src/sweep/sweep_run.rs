@@ -4,7 +4,7 @@ use super::exhaustive::Exhaustive;
 use super::timing::Timeline;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{simulate_line_at, step_into};
-use crate::history::record::{Detail, RecordKind, Step};
+use crate::history::record::{Detail, RecordKind, StepOutput};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
@@ -15,30 +15,36 @@ use crate::world::event::Event;
 /// When a fault is injected, relative to the recovery from the previous one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FaultTiming {
-    /// At the same time as the previous fault.
+    /// The fault is injected at the same time as the previous one.
     AtOnce,
-    /// At the time of the next event: after its health checks, and before all other events.
+    /// The fault is injected at the time of the next event: after its health checks, and before all other
+    /// events.
     Next,
-    /// One millisecond after the cluster has settled.
+    /// The fault is injected one millisecond after the cluster has settled.
     AtRest,
 }
 
 /// The gap between the cluster settling and the next fault.
-const PAUSE: Millis = Millis(1);
+const DELAY_AFTER_SETTLING: Millis = Millis(1);
 
 /// The fixed cost of an engine step in work units, besides the part that grows with the cluster.
 const STEP_COST: u64 = 100;
 
 /// The reason why a run of a sweep ended early.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Ended {
+pub enum EarlyEnd {
     /// The fault was refused, because it cannot happen in this state.
     Refused,
     /// The run was aborted, because the cluster does not settle.
     Restless,
 }
 
-/// A run of a sweep in progress.
+/// Former name of [`EarlyEnd`].
+#[deprecated(note = "renamed: `EarlyEnd`")]
+#[doc(hidden)]
+pub use self::EarlyEnd as Ended;
+
+/// One simulation in a sweep: a fault and the recovery from it, under one combination of random choices.
 #[derive(Debug, Clone)]
 pub struct SweepRun<'a> {
     scenario: &'a Scenario,
@@ -50,27 +56,27 @@ pub struct SweepRun<'a> {
     pub knobs: AssumptionSet,
     /// Whether the run depended on history: earlier failovers or losses, or the phase of a health check.
     pub(super) depends_on_history: bool,
-    output: Step,
+    step_output: StepOutput,
     steps: usize,
     /// The cost of the run so far, in the work units of `limits.rs`.
-    pub(super) work: u64,
-    /// The events so far, if they are recorded.
+    pub(super) work_used: u64,
+    /// The event times of the run so far; `None` unless they are recorded.
     pub(super) timeline: Option<Timeline>,
 }
 
 impl<'a> SweepRun<'a> {
-    /// Starts a run from a state.
+    /// Starts a run of a sweep from a simulation state.
     pub fn new(scenario: &'a Scenario, world: World, choices: Exhaustive) -> Self {
-        let output = Step::with_detail(Detail::Nothing);
+        let output = StepOutput::with_detail(Detail::Nothing);
         SweepRun {
             scenario,
             world,
             choices,
             knobs: AssumptionSet::default(),
             depends_on_history: false,
-            output,
+            step_output: output,
             steps: 0,
-            work: 0,
+            work_used: 0,
             timeline: None,
         }
     }
@@ -81,36 +87,36 @@ impl<'a> SweepRun<'a> {
         (self.choices, self.knobs, self.steps) = (choices, AssumptionSet::default(), 0);
         self.depends_on_history = false;
         self.timeline = None;
-        self.work = 2 * STEP_COST + world.resources.len() as u64;
+        self.work_used = 2 * STEP_COST + world.resources.len() as u64;
     }
 
     /// Injects the fault with this script index, and returns the time at which it happened.
-    pub fn inject(&mut self, fault: u16, strikes: FaultTiming) -> Result<SimTime, Ended> {
-        let at = match strikes {
+    pub fn inject(&mut self, fault: u16, timing: FaultTiming) -> Result<SimTime, EarlyEnd> {
+        let at = match timing {
             FaultTiming::AtOnce => self.world.now,
-            FaultTiming::Next => self.world.queue.next_due().unwrap_or(self.world.now + PAUSE),
-            FaultTiming::AtRest => self.world.now + PAUSE,
+            FaultTiming::Next => self.world.queue.next_due().unwrap_or(self.world.now + DELAY_AFTER_SETTLING),
+            FaultTiming::AtRest => self.world.now + DELAY_AFTER_SETTLING,
         };
         self.depends_on_history |= self.world.queue.has(|event| matches!(event, Event::HealthCheckDue(_)));
         while self.has_health_check_by(at) {
             self.step()?;
         }
-        let mut output = Step::with_detail(Detail::Facts);
+        let mut output = StepOutput::with_detail(Detail::Facts);
         simulate_line_at(self.scenario, &mut self.world, (fault, at), &mut self.choices, &mut output);
         self.knobs.extend(output.assumptions);
         self.depends_on_history |= output.found_history;
         let refused = output.records.iter().any(|record| matches!(record.what, RecordKind::Refused { .. }));
-        if refused { Err(Ended::Refused) } else { Ok(at) }
+        if refused { Err(EarlyEnd::Refused) } else { Ok(at) }
     }
 
     /// Former name of [`Self::inject`].
     #[deprecated(note = "renamed: `inject`")]
     #[doc(hidden)]
-    pub fn strike(&mut self, fault: u16, strikes: FaultTiming) -> Result<SimTime, Ended> {
+    pub fn strike(&mut self, fault: u16, strikes: FaultTiming) -> Result<SimTime, EarlyEnd> {
         self.inject(fault, strikes)
     }
 
-    /// Whether a health check is still scheduled at or before `at`.
+    /// Returns whether a health check is still scheduled at or before `at`.
     fn has_health_check_by(&self, at: SimTime) -> bool {
         let is_check = |event| matches!(event, Event::HealthCheckDue(_));
         self.world.queue.next_due().is_some_and(|due| due <= at)
@@ -118,7 +124,7 @@ impl<'a> SweepRun<'a> {
     }
 
     /// Simulates the remaining events of the current time.
-    pub fn finish_moment(&mut self) -> Result<(), Ended> {
+    pub fn finish_moment(&mut self) -> Result<(), EarlyEnd> {
         while self.world.queue.next_due() == Some(self.world.now) {
             self.step()?;
         }
@@ -127,18 +133,18 @@ impl<'a> SweepRun<'a> {
     }
 
     /// Simulates all events of the next time that has any.
-    pub fn next_moment(&mut self) -> Result<(), Ended> {
+    pub fn next_moment(&mut self) -> Result<(), EarlyEnd> {
         self.step()?;
         self.finish_moment()
     }
 
-    /// Whether the cluster has settled.
+    /// Returns whether the cluster has settled.
     pub fn is_at_rest(&self) -> bool {
         quiescence::of(&self.world) <= Quiescence::Waiting
     }
 
     /// Simulates until the cluster has settled.
-    pub fn come_to_rest(&mut self) -> Result<(), Ended> {
+    pub fn run_until_settled(&mut self) -> Result<(), EarlyEnd> {
         self.finish_moment()?;
         while !self.is_at_rest() {
             self.next_moment()?;
@@ -146,16 +152,23 @@ impl<'a> SweepRun<'a> {
         Ok(())
     }
 
-    fn step(&mut self) -> Result<(), Ended> {
+    /// Former name of [`Self::run_until_settled`].
+    #[deprecated(note = "renamed: `run_until_settled`")]
+    #[doc(hidden)]
+    pub fn come_to_rest(&mut self) -> Result<(), Ended> {
+        self.run_until_settled()
+    }
+
+    fn step(&mut self) -> Result<(), EarlyEnd> {
         self.steps += 1;
-        self.work += STEP_COST + (self.world.queue.len() + 4 * self.world.nodes.len()) as u64;
+        self.work_used += STEP_COST + (self.world.queue.len() + 4 * self.world.nodes.len()) as u64;
         if self.steps > step_limit(self.world.resources.len()) {
-            return Err(Ended::Restless);
+            return Err(EarlyEnd::Restless);
         }
         let due = self.timeline.as_ref().and_then(|_| self.world.queue.peek());
-        if step_into(self.scenario, &mut self.world, &mut self.choices, &mut self.output) {
-            self.knobs.extend(self.output.assumptions);
-            self.depends_on_history |= self.output.found_history;
+        if step_into(self.scenario, &mut self.world, &mut self.choices, &mut self.step_output) {
+            self.knobs.extend(self.step_output.assumptions);
+            self.depends_on_history |= self.step_output.found_history;
         }
         if let (Some(timeline), Some((_, event))) = (&mut self.timeline, due) {
             timeline.record(&self.scenario.estate, &self.world, event);

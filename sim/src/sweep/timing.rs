@@ -29,22 +29,23 @@ struct TimelineEntry {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Timeline {
     entries: Vec<TimelineEntry>,
-    /// The times of the events that a run doesn't wait for, such as a retry. They fire only while something
+    /// The times of the timers that a run doesn't wait for, such as a retry. They fire only while something
     /// else keeps the run going.
-    timers: Vec<SimTime>,
+    timer_times: Vec<SimTime>,
     /// The time at which the cluster first settled.
-    settled: SimTime,
-    /// The latest time limit of a promise, and the end of the run.
-    judged: Option<(SimTime, SimTime)>,
+    settled_at: SimTime,
+    /// The latest time limit of a promise, and the time at which the run ended; `None` if no promise has a
+    /// limit.
+    promise_window: Option<(SimTime, SimTime)>,
 }
 
 impl Timeline {
     /// Records an event that was just simulated.
     pub(super) fn record(&mut self, estate: &Estate, world: &World, event: Event) {
-        if is_timer(event) {
-            self.timers.push(world.now);
+        if is_background_timer(event) {
+            self.timer_times.push(world.now);
         }
-        if let Some(role) = role_of(estate, event) {
+        if let Some(role) = role_of_event(estate, event) {
             let state = event.timed_resource().map(|resource| world.resources[resource].state);
             self.entries.push(TimelineEntry { at: world.now, event, role, state });
         }
@@ -52,18 +53,18 @@ impl Timeline {
 
     /// Records the end of the run.
     pub(super) fn finish(&mut self, world: &World, settled: SimTime, last_limit: Option<SimTime>) {
-        self.timers.extend(world.queue.find(is_timer).into_iter().map(|(due, _)| due));
-        self.settled = settled;
-        self.judged = last_limit.map(|limit| (limit, world.now));
+        self.timer_times.extend(world.queue.find(is_background_timer).into_iter().map(|(due, _)| due));
+        self.settled_at = settled;
+        self.promise_window = last_limit.map(|limit| (limit, world.now));
     }
 }
 
-fn is_timer(event: Event) -> bool {
-    quiescence::of_event(event) == Quiescence::Waiting
+fn is_background_timer(event: Event) -> bool {
+    quiescence::activity_level_of_event(event) == Quiescence::Waiting
 }
 
-/// The role that an event concerns, if any.
-pub(super) fn role_of(estate: &Estate, event: Event) -> Option<GroupId> {
+/// Returns the role that an event concerns, if any.
+pub(super) fn role_of_event(estate: &Estate, event: Event) -> Option<GroupId> {
     match event {
         Event::GroupArrived(role)
         | Event::GroupWaitOver(role)
@@ -74,59 +75,63 @@ pub(super) fn role_of(estate: &Estate, event: Event) -> Option<GroupId> {
     }
 }
 
-/// Compares the event times of the runs of one round.
+/// Compares the event times of runs that share the same cluster-wide random choices.
 #[derive(Default)]
 pub(super) struct RoundTimes {
     /// The events of each set of coupled roles in the first run.
-    first: Option<BTreeMap<GroupId, Vec<TimelineEntry>>>,
-    /// The roles of the sets that had different events in a later run.
-    varying: BTreeSet<GroupId>,
+    first_run_events: Option<BTreeMap<GroupId, Vec<TimelineEntry>>>,
+    /// The roles whose set of coupled roles had other events or times in a later run than in the first.
+    varying_roles: BTreeSet<GroupId>,
     /// The lowest priority of a role that started or stopped a resource.
-    lowest: Option<Priority>,
-    timers: BTreeSet<SimTime>,
+    lowest_priority: Option<Priority>,
+    timer_times: BTreeSet<SimTime>,
     last_settled: SimTime,
-    judged: Option<(SimTime, SimTime)>,
+    promise_window: Option<(SimTime, SimTime)>,
 }
 
 impl RoundTimes {
-    pub(super) fn add(&mut self, estate: &Estate, sets: &SideBySide<'_>, run: Timeline) {
+    pub(super) fn add_run(&mut self, estate: &Estate, sets: &SideBySide<'_>, run: Timeline) {
         let mut by_set: BTreeMap<GroupId, Vec<TimelineEntry>> = BTreeMap::new();
         for entry in run.entries {
             let role = &estate.groups[entry.role];
             if entry.state.is_some() && !role.core {
-                self.lowest = Some(self.lowest.map_or(role.priority, |lowest| lowest.min(role.priority)));
+                self.lowest_priority =
+                    Some(self.lowest_priority.map_or(role.priority, |lowest| lowest.min(role.priority)));
             }
-            if let Some(set) = sets.set_of(entry.role) {
+            if let Some(set) = sets.set_leader(entry.role) {
                 by_set.entry(set).or_default().push(entry);
             }
         }
-        match &self.first {
-            None => self.first = Some(by_set),
+        match &self.first_run_events {
+            None => self.first_run_events = Some(by_set),
             Some(first) => {
                 for (one, other) in [(first, &by_set), (&by_set, first)] {
                     let differing = one.iter().filter(|(set, entries)| other.get(*set) != Some(*entries));
-                    self.varying.extend(differing.flat_map(|(_, entries)| entries).map(|entry| entry.role));
+                    self.varying_roles
+                        .extend(differing.flat_map(|(_, entries)| entries).map(|entry| entry.role));
                 }
             }
         }
-        self.timers.extend(run.timers);
-        self.last_settled = self.last_settled.max(run.settled);
-        self.judged = self.judged.max(run.judged);
+        self.timer_times.extend(run.timer_times);
+        self.last_settled = self.last_settled.max(run.settled_at);
+        self.promise_window = self.promise_window.max(run.promise_window);
     }
 
-    /// The roles whose times vary although another role waits for them. Only those of the highest priority
-    /// are returned, because they may be the reason why the others vary.
-    pub(super) fn awaited(&self, estate: &Estate, is_drained: bool) -> Vec<GroupId> {
+    /// Returns the roles whose times vary although another role waits for them. Only those of the highest
+    /// priority are returned, because they may be the reason why the others vary.
+    pub(super) fn awaited_varying_roles(&self, estate: &Estate, is_drained: bool) -> Vec<GroupId> {
         let priority = |role: &GroupId| estate.groups[*role].priority;
-        let Some(highest) = self.varying.iter().map(priority).max() else { return Vec::new() };
-        let is_awaited =
-            is_drained || self.end_matters() || self.lowest.is_some_and(|lowest| lowest < highest);
-        self.varying.iter().copied().filter(|role| is_awaited && priority(role) == highest).collect()
+        let Some(highest) = self.varying_roles.iter().map(priority).max() else { return Vec::new() };
+        let is_awaited = is_drained
+            || self.is_timer_firing_uncertain()
+            || self.lowest_priority.is_some_and(|lowest| lowest < highest);
+        self.varying_roles.iter().copied().filter(|role| is_awaited && priority(role) == highest).collect()
     }
 
-    /// Whether a timer may or may not fire, depending on how long the slowest role takes.
-    fn end_matters(&self) -> bool {
-        let is_judged = |due: SimTime| self.judged.is_some_and(|(limit, end)| limit < due && due <= end);
-        self.timers.iter().any(|due| *due <= self.last_settled || is_judged(*due))
+    /// Returns whether a timer may or may not fire, depending on how long the slowest role takes.
+    fn is_timer_firing_uncertain(&self) -> bool {
+        let is_judged =
+            |due: SimTime| self.promise_window.is_some_and(|(limit, end)| limit < due && due <= end);
+        self.timer_times.iter().any(|due| *due <= self.last_settled || is_judged(*due))
     }
 }

@@ -11,22 +11,22 @@ use super::encoding::Encoded;
 pub struct Visited {
     parts: BytesInterner,
     pairs: PairInterner,
-    seen: PairInterner,
+    tagged_states: PairInterner,
 }
 
 impl Visited {
     /// Adds a state with a tag. Returns whether the pair is new.
     pub fn insert(&mut self, state: &Encoded, tag: u32) -> bool {
-        let number = self.number(state);
-        self.seen.number(number, tag).1
+        let number = self.intern(state);
+        self.tagged_states.intern(number, tag).1
     }
 
-    /// Interns an encoded state and returns its number, without adding it to the set.
-    pub(super) fn number(&mut self, state: &Encoded) -> u32 {
-        let mut numbers: Vec<u32> = state.parts().map(|part| self.parts.number(part)).collect();
+    /// Interns an encoded state and returns its number, without adding it to the visited set.
+    pub(super) fn intern(&mut self, state: &Encoded) -> u32 {
+        let mut numbers: Vec<u32> = state.parts().map(|part| self.parts.intern(part)).collect();
         while numbers.len() > 1 {
             let half = |pair: &[u32]| match *pair {
-                [one, other] => self.pairs.number(one, other).0,
+                [one, other] => self.pairs.intern(one, other).0,
                 _ => pair[0],
             };
             numbers = numbers.chunks(2).map(half).collect();
@@ -34,15 +34,15 @@ impl Visited {
         numbers[0]
     }
 
-    /// Whether the set has a state with any of the given tags.
+    /// Returns whether the set has a state with any of the given tags.
     pub fn contains(&self, state: &Encoded, tag: &[u32]) -> bool {
-        let seen = |known| tag.iter().any(|tag| self.seen.find(known, *tag).is_ok());
-        self.known(state).is_some_and(seen)
+        let seen = |known| tag.iter().any(|tag| self.tagged_states.find(known, *tag).is_ok());
+        self.find_id(state).is_some_and(seen)
     }
 
-    fn known(&self, state: &Encoded) -> Option<u32> {
+    fn find_id(&self, state: &Encoded) -> Option<u32> {
         let mut numbers: Vec<u32> =
-            state.parts().map(|part| self.parts.known(part)).collect::<Option<_>>()?;
+            state.parts().map(|part| self.parts.find_id(part)).collect::<Option<_>>()?;
         while numbers.len() > 1 {
             let half = |pair: &[u32]| match *pair {
                 [one, other] => self.pairs.find(one, other).ok(),
@@ -53,19 +53,19 @@ impl Visited {
         Some(numbers[0])
     }
 
-    /// The number of states in the set, counting each tag separately.
+    /// Returns the number of states in the set, counting each tag separately.
     pub fn len(&self) -> usize {
-        self.seen.pairs.len()
+        self.tagged_states.pairs.len()
     }
 
-    /// Whether the set is empty.
+    /// Returns whether the set is empty.
     pub fn is_empty(&self) -> bool {
-        self.seen.pairs.is_empty()
+        self.tagged_states.pairs.is_empty()
     }
 
-    /// The memory used by the set, in bytes.
+    /// Returns the memory used by the set, in bytes.
     pub fn bytes(&self) -> usize {
-        self.parts.size() + self.pairs.size() + self.seen.size()
+        self.parts.memory_bytes() + self.pairs.memory_bytes() + self.tagged_states.memory_bytes()
     }
 }
 
@@ -75,15 +75,15 @@ impl Visited {
 struct HashSlots(Vec<u32>);
 
 impl HashSlots {
-    /// Returns the index that satisfies `is`, or else the empty slot where it belongs.
-    fn find(&self, hash: u64, is: impl Fn(u32) -> bool) -> Result<u32, usize> {
+    /// Returns the stored index that satisfies `is_match`, or else the empty slot where it belongs.
+    fn find(&self, hash: u64, is_match: impl Fn(u32) -> bool) -> Result<u32, usize> {
         let mask = self.0.len().wrapping_sub(1);
         let mut slot = (hash >> 32) as usize & mask;
         loop {
             match self.0.get(slot) {
                 None => return Err(0),
                 Some(0) => return Err(slot),
-                Some(number) if is(number - 1) => return Ok(number - 1),
+                Some(number) if is_match(number - 1) => return Ok(number - 1),
                 Some(_) => slot = (slot + 1) & mask,
             }
         }
@@ -104,11 +104,11 @@ impl HashSlots {
     }
 }
 
-const MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
+const HASH_MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
 
 fn hash_pair(one: u32, other: u32) -> u64 {
-    let mixed = (u64::from(one) << 32 | u64::from(other)).wrapping_mul(MULTIPLIER);
-    (mixed ^ mixed >> 29).wrapping_mul(MULTIPLIER)
+    let mixed = (u64::from(one) << 32 | u64::from(other)).wrapping_mul(HASH_MULTIPLIER);
+    (mixed ^ mixed >> 29).wrapping_mul(HASH_MULTIPLIER)
 }
 
 fn hash_bytes(bytes: &[u8]) -> u64 {
@@ -116,9 +116,9 @@ fn hash_bytes(bytes: &[u8]) -> u64 {
     for chunk in bytes.chunks(8) {
         let mut word = [0; 8];
         word[..chunk.len()].copy_from_slice(chunk);
-        hash = (hash.rotate_left(5) ^ u64::from_le_bytes(word)).wrapping_mul(MULTIPLIER);
+        hash = (hash.rotate_left(5) ^ u64::from_le_bytes(word)).wrapping_mul(HASH_MULTIPLIER);
     }
-    (hash ^ hash >> 29).wrapping_mul(MULTIPLIER)
+    (hash ^ hash >> 29).wrapping_mul(HASH_MULTIPLIER)
 }
 
 /// An interner for pairs of numbers.
@@ -135,7 +135,7 @@ impl PairInterner {
     }
 
     /// Interns a pair, and returns its id and whether it is new.
-    pub(super) fn number(&mut self, one: u32, other: u32) -> (u32, bool) {
+    pub(super) fn intern(&mut self, one: u32, other: u32) -> (u32, bool) {
         match self.find(one, other) {
             Ok(number) => (number, false),
             Err(slot) => {
@@ -151,8 +151,8 @@ impl PairInterner {
         }
     }
 
-    /// The memory used, in bytes.
-    pub(super) fn size(&self) -> usize {
+    /// Returns the memory used by the interner, in bytes.
+    pub(super) fn memory_bytes(&self) -> usize {
         self.pairs.len() * 8 + self.slots.0.len() * 4
     }
 }
@@ -161,44 +161,44 @@ impl PairInterner {
 #[derive(Debug, Clone, Default)]
 struct BytesInterner {
     bytes: Vec<u8>,
-    ends: Vec<usize>,
+    end_offsets: Vec<usize>,
     slots: HashSlots,
 }
 
 impl BytesInterner {
     fn get(&self, number: u32) -> &[u8] {
         let number = number as usize;
-        let start = if number == 0 { 0 } else { self.ends[number - 1] };
-        &self.bytes[start..self.ends[number]]
+        let start = if number == 0 { 0 } else { self.end_offsets[number - 1] };
+        &self.bytes[start..self.end_offsets[number]]
     }
 
     fn find(&self, part: &[u8]) -> Result<u32, usize> {
         self.slots.find(hash_bytes(part), |number| self.get(number) == part)
     }
 
-    fn known(&self, part: &[u8]) -> Option<u32> {
+    fn find_id(&self, part: &[u8]) -> Option<u32> {
         self.find(part).ok()
     }
 
-    fn number(&mut self, part: &[u8]) -> u32 {
+    fn intern(&mut self, part: &[u8]) -> u32 {
         match self.find(part) {
             Ok(number) => number,
             Err(slot) => {
                 let mut slots = std::mem::take(&mut self.slots);
-                let moved = slots.reserve(self.ends.len(), |number| hash_bytes(self.get(number)));
+                let moved = slots.reserve(self.end_offsets.len(), |number| hash_bytes(self.get(number)));
                 self.slots = slots;
                 let slot = if moved { self.find(part).expect_err("it is new") } else { slot };
-                let number = u32::try_from(self.ends.len()).expect("memory ends before 32 bits do");
+                let number = u32::try_from(self.end_offsets.len()).expect("memory ends before 32 bits do");
                 self.slots.0[slot] = number + 1;
                 self.bytes.extend_from_slice(part);
-                self.ends.push(self.bytes.len());
+                self.end_offsets.push(self.bytes.len());
                 number
             }
         }
     }
 
-    fn size(&self) -> usize {
-        self.bytes.len() + self.ends.len() * 8 + self.slots.0.len() * 4
+    fn memory_bytes(&self) -> usize {
+        self.bytes.len() + self.end_offsets.len() * 8 + self.slots.0.len() * 4
     }
 }
 
@@ -215,14 +215,14 @@ mod tests {
         for round in 0..2 {
             for index in 0..5000u32 {
                 let text = format!("{}", index % 1234);
-                let number = interned.number(text.as_bytes());
+                let number = interned.intern(text.as_bytes());
                 assert_eq!(interned.get(number), text.as_bytes());
                 let (a, b) = (index % 71, index / 71);
-                assert_eq!(pairs.number(a, b).1, seen.insert((a, b)), "round {round}");
-                assert_eq!(pairs.find(a, b), Ok(pairs.number(a, b).0));
+                assert_eq!(pairs.intern(a, b).1, seen.insert((a, b)), "round {round}");
+                assert_eq!(pairs.find(a, b), Ok(pairs.intern(a, b).0));
             }
         }
-        assert_eq!((interned.ends.len(), pairs.pairs.len()), (1234, seen.len()));
-        assert!(interned.known(b"nowhere").is_none());
+        assert_eq!((interned.end_offsets.len(), pairs.pairs.len()), (1234, seen.len()));
+        assert!(interned.find_id(b"nowhere").is_none());
     }
 }

@@ -3,91 +3,98 @@
 use std::collections::BTreeSet;
 
 pub use super::idle_paths::IdlePaths;
-use crate::model::availability_group::Instance;
+use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::fault_class::FaultClass;
 use crate::model::ids::*;
-use crate::model::network::{NetworkRole, Reach};
+use crate::model::network::{LinkSelection, NetworkRole};
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Action, Fault, Scenario, ScriptStep, ServiceTarget};
 use crate::model::time::SimTime;
 
-/// The maximum number of faults, because each is a step of a script.
+/// The maximum number of faults in a sweep. Each is a step of a script, whose length is limited.
 pub const MAX_FAULTS: usize = 60_000;
 
 /// Error: the estate has this many faults, which is more than a script can hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct TooMany(pub usize);
+pub struct TooManyFaults(pub usize);
 
-/// Every permanent fault of the given classes, in class order.
-pub fn faults(estate: &Estate, classes: &[FaultClass]) -> Result<Vec<Action>, TooMany> {
-    within_limit(lasting(estate, classes))
+/// Former name of [`TooManyFaults`].
+#[deprecated(note = "renamed: `TooManyFaults`")]
+#[doc(hidden)]
+pub use self::TooManyFaults as TooMany;
+
+/// Lists every permanent fault of the given classes, in class order. Fails if there are too many.
+pub fn faults(estate: &Estate, classes: &[FaultClass]) -> Result<Vec<Action>, TooManyFaults> {
+    check_fault_limit(permanent_faults(estate, classes))
 }
 
-/// A scenario whose script lists the [`faults`] of an estate. A sweep schedules them itself.
-pub fn scenario(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooMany> {
-    as_script(estate, lasting(estate, classes))
+/// Builds a scenario whose script lists the permanent [`faults`] of an estate. A sweep schedules them itself.
+pub fn scenario(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooManyFaults> {
+    scenario_from_faults(estate, permanent_faults(estate, classes))
 }
 
-/// Like [`scenario`], plus a crash of each Cluster service and a temporary version of each fault that can end
-/// by itself.
-pub fn with_interruptions(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooMany> {
-    as_script(estate, lasting_and_short(estate, classes))
+/// Builds a scenario whose script lists the permanent faults of an estate, a crash of each Cluster service,
+/// and a temporary version of each fault that can end by itself.
+pub fn with_interruptions(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooManyFaults> {
+    scenario_from_faults(estate, permanent_and_temporary_faults(estate, classes))
 }
 
-/// The faults that `callboard sweep` tries in sequences of up to `faults`, and the number that it skips.
+/// Lists the faults that `callboard sweep` tries in sequences of up to `faults`, and counts those it skips.
 ///
 /// They are those of [`with_interruptions`]. For single faults, one [idle path](IdlePaths) to each disk
 /// represents the others.
-pub fn for_sequences(
+pub fn scenario_for_sweep(
     estate: &Estate,
     classes: &[FaultClass],
     faults: usize,
-) -> Result<(Scenario, usize), TooMany> {
-    let mut all = lasting_and_short(estate, classes);
+) -> Result<(Scenario, usize), TooManyFaults> {
+    let mut all = permanent_and_temporary_faults(estate, classes);
     let count = all.len();
     if faults == 1 && classes.contains(&FaultClass::Disks) {
-        let idle = IdlePaths::of(estate);
+        let idle = IdlePaths::from_estate(estate);
         all.retain(|fault| !idle.is_redundant(fault));
     }
     let left_out = count - all.len();
-    Ok((as_script(estate, all)?, left_out))
+    Ok((scenario_from_faults(estate, all)?, left_out))
 }
 
-/// Like [`faults`], but without the limit on their number.
-pub fn lasting(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
-    let all = FaultClass::WITH_SITES.into_iter().filter(|class| classes.contains(class));
-    all.flat_map(|class| of_class(estate, class)).collect()
+/// Lists every permanent fault of the given classes, in class order, however many there are.
+pub fn permanent_faults(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
+    let all = FaultClass::ALL_WITH_SITES.into_iter().filter(|class| classes.contains(class));
+    all.flat_map(|class| faults_of_class(estate, class)).collect()
 }
 
-fn lasting_and_short(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
-    let mut all = lasting(estate, classes);
+fn permanent_and_temporary_faults(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
+    let mut all = permanent_faults(estate, classes);
     let nodes = |class| estate.cluster.nodes.ids().filter(move |_| classes.contains(&class));
     let freezes = nodes(FaultClass::Hangs).map(|node| Action::Fault(Fault::NodeHang(node)));
-    let short = |fault: Action| {
+    let temporary = |fault: Action| {
         Some(Action::Interruption {
             lasts: fault.temporary_duration(&estate.cluster)?,
             fault: Box::new(fault),
         })
     };
-    let interruptions = all.iter().cloned().chain(freezes).filter_map(short);
+    let interruptions = all.iter().cloned().chain(freezes).filter_map(temporary);
     let more: Vec<Action> =
         nodes(FaultClass::Services).map(Action::ClusterServiceKill).chain(interruptions).collect();
     all.extend(more);
     all
 }
 
-fn within_limit(faults: Vec<Action>) -> Result<Vec<Action>, TooMany> {
-    if faults.len() > MAX_FAULTS { Err(TooMany(faults.len())) } else { Ok(faults) }
+fn check_fault_limit(faults: Vec<Action>) -> Result<Vec<Action>, TooManyFaults> {
+    if faults.len() > MAX_FAULTS { Err(TooManyFaults(faults.len())) } else { Ok(faults) }
 }
 
-fn as_script(estate: &Estate, faults: Vec<Action>) -> Result<Scenario, TooMany> {
-    let script =
-        within_limit(faults)?.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect();
-    Ok(Scenario { script, horizon: SimTime(u64::MAX), ..Scenario::of_nothing(estate.clone()) })
+fn scenario_from_faults(estate: &Estate, faults: Vec<Action>) -> Result<Scenario, TooManyFaults> {
+    let script = check_fault_limit(faults)?
+        .into_iter()
+        .map(|action| ScriptStep { at: SimTime::START, action })
+        .collect();
+    Ok(Scenario { script, horizon: SimTime(u64::MAX), ..Scenario::without_script(estate.clone()) })
 }
 
-fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
+fn faults_of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
     let resources = |wanted: fn(&ResourceKind) -> bool| {
         estate.resources.ids().filter(move |resource| wanted(&estate.resources[*resource].kind))
     };
@@ -103,7 +110,7 @@ fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
         FaultClass::Resources => estate.resources.ids().map(Action::Fail).collect(),
         FaultClass::Services => processes()
             .map(ServiceTarget::Resource)
-            .chain(secondaries(estate))
+            .chain(secondary_instances(estate))
             .map(Action::ServiceKill)
             .collect(),
         FaultClass::Hangs => {
@@ -125,7 +132,7 @@ fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
         FaultClass::Addresses => resources(|kind| matches!(kind, ResourceKind::IpAddress { .. }))
             .map(|address| Action::Fault(Fault::IpConflict(address)))
             .collect(),
-        FaultClass::Networks => networks(estate),
+        FaultClass::Networks => network_cuts(estate),
         FaultClass::Witness => estate.cluster.witness.iter().map(|_| Action::WitnessLoss).collect(),
         FaultClass::Sites => {
             // Nobody expects a cluster to survive the loss of its only site.
@@ -137,22 +144,22 @@ fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
     }
 }
 
-/// The stand-alone instances of the secondary replicas. A primary's instance is covered by the fault of its
-/// availability group.
-fn secondaries(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
+/// Returns the stand-alone instances of the secondary replicas. A primary's instance is covered by the fault
+/// of its availability group.
+fn secondary_instances(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
     let groups = estate.availability_groups.iter();
     let replicas =
         groups.flat_map(|group| group.replicas.iter().filter(|replica| **replica != group.primary));
     let services: BTreeSet<ServiceId> = replicas
         .filter_map(|replica| match estate.replicas[*replica].instance {
-            Instance::StandAlone(service) => Some(service),
-            Instance::Clustered(_) => None,
+            ReplicaInstance::StandAlone(service) => Some(service),
+            ReplicaInstance::Clustered(_) => None,
         })
         .collect();
     services.into_iter().map(ServiceTarget::Service)
 }
 
-/// Whether a resource has a process that can crash or hang while the rest of its node keeps running.
+/// Returns whether a resource has a process that can crash or hang while the rest of its node keeps running.
 fn has_process(kind: &ResourceKind) -> bool {
     matches!(
         kind,
@@ -160,18 +167,18 @@ fn has_process(kind: &ResourceKind) -> bool {
     )
 }
 
-/// The network cuts to try: each network that carries heartbeats, and all adapters of each node.
-fn networks(estate: &Estate) -> Vec<Action> {
+/// Returns the network cuts to try: each network that carries heartbeats, and all adapters of each node.
+fn network_cuts(estate: &Estate) -> Vec<Action> {
     let cluster = &estate.cluster;
     let used = cluster.networks.pairs().filter(|(_, network)| network.role != NetworkRole::None);
-    let whole = used.map(|(network, _)| Reach::Network(network));
+    let whole = used.map(|(network, _)| LinkSelection::Network(network));
     // A scenario file could not cut a node that has the name of a network, because the name would mean the
     // network.
     let nameable = |node: &NodeId| {
         let name = &cluster.nodes[*node].name;
         !cluster.networks.iter().any(|network| network.name.eq_ignore_ascii_case(name))
     };
-    let nodes = cluster.nodes.ids().filter(nameable).map(|node| Reach::Adapters { node, on: None });
+    let nodes = cluster.nodes.ids().filter(nameable).map(|node| LinkSelection::Adapters { node, on: None });
     whole.chain(nodes).map(Action::NetworkCut).collect()
 }
 

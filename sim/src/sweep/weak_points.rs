@@ -2,12 +2,12 @@
 
 use super::exhaustive::Exhaustive;
 use super::sweep_run::SweepRun;
-use crate::decisions::ssis::{self, Effective};
+use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
-use crate::run::{ServingSnapshot, possibly_changed};
+use crate::run::{ServingSnapshot, possibly_changed_resources};
 use crate::world::World;
 
 /// The worst effect of one fault on one resource.
@@ -15,21 +15,22 @@ use crate::world::World;
 pub struct WeakPoint {
     /// The index of the fault in the sweep's script.
     pub fault: u16,
-    /// The affected resource.
+    /// The resource that the fault takes offline or leaves with a wrong configuration.
     pub resource: ResourceId,
     /// The longest outage; `None` if the resource is still down when the cluster has settled.
     pub outage: Option<Millis>,
-    /// If the resource is still down then: the outage until a timer of the cluster, such as a retry, brings
-    /// it back.
+    /// The outage until a timer of the cluster, such as a retry, brings back a resource that was still down
+    /// when the cluster settled; `None` if no timer does, or none is needed.
     pub until_retry: Option<Millis>,
     /// The number of interchangeable faults that this one represents, itself included.
     pub alike: usize,
     /// The wrong configuration that the resource ends Online with, if it had the intended one before.
-    pub wrong: Option<Effective>,
+    pub wrong: Option<EffectiveConfig>,
 }
 
 impl WeakPoint {
-    /// A sort key, worst first: a wrong configuration, then a permanent outage, then by outage length.
+    /// Returns a sort key, worst first: a wrong configuration, then a permanent outage, then by outage
+    /// length.
     pub fn rank(&self) -> impl Ord + use<> {
         let outage = self.outage.map_or(u64::MAX, |outage| outage.0);
         (std::cmp::Reverse((self.wrong.is_some(), outage)), self.fault, self.resource)
@@ -38,14 +39,16 @@ impl WeakPoint {
     /// Combines two results for the same fault and resource, keeping the worse of each value.
     pub fn or_worse(self, other: WeakPoint) -> WeakPoint {
         let outage = self.outage.zip(other.outage).map(|(one, other)| one.max(other));
-        let whole = |point: &WeakPoint| point.outage.or(point.until_retry);
-        let until_retry =
-            whole(&self).zip(whole(&other)).map(|(one, other)| one.max(other)).filter(|_| outage.is_none());
+        let total_outage = |point: &WeakPoint| point.outage.or(point.until_retry);
+        let until_retry = total_outage(&self)
+            .zip(total_outage(&other))
+            .map(|(one, other)| one.max(other))
+            .filter(|_| outage.is_none());
         WeakPoint { outage, until_retry, wrong: self.wrong.max(other.wrong), ..self }
     }
 }
 
-/// Reduces the list to the worst entry for each fault and resource.
+/// Reduces a list of fault effects to the worst entry for each fault and resource.
 pub(super) fn keep_worst(points: &mut Vec<WeakPoint>) {
     points.sort_by_key(|point| (point.fault, point.resource));
     points.dedup_by(|later, kept| {
@@ -57,19 +60,19 @@ pub(super) fn keep_worst(points: &mut Vec<WeakPoint>) {
     });
 }
 
-/// The resources whose outages are measured: databases, file servers and other services. In a group without
-/// any, it is the resources that nothing depends on.
+/// Returns the resources whose outages are measured: databases, file servers and other services. In a group
+/// without any, it is the resources that nothing depends on.
 pub fn watched(estate: &Estate) -> Vec<ResourceId> {
     let serves = |resource: &ResourceId| {
         let kind = &estate.resources[*resource].kind;
         matches!(kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. })
             || *kind == ResourceKind::Other && !estate.groups[estate.resources[*resource].group].core
     };
-    let tops = |resource: &ResourceId| estate.resources[*resource].dependents.is_empty();
+    let has_no_dependents = |resource: &ResourceId| estate.resources[*resource].dependents.is_empty();
     let of_group = |group: GroupId| -> Vec<ResourceId> {
         let all = estate.groups[group].resources.iter().copied();
         let services: Vec<ResourceId> = all.clone().filter(serves).collect();
-        if services.is_empty() { all.filter(tops).collect() } else { services }
+        if services.is_empty() { all.filter(has_no_dependents).collect() } else { services }
     };
     estate.groups.ids().flat_map(of_group).collect()
 }
@@ -78,99 +81,102 @@ pub fn watched(estate: &Estate) -> Vec<ResourceId> {
 #[derive(Debug, Clone)]
 pub struct OutageWatch<'a> {
     resources: &'a [ResourceId],
-    state: Vec<ResourceOutages>,
-    /// If many resources are watched: the last snapshot, and each resource's position among the watched ones.
-    changes: Option<(ServingSnapshot, IdVec<ResourceId, Option<u16>>)>,
+    outages: Vec<ResourceOutages>,
+    /// The last snapshot of working resources, and each resource's position among the watched ones; `None` if
+    /// so few are watched that all are scanned.
+    change_tracking: Option<(ServingSnapshot, IdVec<ResourceId, Option<u16>>)>,
 }
 
-/// Up to this many watched resources, scanning all is cheaper than finding those that have changed.
-const MAX_SCANNED: usize = 32;
+/// The number of watched resources up to which scanning all is cheaper than finding the changed ones.
+const MAX_RESOURCES_FOR_FULL_SCAN: usize = 32;
 
 #[derive(Debug, Clone, Copy)]
 struct ResourceOutages {
     had_intended_configuration: bool,
-    served: bool,
-    since: Option<SimTime>,
-    longest: Millis,
+    was_ever_up: bool,
+    down_since: Option<SimTime>,
+    longest_outage: Millis,
 }
 
 impl ResourceOutages {
     fn observe(&mut self, now: SimTime, serves: bool) {
-        match (self.since, serves) {
-            (None, false) if self.served => self.since = Some(now),
+        match (self.down_since, serves) {
+            (None, false) if self.was_ever_up => self.down_since = Some(now),
             (Some(since), true) => {
-                self.longest = self.longest.max(now.since(since));
-                self.since = None;
+                self.longest_outage = self.longest_outage.max(now.since(since));
+                self.down_since = None;
             }
             _ => {}
         }
-        self.served |= serves;
+        self.was_ever_up |= serves;
     }
 }
 
 impl<'a> OutageWatch<'a> {
-    /// Starts watching, in the state before the fault.
+    /// Starts tracking the outages of `resources`, from the state before the fault.
     pub fn new(estate: &Estate, resources: &'a [ResourceId], world: &World) -> Self {
         let state = |resource: &ResourceId| ResourceOutages {
             had_intended_configuration: ssis::effective(estate, world, *resource)
                 .is_some_and(|found| !found.is_wrong()),
-            served: world.serving(estate, *resource),
-            since: None,
-            longest: Millis::ZERO,
+            was_ever_up: world.serving(estate, *resource),
+            down_since: None,
+            longest_outage: Millis::ZERO,
         };
-        let changes = (resources.len() > MAX_SCANNED).then(|| {
+        let changes = (resources.len() > MAX_RESOURCES_FOR_FULL_SCAN).then(|| {
             let mut positions = IdVec::from_vec(vec![None; estate.resources.len()]);
             (0..).zip(resources).for_each(|(position, resource)| positions[*resource] = Some(position));
-            (ServingSnapshot::of(world), positions)
+            (ServingSnapshot::new(world), positions)
         });
-        OutageWatch { resources, state: resources.iter().map(state).collect(), changes }
+        OutageWatch { resources, outages: resources.iter().map(state).collect(), change_tracking: changes }
     }
 
     /// Updates the outages with the current state.
     pub fn observe(&mut self, estate: &Estate, world: &World) {
-        let Some((seen, positions)) = &mut self.changes else {
-            for (resource, state) in self.resources.iter().zip(&mut self.state) {
+        let Some((seen, positions)) = &mut self.change_tracking else {
+            for (resource, state) in self.resources.iter().zip(&mut self.outages) {
                 state.observe(world.now, world.serving(estate, *resource));
             }
             return;
         };
-        for resource in possibly_changed(estate, world, seen) {
+        for resource in possibly_changed_resources(estate, world, seen) {
             if let Some(position) = positions[resource] {
-                self.state[usize::from(position)].observe(world.now, world.serving(estate, resource));
+                self.outages[usize::from(position)].observe(world.now, world.serving(estate, resource));
             }
         }
         seen.update(world);
     }
 
-    /// The cost of one observation, in the work units of `limits.rs`.
-    pub(super) fn work(&self) -> u64 {
-        (2 * self.resources.len().min(MAX_SCANNED) + self.resources.len() / MAX_SCANNED * 8) as u64
+    /// Returns the cost of one observation, in the work units of `limits.rs`.
+    pub(super) fn observation_cost(&self) -> u64 {
+        (2 * self.resources.len().min(MAX_RESOURCES_FOR_FULL_SCAN)
+            + self.resources.len() / MAX_RESOURCES_FOR_FULL_SCAN * 8) as u64
     }
 
     /// Returns the effects of the fault on the watched resources, once the cluster has settled.
     pub fn conclude(&self, estate: &Estate, fault: u16, alike: usize, run: &SweepRun<'_>) -> Vec<WeakPoint> {
-        let all_points = self.resources.iter().zip(&self.state).map(|(resource, state)| {
+        let all_points = self.resources.iter().zip(&self.outages).map(|(resource, state)| {
             let effective = ssis::effective(estate, &run.world, *resource);
             let wrong =
                 effective.filter(|effective| state.had_intended_configuration && effective.is_wrong());
-            let outage = if state.since.is_some() { None } else { Some(state.longest) };
+            let outage = if state.down_since.is_some() { None } else { Some(state.longest_outage) };
             WeakPoint { fault, resource: *resource, outage, until_retry: None, alike, wrong }
         });
         let mut points: Vec<WeakPoint> =
             all_points.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect();
         if points.iter().any(|point| point.outage.is_none()) && !run.world.queue.is_empty() {
-            let later = self.after_timers(estate, run);
+            let later = self.after_pending_timers(estate, run);
             for point in points.iter_mut().filter(|point| point.outage.is_none()) {
                 let position = later.resources.iter().position(|resource| *resource == point.resource);
-                let state = later.state[position.expect("a point is about a watched resource")];
-                point.until_retry = state.since.is_none().then_some(state.longest);
+                let state = later.outages[position.expect("a point is about a watched resource")];
+                point.until_retry = state.down_since.is_none().then_some(state.longest_outage);
             }
         }
         points
     }
 
-    /// A copy of the watch after all pending timers have fired, with typical outcomes.
-    fn after_timers(&self, estate: &Estate, run: &SweepRun<'_>) -> Self {
+    /// Returns a copy of the outage tracker after all pending timers have fired, with typical random
+    /// outcomes.
+    fn after_pending_timers(&self, estate: &Estate, run: &SweepRun<'_>) -> Self {
         let (mut watch, mut run) = (self.clone(), run.clone());
         (run.choices, run.timeline) = (Exhaustive::given(true, &[]), None);
         let last = run.world.queue.find(|_| true).last().map(|(due, _)| *due);
@@ -183,24 +189,35 @@ impl<'a> OutageWatch<'a> {
         watch
     }
 
-    /// The outages that have ended. A run that merges into an earlier one shares its future, but not these.
+    /// Returns the outages that have already ended. A run that merges into an earlier one shares its future,
+    /// but not these outages.
     pub(super) fn ended_outages(&self, fault: u16, alike: usize) -> impl Iterator<Item = WeakPoint> {
         let interrupted =
-            self.resources.iter().zip(&self.state).filter(|(_, state)| state.longest > Millis::ZERO);
+            self.resources.iter().zip(&self.outages).filter(|(_, state)| state.longest_outage > Millis::ZERO);
         interrupted.map(move |(resource, state)| WeakPoint {
             fault,
             resource: *resource,
-            outage: Some(state.longest),
+            outage: Some(state.longest_outage),
             until_retry: None,
             alike,
             wrong: None,
         })
     }
 
-    /// For each resource, whether it was ever up and how long it has been down. It is part of the state when
-    /// runs are merged.
+    /// Returns, for each resource, whether it was ever up and how long it has been down. This is part of the
+    /// state that is compared when runs are merged.
+    pub fn ongoing_outages(&self, now: SimTime) -> Vec<(bool, Option<u64>)> {
+        self.outages
+            .iter()
+            .map(|state| (state.was_ever_up, state.down_since.map(|since| now.since(since).0)))
+            .collect()
+    }
+
+    /// Former name of [`Self::ongoing_outages`].
+    #[deprecated(note = "renamed: `ongoing_outages`")]
+    #[doc(hidden)]
     pub fn open(&self, now: SimTime) -> Vec<(bool, Option<u64>)> {
-        self.state.iter().map(|state| (state.served, state.since.map(|since| now.since(since).0))).collect()
+        self.ongoing_outages(now)
     }
 }
 

@@ -43,20 +43,24 @@ impl ClientLocation {
 pub struct MsdbAccess {
     /// The location of the clients.
     pub seat: ClientLocation,
-    /// The clients with this answer.
+    /// The clients that got this result.
     pub clients: Vec<ClientId>,
-    /// The answer that the first client got.
+    /// The result that the first of these clients got.
     pub answer: Answer,
 }
 
 /// Lists the packages in msdb at the end of a run, from every client whose computer is running.
-pub fn ask(probes: &ProbeClients, subject: &MeasuredPair, run: &MeasuredRun) -> Vec<MsdbAccess> {
+pub fn measure_msdb_access(
+    probes: &ProbeClients,
+    subject: &MeasuredPair,
+    run: &MeasuredRun,
+) -> Vec<MsdbAccess> {
     let (estate, world) = (&probes.estate, &run.last);
     let request = Request { action: RequestAction::List, store: StoreName::Msdb, package: None };
     let (ssis, sql) = (subject.ssis_nodes(estate, world), subject.sql_node(estate, world));
     let mut by_answer: BTreeMap<(ClientLocation, &str, &str, &str), MsdbAccess> = BTreeMap::new();
     for (clients_alike, client) in probes.shown.iter().filter_map(|alike| Some((alike, *alike.first()?))) {
-        let seat = match estate.clients[client].node {
+        let location = match estate.clients[client].node {
             None => ClientLocation::ThirdComputer,
             Some(node) if world.nodes[node].machine != Machine::On => continue,
             Some(node) => match (ssis.contains(node), sql == Some(node)) {
@@ -67,8 +71,8 @@ pub fn ask(probes: &ProbeClients, subject: &MeasuredPair, run: &MeasuredRun) -> 
             },
         };
         let answer = clients::ask(estate, world, client, request);
-        let same = (seat, answer.connect.name(), answer.verdict.name(), answer.detail);
-        let access = MsdbAccess { seat, clients: Vec::new(), answer };
+        let same = (location, answer.connect.name(), answer.verdict.name(), answer.detail);
+        let access = MsdbAccess { seat: location, clients: Vec::new(), answer };
         by_answer.entry(same).or_insert(access).clients.extend(clients_alike);
     }
     by_answer.into_values().collect()
@@ -83,3 +87,8 @@ pub use self::ClientLocation as Seat;
 #[deprecated(note = "renamed: `MsdbAccess`")]
 #[doc(hidden)]
 pub use self::MsdbAccess as Access;
+
+/// Former name of [`measure_msdb_access`].
+#[deprecated(note = "renamed: `measure_msdb_access`")]
+#[doc(hidden)]
+pub use self::measure_msdb_access as ask;

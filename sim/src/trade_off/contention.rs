@@ -19,7 +19,7 @@ pub const ASSUMED_SSIS_LOAD: u32 = 6;
 pub struct NodeLoad {
     /// The node that carries the load.
     pub node: NodeId,
-    /// `cpu` or `memory`.
+    /// The kind of capacity: `cpu` or `memory`.
     pub unit: &'static str,
     /// The total load of everything online on the node.
     pub wanted: u64,
@@ -47,7 +47,7 @@ impl NodeLoad {
 /// The load on the nodes at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Contention {
-    /// The load of every node and unit that has any.
+    /// The load of each node in CPU and in memory, leaving out loads of zero.
     pub wanted: Vec<NodeLoad>,
     /// Whether SSIS and SQL Server run on the same node; `None` if one of them is down.
     pub share_a_node: Option<bool>,
@@ -56,9 +56,9 @@ pub struct Contention {
 impl Contention {
     /// Sums the load of the online resources at the end of a run.
     pub fn of(estate: &Estate, subject: &MeasuredPair, run: &MeasuredRun) -> Contention {
-        let model = LoadModel { estate, subject, assumed: is_assumed(estate) };
+        let model = LoadModel { estate, subject, uses_assumed_loads: is_assumed(estate) };
         let world = &run.last;
-        let of_node = |node| Units::NAMED.map(|unit| model.wanted(world, node, unit));
+        let of_node = |node| Units::NAMED.map(|unit| model.node_load(world, node, unit));
         let wanted = world.view.iter().flat_map(of_node).filter(|wanted| wanted.wanted > 0).collect();
         Contention { wanted, share_a_node: subject.share_a_node(estate, world) }
     }
@@ -79,12 +79,12 @@ pub fn is_assumed(estate: &Estate) -> bool {
 struct LoadModel<'a> {
     estate: &'a Estate,
     subject: &'a MeasuredPair,
-    assumed: bool,
+    uses_assumed_loads: bool,
 }
 
 impl LoadModel<'_> {
-    fn load(&self, resource: ResourceId, of: UnitOf) -> u32 {
-        match self.assumed {
+    fn resource_load(&self, resource: ResourceId, of: UnitOf) -> u32 {
+        match self.uses_assumed_loads {
             true if resource == self.subject.sql => ASSUMED_SQL_LOAD,
             true if self.subject.ssis == Ssis::Clustered(resource) => ASSUMED_SSIS_LOAD,
             true => 0,
@@ -92,20 +92,20 @@ impl LoadModel<'_> {
         }
     }
 
-    fn wanted(&self, world: &World, node: NodeId, (unit, of): (&'static str, UnitOf)) -> NodeLoad {
+    fn node_load(&self, world: &World, node: NodeId, (unit, of): (&'static str, UnitOf)) -> NodeLoad {
         let online = |resource: &ResourceId| world.resources[*resource].state == ResourceState::Online;
         let here = world.resources_on(self.estate, node).into_iter().filter(online);
-        let who: Vec<ResourceId> = here.filter(|resource| self.load(*resource, of) > 0).collect();
+        let who: Vec<ResourceId> = here.filter(|resource| self.resource_load(*resource, of) > 0).collect();
         let alone = matches!(self.subject.ssis, Ssis::StandAlone(_));
         let ssis_service =
-            self.assumed && alone && self.subject.ssis_nodes(self.estate, world).contains(node);
-        let resources: u64 = who.iter().map(|resource| u64::from(self.load(*resource, of))).sum();
+            self.uses_assumed_loads && alone && self.subject.ssis_nodes(self.estate, world).contains(node);
+        let resources: u64 = who.iter().map(|resource| u64::from(self.resource_load(*resource, of))).sum();
         let capacity = of(&self.estate.cluster.nodes[node].capacity);
         NodeLoad {
             node,
             unit,
             wanted: resources + if ssis_service { u64::from(ASSUMED_SSIS_LOAD) } else { 0 },
-            capacity: if self.assumed { Some(ASSUMED_CAPACITY) } else { capacity }.map(u64::from),
+            capacity: if self.uses_assumed_loads { Some(ASSUMED_CAPACITY) } else { capacity }.map(u64::from),
             who,
             ssis_service,
         }

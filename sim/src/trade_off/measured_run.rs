@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::scenario;
+use super::single_action_scenario;
 use super::subject::MeasuredPair;
 use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
@@ -19,7 +19,7 @@ use crate::world::choices::Nominal;
 pub struct MeasuredRun {
     /// The node that loses power at the start; `None` when nothing happens.
     pub lost: Option<NodeId>,
-    /// The state when everything has settled.
+    /// The simulation state after the cluster has settled.
     pub last: World,
     /// The first time at which SSIS and SQL Server changed from separate nodes to the same node, or the
     /// reverse.
@@ -40,7 +40,7 @@ impl MeasuredRun {
     }
 
     fn simulate(estate: &Estate, subject: &MeasuredPair, lost: Option<NodeId>) -> MeasuredRun {
-        let scenario = scenario(estate, lost.map(Action::NodePowerOff));
+        let scenario = single_action_scenario(estate, lost.map(Action::NodePowerOff));
         let (mut at_start, mut turned_at) = (None, None);
         let run = run::observe(&scenario, &mut Nominal, |world| {
             let now = subject.share_a_node(estate, world);

@@ -30,48 +30,50 @@ pub const RUN_LENGTH: Millis = Millis::hours(1);
 pub struct Measured {
     /// The estate, with the clients that were added to test access.
     pub seats: ProbeClients,
-    /// Which SSIS and which SQL Server were measured.
+    /// The SSIS service and the SQL Server instance that were measured.
     pub subject: MeasuredPair,
     /// The run without faults, followed by one for the loss of each node.
     pub courses: Vec<MeasuredRun>,
-    /// Row 1: the clients' access to msdb, for each run.
+    /// The clients' access to msdb in each run (row 1 of Microsoft's trade-off table).
     pub access: Vec<Vec<MsdbAccess>>,
-    /// Row 2: the load on the nodes, for each run.
+    /// The load on the nodes in each run (row 2 of Microsoft's trade-off table).
     pub contention: Vec<Contention>,
-    /// Row 3: the cost of a package load and save from every node that runs SSIS, for each run.
+    /// The cost of loading and saving a package from every SSIS node, in each run (row 3 of Microsoft's
+    /// trade-off table).
     pub traffic: Vec<Vec<PackageTransfer>>,
-    /// Row 4: the result of one failure of SQL Server.
+    /// The effect of one failure of SQL Server on SSIS (row 4 of Microsoft's trade-off table).
     pub overlap: FailureImpact,
-    /// Row 4 reversed: the result of one failure of SSIS; `None` if SSIS is not clustered.
+    /// The effect of one failure of SSIS on SQL Server; `None` if SSIS is not clustered.
     pub reverse: Option<FailureImpact>,
-    /// Row 5: the result of moving SSIS's group to each other node; `None` if SSIS is not clustered.
+    /// The result of moving SSIS's role to each other node (row 5 of Microsoft's trade-off table); `None` if
+    /// SSIS is not clustered.
     pub moves: Option<Vec<Move>>,
 }
 
 impl Measured {
-    /// Runs the simulations for all five rows.
+    /// Runs the simulations for all five rows of Microsoft's trade-off table.
     pub fn of(estate: &Estate) -> Result<Measured, MissingComponent> {
         let subject = MeasuredPair::of(estate)?;
-        let seats = ProbeClients::of(estate, &subject);
-        let estate = &seats.estate;
-        let courses = MeasuredRun::all(estate, &subject);
+        let probes = ProbeClients::of(estate, &subject);
+        let estate = &probes.estate;
+        let runs = MeasuredRun::all(estate, &subject);
         let (reverse, moves) = match &subject.ssis {
             Ssis::Clustered(resource) => (
-                Some(overlap::fail(&seats, &subject, *resource)),
-                Some(moving::all(estate, &subject, *resource)),
+                Some(overlap::simulate_failure(&probes, &subject, *resource)),
+                Some(moving::simulate_all_moves(estate, &subject, *resource)),
             ),
             Ssis::StandAlone(_) => (None, None),
         };
         Ok(Measured {
-            access: courses.iter().map(|run| access::ask(&seats, &subject, run)).collect(),
-            contention: courses.iter().map(|run| Contention::of(estate, &subject, run)).collect(),
-            traffic: courses.iter().map(|run| traffic::carry(&seats, &subject, run)).collect(),
-            overlap: overlap::fail(&seats, &subject, subject.sql),
+            access: runs.iter().map(|run| access::measure_msdb_access(&probes, &subject, run)).collect(),
+            contention: runs.iter().map(|run| Contention::of(estate, &subject, run)).collect(),
+            traffic: runs.iter().map(|run| traffic::measure_transfers(&probes, &subject, run)).collect(),
+            overlap: overlap::simulate_failure(&probes, &subject, subject.sql),
             reverse,
             moves,
-            courses,
+            courses: runs,
             subject,
-            seats,
+            seats: probes,
         })
     }
 
@@ -82,11 +84,11 @@ impl Measured {
 }
 
 /// Builds a scenario with at most one action, at the start.
-fn scenario(estate: &Estate, action: Option<Action>) -> Scenario {
+fn single_action_scenario(estate: &Estate, action: Option<Action>) -> Scenario {
     Scenario {
         script: action.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect(),
         horizon: SimTime::START + RUN_LENGTH,
-        ..Scenario::of_nothing(estate.clone())
+        ..Scenario::without_script(estate.clone())
     }
 }
 

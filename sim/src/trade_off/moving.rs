@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::subject::MeasuredPair;
-use super::{RUN_LENGTH, scenario};
+use super::{RUN_LENGTH, single_action_scenario};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
@@ -23,7 +23,7 @@ pub struct Move {
     pub took: Option<Millis>,
     /// The downtime of SQL Server.
     pub sql_down: Millis,
-    /// Whether SQL Server moved too.
+    /// Whether SQL Server moved along with SSIS.
     pub sql_moved: bool,
     /// The assumptions that affected the run.
     pub knobs: BTreeSet<Assumption>,
@@ -32,8 +32,8 @@ pub struct Move {
 }
 
 /// Simulates a move of SSIS to each other node that is up.
-pub fn all(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId) -> Vec<Move> {
-    let start = World::new(&scenario(estate, None));
+pub fn simulate_all_moves(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId) -> Vec<Move> {
+    let start = World::new(&single_action_scenario(estate, None));
     let owner = start.owner_of(estate, ssis);
     start
         .view
@@ -45,7 +45,7 @@ pub fn all(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId) -> Vec<Mov
 
 fn simulate_move(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId, to: NodeId) -> Move {
     let group = estate.resources[ssis].group;
-    let scenario = scenario(estate, Some(Action::Move { group, to: Some(to) }));
+    let scenario = single_action_scenario(estate, Some(Action::Move { group, to: Some(to) }));
     let (mut arrived, mut sql_owner) = (None, None);
     let run = run::observe(&scenario, &mut Nominal, |world| {
         sql_owner.get_or_insert(world.owner_of(estate, subject.sql));
@@ -69,3 +69,8 @@ fn simulate_move(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId, to: 
         refused,
     }
 }
+
+/// Former name of [`simulate_all_moves`].
+#[deprecated(note = "renamed: `simulate_all_moves`")]
+#[doc(hidden)]
+pub use self::simulate_all_moves as all;

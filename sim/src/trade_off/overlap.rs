@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::probe_clients::ProbeClients;
 use super::subject::MeasuredPair;
-use super::{RUN_LENGTH, scenario};
+use super::{RUN_LENGTH, single_action_scenario};
 use crate::decisions::clients::{self, Answer};
 use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
@@ -18,15 +18,15 @@ use crate::world::choices::Nominal;
 /// The availability of SSIS and SQL Server after one of them fails.
 #[derive(Debug, Clone)]
 pub struct FailureImpact {
-    /// Whether both worked before the failure.
+    /// Whether both SSIS and SQL Server worked before the failure.
     pub both_worked: bool,
     /// How long SSIS worked while SQL Server did not.
     pub ssis_alone: Millis,
     /// How long SQL Server worked while SSIS did not.
     pub sql_alone: Millis,
-    /// How long neither worked.
+    /// How long neither SSIS nor SQL Server worked.
     pub neither: Millis,
-    /// Whether both worked at the end.
+    /// Whether both SSIS and SQL Server worked at the end of the run.
     pub both_came_back: bool,
     /// The node that SQL Server ended on, if it moved.
     pub sql_went_to: Option<NodeId>,
@@ -38,71 +38,76 @@ pub struct FailureImpact {
     pub given_up: bool,
 }
 
-/// Simulates the failure of a resource.
-pub fn fail(probes: &ProbeClients, subject: &MeasuredPair, resource: ResourceId) -> FailureImpact {
+/// Simulates the failure of one resource, and measures how long SSIS and SQL Server work without each other.
+pub fn simulate_failure(
+    probes: &ProbeClients,
+    subject: &MeasuredPair,
+    resource: ResourceId,
+) -> FailureImpact {
     let estate = &probes.estate;
     let mut tracker = UptimeTracker {
         estate,
         subject,
         probes,
-        since: None,
-        first: None,
+        latest_state: None,
+        initial_state: None,
         totals: [Millis::ZERO; 4],
-        meanwhile: None,
+        answers_while_sql_down: None,
     };
-    let scenario = scenario(estate, Some(Action::Fail(resource)));
+    let scenario = single_action_scenario(estate, Some(Action::Fail(resource)));
     let run = run::observe(&scenario, &mut Nominal, |world| tracker.observe(world));
-    tracker.add_until(SimTime::START + RUN_LENGTH);
+    tracker.add_time_until(SimTime::START + RUN_LENGTH);
     let before = World::new(&scenario).owner_of(estate, subject.sql);
     let after = run.last.owner_of(estate, subject.sql);
     let [_, ssis_alone, sql_alone, neither] = tracker.totals;
     FailureImpact {
-        both_worked: tracker.first == Some((true, true)),
+        both_worked: tracker.initial_state == Some((true, true)),
         ssis_alone,
         sql_alone,
         neither,
-        both_came_back: tracker.since.is_some_and(|(_, state)| state == (true, true)),
+        both_came_back: tracker.latest_state.is_some_and(|(_, state)| state == (true, true)),
         sql_went_to: (before != after).then_some(after),
-        meanwhile: tracker.meanwhile,
+        meanwhile: tracker.answers_while_sql_down,
         knobs: run.assumptions,
         given_up: run.given_up,
     }
 }
 
 /// Whether SSIS works, and whether SQL Server does.
-type Working = (bool, bool);
+type SsisAndSqlUp = (bool, bool);
 
 struct UptimeTracker<'a> {
     estate: &'a Estate,
     subject: &'a MeasuredPair,
     probes: &'a ProbeClients,
-    since: Option<(SimTime, Working)>,
-    first: Option<Working>,
-    /// The total time in which both worked, only SSIS, only SQL Server, and neither.
+    latest_state: Option<(SimTime, SsisAndSqlUp)>,
+    initial_state: Option<SsisAndSqlUp>,
+    /// The total times in which SSIS and SQL Server both worked, only SSIS did, only SQL Server did, and
+    /// neither did.
     totals: [Millis; 4],
-    meanwhile: Option<[Answer; 2]>,
+    answers_while_sql_down: Option<[Answer; 2]>,
 }
 
 impl UptimeTracker<'_> {
     fn observe(&mut self, world: &World) {
-        self.add_until(world.now);
+        self.add_time_until(world.now);
         let ssis = self.subject.ssis_nodes(self.estate, world);
         let working = (!ssis.is_empty(), self.subject.sql_node(self.estate, world).is_some());
-        self.first.get_or_insert(working);
-        self.since = Some((world.now, working));
+        self.initial_state.get_or_insert(working);
+        self.latest_state = Some((world.now, working));
         if working == (true, false)
-            && self.meanwhile.is_none()
+            && self.answers_while_sql_down.is_none()
             && let Some(node) = ssis.iter().next()
         {
-            self.meanwhile = Some([StoreName::Msdb, StoreName::FileSystem].map(|store| {
+            self.answers_while_sql_down = Some([StoreName::Msdb, StoreName::FileSystem].map(|store| {
                 let request = Request { action: RequestAction::List, store, package: None };
                 clients::ask(self.estate, world, self.probes.local[node], request)
             }));
         }
     }
 
-    fn add_until(&mut self, now: SimTime) {
-        let Some((since, working)) = self.since else { return };
+    fn add_time_until(&mut self, now: SimTime) {
+        let Some((since, working)) = self.latest_state else { return };
         let total = match working {
             (true, true) => 0,
             (true, false) => 1,
@@ -110,7 +115,7 @@ impl UptimeTracker<'_> {
             (false, false) => 3,
         };
         self.totals[total] = self.totals[total] + now.since(since);
-        self.since = Some((now, working));
+        self.latest_state = Some((now, working));
     }
 }
 
@@ -118,3 +123,8 @@ impl UptimeTracker<'_> {
 #[deprecated(note = "renamed: `FailureImpact`")]
 #[doc(hidden)]
 pub use self::FailureImpact as Overlap;
+
+/// Former name of [`simulate_failure`].
+#[deprecated(note = "renamed: `simulate_failure`")]
+#[doc(hidden)]
+pub use self::simulate_failure as fail;

@@ -8,12 +8,12 @@ use crate::model::cluster::Node;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
-use crate::second_hop::seats::add;
+use crate::second_hop::seats::add_client;
 
 /// An estate extended with test clients on every node.
 #[derive(Debug, Clone)]
 pub struct ProbeClients {
-    /// The extended estate. The added clients copy the settings of its first client.
+    /// The estate with the test clients added. They copy the settings of its first client.
     pub estate: Estate,
     /// The clients to report, grouped so that those of one list always get the same answer about msdb. They
     /// are the estate's own, at least one outside the cluster, and one on each node.
@@ -30,7 +30,7 @@ impl ProbeClients {
     /// Copies an estate and adds the test clients and default server names.
     pub fn of(estate: &Estate, subject: &MeasuredPair) -> ProbeClients {
         let mut estate = estate.clone();
-        let default = default_name(&estate, subject);
+        let default = default_server_name(&estate, subject);
         let mut assumed_name = None;
         for client in
             estate.clients.ids().filter(|id| estate.clients[*id].connects_to.is_none()).collect::<Vec<_>>()
@@ -42,7 +42,7 @@ impl ProbeClients {
         let typed = estate.clients.iter().next().and_then(|client| client.connects_to.clone());
         let typed = typed.or(default);
         if third_is_assumed {
-            add(&mut estate, "(assumed)", None, typed.clone());
+            add_client(&mut estate, "(assumed)", None, typed.clone());
         }
         let mut shown: Vec<ClientId> = estate.clients.ids().collect();
         let names: Vec<(NodeId, String)> =
@@ -50,10 +50,10 @@ impl ProbeClients {
         let mut local = IdVec::new();
         for (node, name) in names {
             let own = ConnectName { name: name.clone(), target: NameTarget::Node(node) };
-            let here = add(&mut estate, &name, Some(node), Some(own));
+            let here = add_client(&mut estate, &name, Some(node), Some(own));
             local.push(here);
             shown.push(match subject.ssis {
-                Ssis::Clustered(_) => add(&mut estate, &name, Some(node), typed.clone()),
+                Ssis::Clustered(_) => add_client(&mut estate, &name, Some(node), typed.clone()),
                 Ssis::StandAlone(_) => here,
             });
         }
@@ -66,7 +66,7 @@ impl ProbeClients {
 type AccessKey = (Option<NodeId>, Option<(u8, usize)>, Vec<u8>);
 
 fn group_by_access(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {
-    let mut seats: BTreeMap<AccessKey, Vec<ClientId>> = BTreeMap::new();
+    let mut clients_by_key: BTreeMap<AccessKey, Vec<ClientId>> = BTreeMap::new();
     for client in clients {
         let facts = &estate.clients[client];
         let target = facts.connects_to.as_ref().map(|name| match name.target {
@@ -80,20 +80,20 @@ fn group_by_access(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>
             Access::NotStated => 2,
         };
         let dcom_accesses = estate.cluster.nodes.iter().map(dcom_access).collect();
-        seats.entry((facts.node, target, dcom_accesses)).or_default().push(client);
+        clients_by_key.entry((facts.node, target, dcom_accesses)).or_default().push(client);
     }
-    seats.into_values().collect()
+    clients_by_key.into_values().collect()
 }
 
 /// The default server name of clients: a network name in SSIS's group, preferring one that SSIS depends on.
 /// If SSIS is not clustered, it is SQL Server's name, whose node always has an SSIS service.
-fn default_name(estate: &Estate, subject: &MeasuredPair) -> Option<ConnectName> {
+fn default_server_name(estate: &Estate, subject: &MeasuredPair) -> Option<ConnectName> {
     let anchor = match subject.ssis {
         Ssis::Clustered(resource) => resource,
         Ssis::StandAlone(_) => subject.sql,
     };
     let mut names: Vec<ResourceId> = estate.network_names(estate.resources[anchor].group).collect();
-    names.sort_by_key(|name| estate.requirement(anchor, *name).is_empty());
+    names.sort_by_key(|name| estate.dependency_path(anchor, *name).is_empty());
     let name = *names.first()?;
     let ResourceKind::NetworkName { dns_name } = &estate.resources[name].kind else { return None };
     Some(ConnectName { name: dns_name.clone(), target: NameTarget::NetworkName(name) })

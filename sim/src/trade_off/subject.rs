@@ -13,18 +13,18 @@ use crate::world::{Machine, World};
 pub enum MissingComponent {
     /// No SSIS service exists, clustered or not.
     Ssis,
-    /// No resource of type `SQL Server`.
+    /// The estate has no resource of type `SQL Server`.
     SqlServer,
     /// Both SSIS and SQL Server are missing.
     Both,
 }
 
-/// The SSIS that is measured.
+/// The SSIS installation that is measured: clustered or stand-alone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Ssis {
-    /// A resource of the cluster.
+    /// SSIS runs as this cluster resource.
     Clustered(ResourceId),
-    /// Services that run outside the cluster.
+    /// SSIS runs as these Windows services, outside the cluster.
     StandAlone(Vec<ServiceId>),
 }
 
@@ -33,10 +33,10 @@ pub enum Ssis {
 pub struct MeasuredPair {
     /// The SSIS resource or services.
     pub ssis: Ssis,
-    /// The `SQL Server` resource whose msdb it serves.
+    /// The `SQL Server` resource whose msdb holds the SSIS packages.
     pub sql: ResourceId,
-    /// Whether SSIS's actual or intended configuration names that instance. Otherwise the closest match was
-    /// taken.
+    /// Whether SSIS's actual or intended configuration names the measured SQL Server instance. Otherwise the
+    /// closest match was taken.
     pub is_served: bool,
     /// Clustered SSIS services that are not measured.
     pub other_ssis: Vec<ResourceId>,
@@ -139,9 +139,9 @@ fn served_instance(estate: &Estate, ssis: &Ssis) -> Option<ResourceId> {
         SqlTarget::Local { .. } | SqlTarget::Nothing => None,
     };
     match ssis {
-        Ssis::Clustered(resource) => clustered(estate.intended(*resource)?.sql?),
+        Ssis::Clustered(resource) => clustered(estate.intended_config(*resource)?.sql?),
         Ssis::StandAlone(services) => {
-            let world = World::new(&Scenario::of_nothing(estate.clone()));
+            let world = World::new(&Scenario::without_script(estate.clone()));
             let named = |service: &ServiceId| {
                 let loaded = world.services[*service]?.loaded?;
                 let node = estate.services[*service].node;

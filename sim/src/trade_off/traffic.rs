@@ -12,22 +12,26 @@ use crate::model::time::Millis;
 /// The cost of one package load or save through the SSIS service of a node, for a user on that node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PackageTransfer {
-    /// Load or save.
+    /// Whether the package is loaded or saved.
     pub action: RequestAction,
     /// The node of the SSIS service.
     pub ssis: NodeId,
-    /// The node of the instance; `None` when the request did not get that far.
+    /// The node of the SQL Server instance; `None` if the request did not get that far.
     pub sql: Option<NodeId>,
-    /// The bytes sent between the two nodes.
+    /// The number of bytes sent between the SSIS node and the SQL Server node.
     pub bytes: u64,
-    /// The transfer time.
+    /// The time that the package takes to cross the network.
     pub time: Millis,
     /// The result of the request.
     pub answer: Answer,
 }
 
 /// Measures a load and a save on every node that runs SSIS at the end of a run.
-pub fn carry(probes: &ProbeClients, subject: &MeasuredPair, run: &MeasuredRun) -> Vec<PackageTransfer> {
+pub fn measure_transfers(
+    probes: &ProbeClients,
+    subject: &MeasuredPair,
+    run: &MeasuredRun,
+) -> Vec<PackageTransfer> {
     let nodes = subject.ssis_nodes(&probes.estate, &run.last);
     let both = |node| [RequestAction::Load, RequestAction::Save].map(|action| (node, action));
     nodes.iter().flat_map(both).map(|(node, action)| measure_transfer(probes, run, node, action)).collect()
@@ -63,3 +67,8 @@ fn measure_transfer(
 #[deprecated(note = "renamed: `PackageTransfer`")]
 #[doc(hidden)]
 pub use self::PackageTransfer as Carried;
+
+/// Former name of [`measure_transfers`].
+#[deprecated(note = "renamed: `measure_transfers`")]
+#[doc(hidden)]
+pub use self::measure_transfers as carry;

@@ -6,7 +6,7 @@ use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, StateReason};
 use crate::history::record::RecordKind;
 use crate::impact::RoleImpact;
-use crate::model::effect::Effect;
+use crate::model::effect::SettingEffect;
 use crate::model::expectation::Subject;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::resource::ResourceKind;
@@ -20,20 +20,20 @@ use crate::world::{MoveCause, ResourceState, World};
 pub struct ResourceFailure {
     /// The resource that failed.
     pub resource: ResourceId,
-    /// Its owner node at that time.
+    /// The node that owned the resource when it failed.
     pub node: NodeId,
-    /// The recorded reason.
+    /// The reason for the failure, as recorded in the trace.
     pub reason: Reason,
-    /// Whether it failed while it was coming online.
-    pub at_start: bool,
+    /// Whether the resource failed while it was coming online.
+    pub is_start_failure: bool,
 }
 
 /// The reason why a role stays offline.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum OfflineCause {
-    /// The cluster has stopped.
+    /// The cluster has lost quorum and stopped.
     NoQuorum,
-    /// None of these possible owners is a member of the cluster.
+    /// None of the role's possible owners, listed here, is a member of the cluster.
     NoPossibleOwner(NodeSet),
     /// Only these nodes could take the role, and they are paused.
     CandidatesPaused(NodeSet),
@@ -45,31 +45,31 @@ pub enum OfflineCause {
     NoAddressInSubnet(NodeId),
     /// The role could run again, but it has reached its failover threshold.
     FailoverThreshold {
-        /// The failure after which the failover was refused.
+        /// The resource failure after which the failover was refused.
         failure: ResourceFailure,
         /// The role's `FailoverThreshold`: the maximum failovers per period.
         limit: u32,
         /// The role's `FailoverPeriod`, in which failovers are counted.
         period: Millis,
     },
-    /// Resources are Failed.
+    /// Resources of the role are in the state Failed.
     Failed {
-        /// The latest failure.
+        /// The latest failure of a resource of the role.
         failure: ResourceFailure,
         /// The resources that are Failed at the end.
         resources: Vec<ResourceId>,
     },
-    /// Setting this property stops the resource.
+    /// Setting the named property has stopped this resource.
     StoppedBySetting(ResourceId, String),
-    /// The replicas of its availability group explain it.
+    /// The state of the replicas keeps the role's availability group down.
     AvailabilityGroup(GroupOutage),
-    /// Any other reason, as the final state shows it.
+    /// The role is offline for another reason, derived from the final state; `None` if that shows none.
     State(Option<StateReason>),
 }
 
-pub(super) fn of_role(run: &CompletedRun<'_>, impact: &RoleImpact) -> OfflineCause {
-    let (estate, world, role) = (run.estate(), run.last(), impact.role);
-    if let Some(outage) = GroupOutage::of(run, role) {
+pub(super) fn find_offline_cause(run: &CompletedRun<'_>, impact: &RoleImpact) -> OfflineCause {
+    let (estate, world, role) = (run.estate(), run.final_world(), impact.role);
+    if let Some(outage) = GroupOutage::for_role(run, role) {
         return OfflineCause::AvailabilityGroup(outage);
     }
     if world.working_members().is_empty() {
@@ -85,16 +85,16 @@ pub(super) fn of_role(run: &CompletedRun<'_>, impact: &RoleImpact) -> OfflineCau
     };
     no_eligible_node_cause(run, role)
         .or_else(hung)
-        .or_else(|| failed_resources(run, role))
-        .or_else(|| stopped_by_setting(run, impact))
+        .or_else(|| failed_resources_cause(run, role))
+        .or_else(|| setting_cause(run, impact))
         .unwrap_or_else(state)
 }
 
-pub(super) fn paused(world: &World, among: NodeSet) -> NodeSet {
+pub(super) fn paused_nodes(world: &World, among: NodeSet) -> NodeSet {
     among.iter().filter(|node| world.nodes[*node].paused).collect()
 }
 
-/// The latest failure of a resource of the role before a moment.
+/// Returns the latest failure of a resource of the role, before the time `before` if that is given.
 pub(super) fn last_failure(
     run: &CompletedRun<'_>,
     role: GroupId,
@@ -102,29 +102,37 @@ pub(super) fn last_failure(
 ) -> Option<ResourceFailure> {
     let estate = run.estate();
     let earlier = run.trace().iter().rev().filter(|record| before.is_none_or(|end| record.at < end));
-    earlier.filter_map(ResourceFailure::of).find(|failure| estate.resources[failure.resource].group == role)
+    earlier
+        .filter_map(ResourceFailure::from_record)
+        .find(|failure| estate.resources[failure.resource].group == role)
 }
 
 impl ResourceFailure {
-    pub(super) fn of(record: &crate::history::record::Record) -> Option<ResourceFailure> {
+    pub(super) fn from_record(record: &crate::history::record::Record) -> Option<ResourceFailure> {
         let RecordKind::ResourceStateChanged { resource, from, to: ResourceState::Failed } = record.what
         else {
             return None;
         };
         let at_start = from != ResourceState::Online;
-        Some(ResourceFailure { resource, node: record.node?, reason: record.reason, at_start })
+        Some(ResourceFailure {
+            resource,
+            node: record.node?,
+            reason: record.reason,
+            is_start_failure: at_start,
+        })
     }
 }
 
 fn no_eligible_node_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
-    let (estate, world) = (run.estate(), run.last());
+    let (estate, world) = (run.estate(), run.final_world());
     let (owner, owners) = (world.groups[role].owner, possible_owners(estate, role));
     let left = owners.intersection(world.working_members());
     if left.is_empty() {
         return (!owners.is_empty()).then_some(OfflineCause::NoPossibleOwner(owners));
     }
-    let was_displaced = run.lost_nodes().contains(run.before().groups[role].owner) || !left.contains(owner);
-    if was_displaced && paused(world, left) == left {
+    let was_displaced =
+        run.lost_nodes().contains(run.initial_world().groups[role].owner) || !left.contains(owner);
+    if was_displaced && paused_nodes(world, left) == left {
         return Some(OfflineCause::CandidatesPaused(left));
     }
     let is_kept_apart = placement::forbidden(estate, world, role, owner)
@@ -132,8 +140,8 @@ fn no_eligible_node_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<Offli
     is_kept_apart.then_some(OfflineCause::AntiAffinity)
 }
 
-fn failed_resources(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
-    let (estate, world) = (run.estate(), run.last());
+fn failed_resources_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
+    let (estate, world) = (run.estate(), run.final_world());
     let members = estate.groups[role].resources.iter().copied();
     let resources: Vec<ResourceId> =
         members.filter(|one| world.resources[*one].state == ResourceState::Failed).collect();
@@ -149,7 +157,7 @@ fn failed_resources(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCaus
         return Some(OfflineCause::NoAddressInSubnet(owner));
     }
     // A resource that can't start reaches the threshold too, but a higher one would not help it.
-    Some(match refused_failover(run, role).filter(|_| !failure.at_start) {
+    Some(match exceeded_failover_threshold(run, role).filter(|_| !failure.is_start_failure) {
         Some(limit) => {
             OfflineCause::FailoverThreshold { failure, limit, period: estate.groups[role].failover_period }
         }
@@ -157,8 +165,9 @@ fn failed_resources(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCaus
     })
 }
 
-/// The threshold that refused the latest attempt to fail the role over.
-pub(super) fn refused_failover(run: &CompletedRun<'_>, role: GroupId) -> Option<u32> {
+/// Returns the failover threshold that refused the latest attempt to fail the role over; `None` if that
+/// attempt was not refused.
+pub(super) fn exceeded_failover_threshold(run: &CompletedRun<'_>, role: GroupId) -> Option<u32> {
     run.trace().iter().rev().find_map(|record| match record.what {
         RecordKind::FailoverRefused { group, limit, .. } if group == role => Some(Some(limit)),
         RecordKind::GroupMoved { group, .. } if group == role => Some(None),
@@ -166,11 +175,11 @@ pub(super) fn refused_failover(run: &CompletedRun<'_>, role: GroupId) -> Option<
     })?
 }
 
-fn stopped_by_setting(run: &CompletedRun<'_>, impact: &RoleImpact) -> Option<OfflineCause> {
+fn setting_cause(run: &CompletedRun<'_>, impact: &RoleImpact) -> Option<OfflineCause> {
     run.steps().iter().rev().find_map(|step| {
         let Action::Set(setting) = &step.action else { return None };
         let Settable::Resource(resource) = setting.of else { return None };
-        let stops = setting.consequence.effect == Effect::StopsResource
+        let stops = setting.side_effects.effect == SettingEffect::StopsResource
             && impact.resources.contains(&resource)
             && run
                 .outages()

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::availability::unknown_facts;
-use super::unread::{Influence, Unread};
-use super::variants::{Variant, is_unread, is_varied, variants};
+use super::unread::{SettingInfluence, UnreadSetting};
+use super::variants::{SettingVariant, is_unread, is_varied, list_variants};
 use crate::impact::is_used;
 use crate::judge::promise::rests_on_unknown;
 use crate::model::estate::Estate;
@@ -19,51 +19,51 @@ use crate::run::run;
 use crate::sweep::{Exploration, Settings, explore};
 use crate::world::choices::Nominal;
 
-/// Work budget for all repeated sweeps, in runs times resources.
-const BUDGET: u64 = 4_000_000;
-/// Maximum nodes that are varied one by one.
+/// The work budget for repeating a sweep with other values of unknown settings, in runs times resources.
+const WORK_BUDGET: u64 = 4_000_000;
+/// The most nodes whose unknown settings are varied one by one.
 const MAX_NODES_VARIED: usize = 4;
 
 /// The uncertainty in a sweep's result that comes from unknown settings.
 #[derive(Debug, Clone, Default)]
-pub struct SweepEvidence {
+pub struct SweepUncertainty {
     /// The unknown settings, the strongest influence first. A setting is decisive if another value changes
     /// which faults leave a role offline or breaks a promise, or if there was no budget left to try that.
-    pub unread: Vec<Unread>,
-    /// The promises that can't be called kept even if no fault broke them, by their position in the estate.
-    pub open_promises: BTreeSet<usize>,
+    pub unread_settings: Vec<UnreadSetting>,
+    /// The indexes of the estate's promises that can't be called kept, although no fault broke them.
+    pub uncertain_promises: BTreeSet<usize>,
 }
 
-impl SweepEvidence {
+impl SweepUncertainty {
     /// Repeats a sweep with other values of the unknown settings. `suspects` are the roles that may not work
     /// on another node, whatever the simulation shows.
-    pub fn of(
-        vocabulary: &Scenario,
+    pub fn from_sweep(
+        fault_list: &Scenario,
         settings: &Settings,
         found: &Exploration,
         suspects: &[GroupId],
         stop: &AtomicBool,
-    ) -> SweepEvidence {
-        let estate = &vocabulary.estate;
-        let lacks_things =
+    ) -> SweepUncertainty {
+        let estate = &fault_list.estate;
+        let lacks_objects =
             ["node", "resource"].into_iter().any(|key| is_unread(estate, Object::Cluster, key));
-        let is_open = |promise: &Promise| {
-            lacks_things
-                || concerns_roles(estate, promise, suspects)
+        let is_uncertain = |promise: &Promise| {
+            lacks_objects
+                || is_about_roles(estate, promise, suspects)
                 || found.starts.iter().any(|start| rests_on_unknown(estate, &start.world, promise))
         };
         let promises = || (0..estate.promises.len()).filter(|promise| found.breach_of(*promise).is_none());
         let mut open_promises: BTreeSet<usize> =
-            promises().filter(|one| is_open(&estate.promises[*one])).collect();
+            promises().filter(|one| is_uncertain(&estate.promises[*one])).collect();
         let is_list = |fact: &&UnknownFact| {
             fact.of == Object::Cluster && ["node", "group", "resource"].contains(&fact.key)
         };
         let mut deciding: BTreeSet<UnknownFact> = estate.unknown.iter().filter(is_list).copied().collect();
 
-        let losses = permanent_outages(estate, found);
-        let mut sweeps_left = BUDGET / (found.courses * estate.resources.len() as u64).max(1);
-        let singled_out: NodeSet = estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect();
-        for variant in variants(estate, singled_out, NodeSet::EMPTY) {
+        let losses = count_permanent_outages(estate, found);
+        let mut sweeps_left = WORK_BUDGET / (found.courses * estate.resources.len() as u64).max(1);
+        let varied_nodes: NodeSet = estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect();
+        for variant in list_variants(estate, varied_nodes, NodeSet::EMPTY) {
             let has_key = |fact: &UnknownFact| deciding.contains(fact);
             if variant.facts.iter().any(has_key) && promises().all(|one| open_promises.contains(&one)) {
                 continue;
@@ -74,60 +74,69 @@ impl SweepEvidence {
                 continue;
             }
             sweeps_left -= 1;
-            let mut varied = vocabulary.clone();
+            let mut varied = fault_list.clone();
             variant.apply(&mut varied.estate);
             let other = explore(&varied, settings, stop);
             if other.starts.iter().all(|start| start.world.working_members().is_empty()) {
                 continue;
             }
             let broken: Vec<usize> = promises().filter(|one| other.breach_of(*one).is_some()).collect();
-            let roles = changed_roles(&variant, &losses, &permanent_outages(&varied.estate, &other));
+            let roles = changed_roles(&variant, &losses, &count_permanent_outages(&varied.estate, &other));
             if !broken.is_empty() || !roles.is_empty() {
-                deciding.extend(variant.facts_of(estate, &roles));
+                deciding.extend(variant.facts_for_roles(estate, &roles));
             }
             open_promises.extend(broken);
         }
         let listed = unknown_facts(estate).into_iter().filter(UnknownFact::concerns_clustering);
-        let mut unread: Vec<Unread> = listed
-            .map(|fact| Unread {
+        let mut unread: Vec<UnreadSetting> = listed
+            .map(|fact| UnreadSetting {
                 fact,
-                influence: if deciding.contains(&fact) { Influence::Verdict } else { Influence::Detail },
+                influence: if deciding.contains(&fact) {
+                    SettingInfluence::Verdict
+                } else {
+                    SettingInfluence::Detail
+                },
             })
             .collect();
         unread.sort_by_key(|one| one.influence);
-        SweepEvidence { unread, open_promises }
+        SweepUncertainty { unread_settings: unread, uncertain_promises: open_promises }
     }
 
-    /// The unknown settings that can change the result of the sweep.
+    /// Returns the unknown settings that can change the result of the sweep.
     pub fn deciding_facts(&self) -> impl Iterator<Item = UnknownFact> {
-        self.unread.iter().filter(|one| one.influence == Influence::Verdict).map(|one| one.fact)
+        self.unread_settings
+            .iter()
+            .filter(|one| one.influence == SettingInfluence::Verdict)
+            .map(|one| one.fact)
     }
 }
 
-/// Whether the nodes that an estate states as running have no quorum, so that the cluster is down before anything fails.
+/// Returns whether the nodes that an estate states as running have no quorum, so that the cluster is down
+/// before anything fails.
 pub fn lacks_quorum(estate: &Estate) -> bool {
-    let run = run(&Scenario::of_nothing(estate.clone()), &mut Nominal);
+    let run = run(&Scenario::without_script(estate.clone()), &mut Nominal);
     run.last.working_members().is_empty()
 }
 
 /// Lists the unknown settings of an estate without simulating other values. Those that can decide a verdict
 /// come first.
-pub fn unread_facts(estate: &Estate) -> Vec<Unread> {
+pub fn unread_facts(estate: &Estate) -> Vec<UnreadSetting> {
     let influence = |fact: &UnknownFact| {
         let is_list = fact.of == Object::Cluster && ["group", "resource"].contains(&fact.key);
         if is_list || fact.is_about_votes() || is_varied(estate, fact) {
-            Influence::Verdict
+            SettingInfluence::Verdict
         } else {
-            Influence::Detail
+            SettingInfluence::Detail
         }
     };
     let facts = unknown_facts(estate).into_iter().filter(UnknownFact::concerns_clustering);
-    let mut all: Vec<Unread> = facts.map(|fact| Unread { fact, influence: influence(&fact) }).collect();
+    let mut all: Vec<UnreadSetting> =
+        facts.map(|fact| UnreadSetting { fact, influence: influence(&fact) }).collect();
     all.sort_by_key(|one| one.influence);
     all
 }
 
-fn concerns_roles(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool {
+fn is_about_roles(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool {
     promise.conditions.iter().any(|condition| match condition {
         Condition::Is(expected) => match expected.subject {
             Subject::Group(role) => roles.contains(&role),
@@ -138,8 +147,9 @@ fn concerns_roles(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool
     })
 }
 
-/// For each role, the number of pairs of a fault and a resource that ends offline or with a wrong configuration.
-fn permanent_outages(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, usize> {
+/// Counts, for each role, the pairs of a fault and a resource that ends offline or with a wrong
+/// configuration.
+fn count_permanent_outages(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, usize> {
     let mut by_role = BTreeMap::new();
     for point in &found.weak_points {
         if is_used(estate, point.resource) && (point.outage.is_none() || point.wrong.is_some()) {
@@ -149,10 +159,11 @@ fn permanent_outages(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, 
     by_role
 }
 
-/// The roles that a variant makes worse. Fewer outages count as a change only for variants of votes. For
-/// others, they come from faults that the variant makes impossible, such as the loss of a node that is down.
+/// Returns the roles that another value of an unknown setting makes worse. Fewer outages count as a change
+/// only for settings of votes. For others, they come from faults that the value makes impossible, such as the
+/// loss of a node that is down.
 fn changed_roles(
-    variant: &Variant,
+    variant: &SettingVariant,
     stated: &BTreeMap<GroupId, usize>,
     varied: &BTreeMap<GroupId, usize>,
 ) -> BTreeSet<GroupId> {

@@ -18,19 +18,19 @@ mod trial;
 mod unread;
 mod variants;
 
-pub use assessment::{Assessment, Concerns, DecidingChoice, Options};
+pub use assessment::{Assessment, AssessmentOptions, DecidingChoice, FailureConditions};
 pub use causes::{OfflineCause, ResourceFailure};
-pub use chain_sweep::{ChainBreak, ChainSweep};
+pub use chain_sweep::{CallChainBreak, CallChainSweep};
 pub use effects::{ClusterStop, Effects, LostRole, MissingEvidence};
-pub use evidence::{SweepEvidence, lacks_quorum, unread_facts};
-pub use orders::{FailedOrder, OrderCause, OrderFailure};
+pub use evidence::{SweepUncertainty, lacks_quorum, unread_facts};
+pub use orders::{CommandFailure, CommandFailureCause, FailedCommand};
 pub use takeover::Takeover;
-pub use unread::{Influence, Unread, roles_without_resources, unread_state};
+pub use unread::{SettingInfluence, UnreadSetting, roles_without_resources, unread_settings_for_state};
 
 /// Whether the cluster survives a what-if, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
-    /// Everything works afterwards, in every outcome.
+    /// Everything works after the simulated event, in every random outcome.
     Yes,
     /// Everything works afterwards, provided that nothing in
     /// [`Aftermath::risks`](crate::impact::Aftermath::risks) fails too.

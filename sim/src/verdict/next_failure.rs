@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::availability::with_data_at_risk;
-use super::outcomes::{self, Outcomes};
+use super::availability::groups_with_data_at_risk;
+use super::outcomes::{self, OutcomeEnumerator};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{simulate_line_at, step_into};
-use crate::history::record::{Detail, RecordKind, Step};
+use crate::history::record::{Detail, RecordKind, StepOutput};
 use crate::impact::{Risk, is_used, wrong_configurations};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeSet, ResourceId};
-use crate::model::network::Reach;
+use crate::model::network::LinkSelection;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
 use crate::model::verb::Action;
@@ -20,40 +20,41 @@ use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 
-/// Maximum random outcomes tried for one further failure.
+/// The most random outcomes that are tried for one further failure.
 const MAX_OUTCOMES: usize = 16;
 
-/// The number of runs and the assumptions that a search for risks has used.
+/// The number of runs and the assumptions that a search for harmful further failures has used.
 #[derive(Default)]
 pub(super) struct RiskSearchStats {
     pub(super) runs: usize,
-    /// The assumptions that affected those runs.
+    /// The assumptions that affected the runs of the search.
     pub(super) assumptions: AssumptionSet,
 }
 
-/// The losses that one failure causes in one state, each with the number of outcomes that have it.
+/// The resources that one failure takes offline or harms in one state, each with the number of random
+/// outcomes in which it does.
 #[derive(Default)]
-struct Damage {
-    outcomes: usize,
+struct FailureDamage {
+    outcome_count: usize,
     offline: BTreeMap<ResourceId, usize>,
-    wrong: BTreeMap<ResourceId, usize>,
+    wrongly_configured: BTreeMap<ResourceId, usize>,
     /// The availability groups that could continue only with a loss of data.
-    data: BTreeMap<ResourceId, usize>,
+    data_at_risk: BTreeMap<ResourceId, usize>,
     stops_cluster: bool,
     assumptions: AssumptionSet,
 }
 
-impl Damage {
-    /// The resources whose loss has become possible, or has become certain, compared with `earlier`.
-    fn worse_than<'a>(
+impl FailureDamage {
+    /// Returns the resources whose loss has become possible, or has become certain, compared with `earlier`.
+    fn losses_worse_than<'a>(
         &'a self,
-        earlier: &'a Damage,
-        losses: fn(&Damage) -> &BTreeMap<ResourceId, usize>,
+        earlier: &'a FailureDamage,
+        losses: fn(&FailureDamage) -> &BTreeMap<ResourceId, usize>,
     ) -> impl Iterator<Item = ResourceId> + 'a {
         losses(self).iter().filter_map(move |(resource, count)| {
             let is_worse = losses(earlier)
                 .get(resource)
-                .is_none_or(|before| *before < earlier.outcomes && *count == self.outcomes);
+                .is_none_or(|before| *before < earlier.outcome_count && *count == self.outcome_count);
             is_worse.then_some(*resource)
         })
     }
@@ -66,27 +67,28 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
     let Some((before, states)) = states.split_first() else { return search };
     scenario.horizon = SimTime(u64::MAX);
     let before = settled_state(scenario, before);
-    let usual = available(&before).union(states.last().map(available).unwrap_or_default());
-    let picks = outcomes::nodes_differ(&scenario.estate).then(|| Outcomes::of(scenario, false));
+    let usual = available_nodes(&before).union(states.last().map(available_nodes).unwrap_or_default());
+    let picks =
+        outcomes::can_placement_matter(&scenario.estate).then(|| OutcomeEnumerator::new(scenario, false));
     for (from_end, state) in states.iter().rev().enumerate() {
         let state = settled_state(scenario, state);
-        let away = usual.difference(available(&state));
-        for fault in faults(scenario.in_force(state.estate), &state) {
+        let away = usual.difference(available_nodes(&state));
+        for fault in further_failures(scenario.estate_version(state.estate), &state) {
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
-            let now = cost(scenario, &state, picks.as_ref(), &mut search);
-            if now.offline.is_empty() && now.wrong.is_empty() {
+            let now = simulate_damage(scenario, &state, picks.as_ref(), &mut search);
+            if now.offline.is_empty() && now.wrongly_configured.is_empty() {
                 continue;
             }
-            let earlier = cost(scenario, &before, picks.as_ref(), &mut search);
+            let earlier = simulate_damage(scenario, &before, picks.as_ref(), &mut search);
             // A resource that was already offline before the run is not a new risk.
             let lost = now
-                .worse_than(&earlier, |cost| &cost.offline)
+                .losses_worse_than(&earlier, |cost| &cost.offline)
                 .filter(|one| before.serving(&scenario.estate, *one));
             let offline: BTreeSet<GroupId> = lost.map(|one| scenario.estate.resources[one].group).collect();
-            let wrong = now.worse_than(&earlier, |cost| &cost.wrong).collect();
-            let at_risk = now.worse_than(&earlier, |cost| &cost.data);
+            let wrong = now.losses_worse_than(&earlier, |cost| &cost.wrongly_configured).collect();
+            let at_risk = now.losses_worse_than(&earlier, |cost| &cost.data_at_risk);
             let data_loss = at_risk.map(|one| scenario.estate.resources[one].group).collect();
-            add(
+            merge_risk(
                 risks,
                 Risk {
                     fault,
@@ -104,7 +106,7 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
 }
 
 /// Adds a risk unless it is harmless, or merges it with the one for the same failure.
-fn add(risks: &mut Vec<Risk>, risk: Risk) {
+fn merge_risk(risks: &mut Vec<Risk>, risk: Risk) {
     match risks.iter_mut().find(|known| known.fault == risk.fault && known.away == risk.away) {
         Some(known) => {
             known.offline.extend(risk.offline);
@@ -116,13 +118,13 @@ fn add(risks: &mut Vec<Risk>, risk: Risk) {
     }
 }
 
-fn available(world: &World) -> NodeSet {
+fn available_nodes(world: &World) -> NodeSet {
     world.working_members().iter().filter(|node| !world.nodes[*node].paused).collect()
 }
 
-/// The further failures to try: each node, the witness, the networks once one is cut, and each resource that
-/// was recently restarted.
-fn faults(estate: &Estate, world: &World) -> Vec<Action> {
+/// Returns the further failures to try: each node, the witness, the networks once one is cut, and each
+/// resource that was recently restarted.
+fn further_failures(estate: &Estate, world: &World) -> Vec<Action> {
     let nodes = world.working_members().iter().map(Action::NodePowerOff);
     let witness = estate.cluster.witness.map(|_| Action::WitnessLoss);
     let networks = estate
@@ -130,7 +132,7 @@ fn faults(estate: &Estate, world: &World) -> Vec<Action> {
         .networks
         .ids()
         .filter(|_| !world.links.is_intact())
-        .map(|network| Action::NetworkCut(Reach::Network(network)));
+        .map(|network| Action::NetworkCut(LinkSelection::Network(network)));
     nodes.chain(witness).chain(networks).chain(world.restarts.ids().map(Action::Fail)).collect()
 }
 
@@ -140,13 +142,13 @@ fn settled_state(scenario: &Scenario, world: &World) -> World {
     world.queue.cancel_all(|event| {
         matches!(event, Event::ScriptStepDue(_) | Event::NodeBooted(_) | Event::ClusterServiceRestartDue(_))
     });
-    settle(scenario, &mut world, &mut Nominal);
+    run_until_settled(scenario, &mut world, &mut Nominal);
     world
 }
 
 /// Simulates until the cluster settles or the step limit is reached. Returns the assumptions that were used.
-fn settle(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) -> AssumptionSet {
-    let (mut step, mut assumptions) = (Step::with_detail(Detail::Nothing), AssumptionSet::default());
+fn run_until_settled(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) -> AssumptionSet {
+    let (mut step, mut assumptions) = (StepOutput::with_detail(Detail::Nothing), AssumptionSet::default());
     for _ in 0..step_limit(world.resources.len()) {
         let is_stable =
             world.queue.next_due() != Some(world.now) && quiescence::of(world) < Quiescence::UnderWay;
@@ -158,44 +160,48 @@ fn settle(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) ->
     assumptions
 }
 
-/// The damage that the scripted fault does, in the typical outcome or in each outcome of `picks`.
-fn cost(
+/// Simulates the scripted fault and returns its damage, in the typical outcome or in each outcome of `picks`.
+fn simulate_damage(
     scenario: &Scenario,
     state: &World,
-    picks: Option<&Outcomes>,
+    picks: Option<&OutcomeEnumerator>,
     search: &mut RiskSearchStats,
-) -> Damage {
-    let mut cost = Damage::default();
+) -> FailureDamage {
+    let mut damage = FailureDamage::default();
     if let Some(picks) = picks {
         picks.for_each(MAX_OUTCOMES, |choices| {
-            add_outcome(&mut cost, scenario, state, choices);
+            add_outcome(&mut damage, scenario, state, choices);
         });
     } else {
-        add_outcome(&mut cost, scenario, state, &mut Nominal);
+        add_outcome(&mut damage, scenario, state, &mut Nominal);
     }
-    search.runs += cost.outcomes;
-    search.assumptions.extend(cost.assumptions);
-    cost
+    search.runs += damage.outcome_count;
+    search.assumptions.extend(damage.assumptions);
+    damage
 }
 
-fn add_outcome(cost: &mut Damage, scenario: &Scenario, state: &World, choices: &mut impl Choices) {
-    cost.outcomes += 1;
-    let (mut after, mut step) = (state.clone(), Step::with_detail(Detail::Facts));
+fn add_outcome(damage: &mut FailureDamage, scenario: &Scenario, state: &World, choices: &mut impl Choices) {
+    damage.outcome_count += 1;
+    let (mut after, mut step) = (state.clone(), StepOutput::with_detail(Detail::Facts));
     simulate_line_at(scenario, &mut after, (0, state.now + Millis(1)), choices, &mut step);
     if step.records.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
         return;
     }
-    cost.assumptions.extend(step.assumptions);
-    cost.assumptions.extend(settle(scenario, &mut after, choices));
-    let estate = scenario.in_force(state.estate);
+    damage.assumptions.extend(step.assumptions);
+    damage.assumptions.extend(run_until_settled(scenario, &mut after, choices));
+    let estate = scenario.estate_version(state.estate);
     let is_lost = |one: &ResourceId| {
         !after.serving(estate, *one) && state.serving(estate, *one) && is_used(estate, *one)
     };
     let wrong = |world| -> BTreeSet<ResourceId> {
         wrong_configurations(estate, world).into_iter().map(|(resource, _)| resource).collect()
     };
-    estate.resources.ids().filter(is_lost).for_each(|one| *cost.offline.entry(one).or_default() += 1);
-    wrong(&after).difference(&wrong(state)).for_each(|one| *cost.wrong.entry(*one).or_default() += 1);
-    with_data_at_risk(estate, &after).filter(is_lost).for_each(|one| *cost.data.entry(one).or_default() += 1);
-    cost.stops_cluster |= after.working_members().is_empty();
+    estate.resources.ids().filter(is_lost).for_each(|one| *damage.offline.entry(one).or_default() += 1);
+    wrong(&after)
+        .difference(&wrong(state))
+        .for_each(|one| *damage.wrongly_configured.entry(*one).or_default() += 1);
+    groups_with_data_at_risk(estate, &after)
+        .filter(is_lost)
+        .for_each(|one| *damage.data_at_risk.entry(one).or_default() += 1);
+    damage.stops_cluster |= after.working_members().is_empty();
 }

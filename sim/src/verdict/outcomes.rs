@@ -13,34 +13,34 @@ use crate::model::scenario::Scenario;
 use crate::model::time::Millis;
 use crate::sweep::coupling::Coupling;
 use crate::sweep::exhaustive::Exhaustive;
-use crate::sweep::side_by_side::each_outcome;
+use crate::sweep::side_by_side::for_each_outcome;
 use crate::world::choices::Choices;
 
 /// The random choices of one outcome. A clone made before the run replays it.
 #[derive(Debug, Clone)]
 pub(super) enum OutcomeChoices {
     Enumerated(Exhaustive),
-    /// Every pick takes the option with this number.
-    Uniform(usize),
+    /// Every random choice of a node takes the option with this index.
+    SameOption(usize),
 }
 
 impl Choices for OutcomeChoices {
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         match self {
             OutcomeChoices::Enumerated(choices) => choices.pick(site, weights),
-            OutcomeChoices::Uniform(option)
+            OutcomeChoices::SameOption(option)
                 if matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote) =>
             {
                 *option % weights.len()
             }
-            OutcomeChoices::Uniform(_) => 0,
+            OutcomeChoices::SameOption(_) => 0,
         }
     }
 
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         match self {
             OutcomeChoices::Enumerated(choices) => choices.duration(site, nominal, range),
-            OutcomeChoices::Uniform(_) => nominal,
+            OutcomeChoices::SameOption(_) => nominal,
         }
     }
 
@@ -51,36 +51,36 @@ impl Choices for OutcomeChoices {
     }
 }
 
-/// Whether a run made a random pick at a choice point.
-pub(super) fn has_pick(decisions: &[Decision], at: ChoicePoint) -> bool {
+/// Returns whether a run made a random pick at a choice point.
+pub(super) fn has_random_pick(decisions: &[Decision], at: ChoicePoint) -> bool {
     decisions.iter().any(|decision| matches!(decision, Decision::Picked(site, _) if *site == at))
 }
 
-/// The set of random outcomes to try for a scenario.
-pub(super) struct Outcomes {
+/// An enumerator of the random outcomes that can change how a scenario ends.
+pub(super) struct OutcomeEnumerator {
     coupling: Coupling,
-    nodes: usize,
+    node_count: usize,
     /// Whether the choice of the node that loses its vote is varied too.
     varies_tie_break: bool,
 }
 
-impl Outcomes {
-    pub(super) fn of(scenario: &Scenario, varies_tie_break: bool) -> Outcomes {
-        Outcomes {
-            coupling: Coupling::of_scenario(scenario),
-            nodes: scenario.estate.cluster.nodes.len(),
+impl OutcomeEnumerator {
+    pub(super) fn new(scenario: &Scenario, varies_tie_break: bool) -> OutcomeEnumerator {
+        OutcomeEnumerator {
+            coupling: Coupling::from_scenario(scenario),
+            node_count: scenario.estate.cluster.nodes.len(),
             varies_tie_break,
         }
     }
 
-    /// Calls `run` for each outcome, the typical one first. Returns whether `max_runs` was enough for all; if
-    /// not, each role is still tried on each node.
+    /// Calls `run` for each random outcome, the typical one first. Returns whether `max_runs` was enough for
+    /// all; if not, each role is still tried on each node.
     pub(super) fn for_each(&self, max_runs: usize, mut run: impl FnMut(&mut OutcomeChoices)) -> bool {
         let sites: fn(ChoicePoint) -> bool = match self.varies_tie_break {
             true => |site| matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote),
             false => |site| site == ChoicePoint::Placement,
         };
-        let enumerated = each_outcome(&self.coupling, sites, max_runs, |choices| {
+        let enumerated = for_each_outcome(&self.coupling, sites, max_runs, |choices| {
             let mut outcome = OutcomeChoices::Enumerated(std::mem::take(choices));
             run(&mut outcome);
             if let OutcomeChoices::Enumerated(taken) = outcome {
@@ -88,15 +88,15 @@ impl Outcomes {
             }
         });
         if enumerated.is_err() {
-            (1..self.nodes).for_each(|option| run(&mut OutcomeChoices::Uniform(option)));
+            (1..self.node_count).for_each(|option| run(&mut OutcomeChoices::SameOption(option)));
         }
         enumerated.is_ok()
     }
 }
 
-/// Whether the random tie break can affect a run. That needs half of the voters to be lost, counting one
-/// further failure.
-pub(super) fn tie_break_may_decide(simulated: &ChainOutcome) -> bool {
+/// Returns whether the random choice of the node that loses its vote can affect a run. That needs half of the
+/// voters to be lost, counting one further failure.
+pub(super) fn can_tie_break_decide(simulated: &ChainOutcome) -> bool {
     let changed = simulated.run.trace.iter().filter_map(|record| match record.what {
         RecordKind::NodeStateChanged { node, .. } => Some(node),
         _ => None,
@@ -104,9 +104,9 @@ pub(super) fn tie_break_may_decide(simulated: &ChainOutcome) -> bool {
     simulated.before.votes.nodes.len() <= 2 * (changed.collect::<NodeSet>().len() + 1)
 }
 
-/// Whether a role may work on one of its possible owners and not on another. If not, a random pick among them only
-/// decides where it ends.
-pub(super) fn nodes_differ(estate: &Estate) -> bool {
+/// Returns whether a role may work on one of its possible owners and not on another. If not, a random choice
+/// among them only decides where it ends.
+pub(super) fn can_placement_matter(estate: &Estate) -> bool {
     let nodes = estate.cluster.all_nodes();
     let differs = |resource: &Resource| match &resource.kind {
         ResourceKind::GenericService { installed, .. } => {
@@ -123,6 +123,6 @@ pub(super) fn nodes_differ(estate: &Estate) -> bool {
     };
     estate.cluster.enforced_anti_affinity
         || !estate.intended.is_empty()
-        || estate.calls.roles().next().is_some()
+        || estate.call_graph.service_roles().next().is_some()
         || estate.resources.iter().any(differs)
 }

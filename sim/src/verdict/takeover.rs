@@ -2,9 +2,9 @@
 //! there.
 
 use super::Verdict;
-use super::assessment::{Assessment, Options};
+use super::assessment::{Assessment, AssessmentOptions};
 use super::effects::{ClusterStop, Effects};
-use super::orders::{FailedOrder, OrderFailure};
+use super::orders::{CommandFailure, FailedCommand};
 use super::trial::Trial;
 use crate::chain::{self, Chain, ChainOutcome, Ends, InitialState, Start, Turn};
 use crate::decisions::placement;
@@ -15,23 +15,23 @@ use crate::model::verb::{Action, Verb};
 use crate::world::MoveCause;
 use crate::world::choices::Choices;
 
-/// The time that the cluster gets to become stable after the added step.
+/// The simulated time that the cluster gets to become stable after the step that moves the role.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The simulated results of a role leaving its owner node at the end of a run.
 #[derive(Debug, Clone)]
 pub struct Takeover {
-    /// The assessment of the run with the cause of the move added, and the role's final owner; `None` if no
-    /// single step has that cause.
+    /// The verdict of the run with one more step that makes the role leave its node, and the role's final
+    /// owner; `None` if no single step can cause that move.
     pub result: Option<(Assessment, NodeId)>,
-    /// The effects of a move to each candidate.
+    /// The effects of moving the role to each node that could take it.
     pub candidates: Vec<(NodeId, Effects)>,
 }
 
 impl Takeover {
-    /// Simulates the cause of the move, and a move to each candidate. `choices` must equal those that the run
-    /// was simulated with.
-    pub fn of(
+    /// Simulates the event that makes a role leave its node, and a move to each candidate node. `choices`
+    /// must equal those that the run was simulated with.
+    pub fn simulate(
         chain: &Chain,
         simulated: &ChainOutcome,
         (role, cause): (GroupId, MoveCause),
@@ -49,12 +49,12 @@ impl Takeover {
         let result = step.and_then(|step| {
             let mut chain = with_extra_step(chain, step)?;
             let simulated = chain::simulate(&chain, &mut choices.clone()).ok()?;
-            let options = Options { suspects, skips_risks: true };
-            let assessment = Assessment::of_chain(&mut chain, &simulated, &mut choices.clone(), options);
+            let options = AssessmentOptions { suspect_roles: suspects, skips_further_failures: true };
+            let assessment = Assessment::from_chain(&mut chain, &simulated, &mut choices.clone(), options);
             Some((assessment, simulated.run.last.groups[role].owner))
         });
-        let estate = chain.scenario.in_force(world.estate);
-        let initial = InitialState::of(&chain.scenario);
+        let estate = chain.scenario.estate_version(world.estate);
+        let initial = InitialState::new(&chain.scenario);
         let move_to = |node: NodeId| {
             let mut chain = with_extra_step(chain, Action::Move { group: role, to: Some(node) })?;
             let ran_before = !simulated.before.working_members().is_empty();
@@ -62,14 +62,15 @@ impl Takeover {
                 Trial::simulate(&initial, &mut chain, &mut choices.clone(), suspects, ran_before)?.effects;
             // A refused move says nothing about the node: a failover is never refused.
             let is_refused =
-                |order: &FailedOrder| matches!(order.failure, OrderFailure::Refused(Verb::Move, _));
-            (!effects.failed_orders.iter().any(is_refused)).then_some((node, effects))
+                |order: &FailedCommand| matches!(order.failure, CommandFailure::Refused(Verb::Move, _));
+            (!effects.failed_commands.iter().any(is_refused)).then_some((node, effects))
         };
         let candidates = placement::choose(estate, world, role, cause).candidates;
         Takeover { result, candidates: candidates.into_iter().filter_map(move_to).collect() }
     }
 
-    /// Whether the cause stops the whole cluster in every outcome, so that no node takes over.
+    /// Returns whether the event that displaces the role stops the whole cluster in every outcome, so that no
+    /// node takes over.
     pub fn stops_cluster(&self) -> bool {
         self.result.as_ref().is_some_and(|(assessment, _)| {
             assessment.verdict == Verdict::No && assessment.effects.cluster_stop == Some(ClusterStop::Lasting)
@@ -77,7 +78,7 @@ impl Takeover {
     }
 }
 
-/// A copy of a chain with one more step at its end.
+/// Returns a copy of a what-if with one more step at its end; `None` if its script is full.
 fn with_extra_step(chain: &Chain, action: Action) -> Option<Chain> {
     let mut chain = chain.clone();
     let (start, at) = match chain.ends {

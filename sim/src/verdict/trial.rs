@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use super::effects::{CompletedRun, Effects, Harm};
+use super::effects::{CompletedRun, Effects, HarmedObject};
 use super::next_failure::{self, RiskSearchStats};
 use crate::chain::{self, Chain, ChainOutcome, InitialState};
 use crate::impact::{Aftermath, Risk};
@@ -15,14 +15,14 @@ use crate::model::time::Millis;
 use crate::world::World;
 use crate::world::choices::{Choices, Recording};
 
-/// A run and its effects.
+/// One simulated outcome of a what-if, with its effects.
 #[derive(Debug, Clone)]
 pub(super) struct Trial {
     pub(super) effects: Effects,
     /// The objects that the run harms; empty if it ends well.
-    pub(super) harms: BTreeSet<Harm>,
-    /// The owner of each role at the end.
-    pub(super) owners: IdVec<GroupId, NodeId>,
+    pub(super) harmed_objects: BTreeSet<HarmedObject>,
+    /// The owner node of each role at the end of the run.
+    pub(super) final_owners: IdVec<GroupId, NodeId>,
     pub(super) decisions: Vec<Decision>,
     pub(super) assumptions: AssumptionSet,
     /// The script, with the actual time of each step.
@@ -32,8 +32,8 @@ pub(super) struct Trial {
 }
 
 impl Trial {
-    /// Simulates a chain; `None` if its turns overlap in this outcome, or if the cluster's initial up or down
-    /// state differs from `ran_before`.
+    /// Simulates one outcome of a what-if; `None` if its steps overlap in this outcome, or if the cluster's
+    /// initial up or down state differs from `ran_before`.
     pub(super) fn simulate(
         initial: &InitialState,
         chain: &mut Chain,
@@ -44,12 +44,12 @@ impl Trial {
         let mut again = choices.clone();
         let simulated = chain::simulate_from(initial.clone(), chain, choices).ok()?;
         (simulated.before.working_members().is_empty() != ran_before)
-            .then(|| Trial::of(initial, chain, &simulated, &mut again, suspects, false))
+            .then(|| Trial::from_run(initial, chain, &simulated, &mut again, suspects, false))
     }
 
     /// Evaluates a run, given choices equal to those that it was simulated with. With `waits`, the simulation
     /// continues afterwards to find what the cluster brings back by itself.
-    pub(super) fn of(
+    pub(super) fn from_run(
         initial: &InitialState,
         chain: &mut Chain,
         simulated: &ChainOutcome,
@@ -58,20 +58,20 @@ impl Trial {
         waits: bool,
     ) -> Trial {
         let script = chain.script(&simulated.starts);
-        let mut choices = Recording::new(Borrowed(choices));
+        let mut choices = Recording::new(BorrowedChoices(choices));
         let (effects, states) = with_script(&mut chain.scenario, script.clone(), |scenario| {
             let (mut aftermath, states) =
-                Aftermath::observe(initial.clone(), scenario, &simulated.run, &mut choices);
+                Aftermath::from_replay(initial.clone(), scenario, &simulated.run, &mut choices);
             if waits {
-                aftermath.wait(scenario, &simulated.run);
+                aftermath.observe_later_recovery(scenario, &simulated.run);
             }
-            (Effects::of(&CompletedRun { scenario, simulated }, aftermath, &states, suspects), states)
+            (Effects::from_run(&CompletedRun { scenario, simulated }, aftermath, &states, suspects), states)
         });
         let mut assumptions = AssumptionSet::default();
         simulated.run.assumptions.iter().for_each(|one| assumptions.insert(*one));
         Trial {
-            harms: effects.harms(&chain.scenario.estate),
-            owners: simulated.run.last.groups.iter().map(|role| role.owner).collect(),
+            harmed_objects: effects.harmed_objects(&chain.scenario.estate),
+            final_owners: simulated.run.last.groups.iter().map(|role| role.owner).collect(),
             decisions: choices.decisions,
             assumptions,
             effects,
@@ -81,19 +81,19 @@ impl Trial {
     }
 
     pub(super) fn ends_well(&self) -> bool {
-        self.harms.is_empty()
+        self.harmed_objects.is_empty()
     }
 
     pub(super) fn stops_cluster(&self) -> bool {
         self.effects.cluster_stop.is_some()
     }
 
-    /// The services that are unavailable to clients at any time.
-    pub(super) fn interrupted(&self) -> BTreeSet<ResourceId> {
-        self.effects.roles.iter().flat_map(|impact| impact.resources.iter().copied()).collect()
+    /// Returns the services that are unavailable to clients at any time of the run.
+    pub(super) fn interrupted_services(&self) -> BTreeSet<ResourceId> {
+        self.effects.interrupted_roles.iter().flat_map(|impact| impact.resources.iter().copied()).collect()
     }
 
-    /// Adds the risks of this run.
+    /// Adds the further failures that would cause harm during or after this run to `risks`.
     pub(super) fn add_risks(&self, risks: &mut Vec<Risk>, scenario: &mut Scenario) -> RiskSearchStats {
         let search = with_script(scenario, Vec::new(), |scenario| {
             next_failure::add_risks(risks, scenario, &self.states)
@@ -118,14 +118,27 @@ pub(super) fn with_script<T>(
 }
 
 /// A [`Choices`] that forwards to a borrowed one.
-struct Borrowed<'a, C>(&'a mut C);
+struct BorrowedChoices<'a, C>(&'a mut C);
 
-impl<C: Choices> Choices for Borrowed<'_, C> {
+#[deny(clippy::missing_trait_methods, reason = "a method that is not forwarded changes the outcome")]
+impl<C: Choices> Choices for BorrowedChoices<'_, C> {
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         self.0.pick(site, weights)
     }
 
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         self.0.duration(site, nominal, range)
+    }
+
+    fn next_concerns(&mut self, role: GroupId) {
+        self.0.next_concerns(role);
+    }
+
+    fn is_textbook(&self) -> bool {
+        self.0.is_textbook()
+    }
+
+    fn exponential(&mut self, site: ChoicePoint, mean: Millis) -> Millis {
+        self.0.exponential(site, mean)
     }
 }

@@ -12,36 +12,37 @@ use crate::model::verb::Verb;
 
 /// A setting that was not imported and that affects the result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Unread {
-    /// The object and its key.
+pub struct UnreadSetting {
+    /// The object and the key of the setting that was not imported.
     pub fact: UnknownFact,
-    /// The part of the result that depends on it.
-    pub influence: Influence,
+    /// The part of the result that depends on the unknown setting.
+    pub influence: SettingInfluence,
 }
 
 /// The part of a result that depends on an unknown setting. The strongest comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Influence {
-    /// Whether the run ends well.
+pub enum SettingInfluence {
+    /// The unknown setting decides whether the run ends well.
     Verdict,
-    /// Whether one more failure would take a role offline.
+    /// The unknown setting decides whether one more failure would take a role offline.
     Risk,
-    /// Only a time or a node in the result, or a policy whose default is used.
+    /// The unknown setting affects only a time or a node in the result, or is a policy whose default is used.
     Detail,
 }
 
-/// The keys that matter only to SSIS and its clients, for which [`MissingEvidence`](super::MissingEvidence) has reasons.
+/// The keys that matter only to SSIS and its clients, for which [`MissingEvidence`](super::MissingEvidence)
+/// has reasons.
 const SSIS_ONLY_KEYS: [&str; 9] =
     ["directory", "share", "checkpoint", "registry", "file", "folder", "volumes", "packages", "dcom-access"];
 
 impl UnknownFact {
-    /// Whether the setting matters to the cluster itself, not only to the configuration of SSIS or to its
-    /// clients.
+    /// Returns whether the setting matters to the cluster itself, not only to the configuration of SSIS or to
+    /// its clients.
     pub fn concerns_clustering(&self) -> bool {
         !SSIS_ONLY_KEYS.contains(&self.key)
     }
 
-    /// Whether the setting affects the quorum votes.
+    /// Returns whether the setting affects the quorum votes.
     pub fn is_about_votes(&self) -> bool {
         matches!(
             self.key,
@@ -50,17 +51,17 @@ impl UnknownFact {
     }
 }
 
-/// The roles whose resources were not imported. They show no outage in a simulation, although they have one
-/// on the real cluster.
+/// Returns the roles whose resources were not imported. They show no outage in a simulation, although they
+/// have one on the real cluster.
 pub fn roles_without_resources(estate: &Estate) -> impl Iterator<Item = GroupId> {
     let lacks_resources = is_unread(estate, Object::Cluster, "resource");
     estate.groups.ids().filter(move |id| {
-        lacks_resources && estate.groups[*id].resources.is_empty() && is_for_clients(estate, *id)
+        lacks_resources && estate.groups[*id].resources.is_empty() && is_client_role(estate, *id)
     })
 }
 
-/// The unknown settings that the state of a node, role or resource depends on.
-pub fn unread_state(estate: &Estate, subject: Subject) -> Vec<Unread> {
+/// Returns the unknown settings that the state of a node, role or resource depends on.
+pub fn unread_settings_for_state(estate: &Estate, subject: Subject) -> Vec<UnreadSetting> {
     let decides = |fact: &&UnknownFact| match (subject, fact.of, fact.key) {
         (Subject::Node(node), Object::Node(of), "state") => of == node,
         (Subject::Resource(one), Object::Resource(of), "state") => of == one,
@@ -73,75 +74,78 @@ pub fn unread_state(estate: &Estate, subject: Subject) -> Vec<Unread> {
         .unknown
         .iter()
         .filter(decides)
-        .map(|fact| Unread { fact: *fact, influence: Influence::Verdict })
+        .map(|fact| UnreadSetting { fact: *fact, influence: SettingInfluence::Verdict })
         .collect()
 }
 
-fn is_for_clients(estate: &Estate, role: GroupId) -> bool {
+fn is_client_role(estate: &Estate, role: GroupId) -> bool {
     !estate.groups[role].core && estate.groups[role].name != "Available Storage"
 }
 
 /// The parts of the cluster that a run touches.
 struct TouchedParts {
-    members: bool,
-    networks: bool,
+    has_membership: bool,
+    has_networks: bool,
     roles: Vec<GroupId>,
 }
 
 impl TouchedParts {
-    fn of(run: &CompletedRun<'_>, effects: &Effects) -> TouchedParts {
+    fn from_run(run: &CompletedRun<'_>, effects: &Effects) -> TouchedParts {
         let estate = run.estate();
-        let mut subjects = TouchedParts {
-            members: false,
-            networks: false,
-            roles: effects.roles.iter().map(|hit| hit.role).collect(),
+        let mut touched = TouchedParts {
+            has_membership: false,
+            has_networks: false,
+            roles: effects.interrupted_roles.iter().map(|hit| hit.role).collect(),
         };
         for step in run.steps() {
-            subjects.networks |= step.action.verb() == Verb::NetworkCut;
+            touched.has_networks |= step.action.verb() == Verb::NetworkCut;
             match step.action.target().0 {
                 Object::Cluster | Object::Node(_) | Object::Network(_) | Object::Between(..) => {
-                    subjects.members = true;
+                    touched.has_membership = true;
                 }
-                Object::Group(role) => subjects.roles.push(role),
+                Object::Group(role) => touched.roles.push(role),
                 Object::Resource(one) => {
-                    subjects.members |= estate.cluster.witness.is_some_and(|witness| witness.resource == one);
-                    subjects.roles.push(estate.resources[one].group);
+                    touched.has_membership |=
+                        estate.cluster.witness.is_some_and(|witness| witness.resource == one);
+                    touched.roles.push(estate.resources[one].group);
                 }
                 _ => {}
             }
         }
-        subjects.roles.sort_unstable();
-        subjects
+        touched.roles.sort_unstable();
+        touched
     }
 }
 
-/// The relevant unknown settings that no variant covers: whole lists that were not imported, times, and
-/// policies.
-pub(super) fn not_varied(run: &CompletedRun<'_>, effects: &Effects) -> Vec<Unread> {
+/// Returns the unknown settings that matter to a run, but whose other values are not simulated: whole lists
+/// that were not imported, times, and policies.
+pub(super) fn find_unvaried_settings(run: &CompletedRun<'_>, effects: &Effects) -> Vec<UnreadSetting> {
     let estate = run.estate();
     if estate.unknown.is_empty() {
         return Vec::new();
     }
-    let about = TouchedParts::of(run, effects);
+    let touched = TouchedParts::from_run(run, effects);
     let any_role_moves =
-        || estate.groups.ids().any(|role| is_for_clients(estate, role) && is_displaced(run, role));
+        || estate.groups.ids().any(|role| is_client_role(estate, role) && is_displaced(run, role));
     let influence = |fact: &UnknownFact| match (fact.of, fact.key) {
-        (Object::Cluster, "node" | "group") => about.members.then_some(Influence::Verdict),
-        (Object::Cluster, "resource") => any_role_moves().then_some(Influence::Verdict),
-        (Object::Cluster, "network") if about.networks => Some(Influence::Verdict),
-        _ if lacks_witness_variant(estate, fact) => about.members.then_some(Influence::Verdict),
-        _ => match fact.role(estate) {
-            Some(role) => about.roles.binary_search(&role).is_ok(),
-            None => about.members,
+        (Object::Cluster, "node" | "group") => touched.has_membership.then_some(SettingInfluence::Verdict),
+        (Object::Cluster, "resource") => any_role_moves().then_some(SettingInfluence::Verdict),
+        (Object::Cluster, "network") if touched.has_networks => Some(SettingInfluence::Verdict),
+        _ if lacks_witness_variant(estate, fact) => {
+            touched.has_membership.then_some(SettingInfluence::Verdict)
         }
-        .then_some(Influence::Detail)
+        _ => match fact.role(estate) {
+            Some(role) => touched.roles.binary_search(&role).is_ok(),
+            None => touched.has_membership,
+        }
+        .then_some(SettingInfluence::Detail)
         .filter(|_| !is_varied(estate, fact)),
     };
     let facts = estate.unknown.iter().filter(|fact| fact.concerns_clustering());
-    facts.filter_map(|fact| Some(Unread { fact: *fact, influence: influence(fact)? })).collect()
+    facts.filter_map(|fact| Some(UnreadSetting { fact: *fact, influence: influence(fact)? })).collect()
 }
 
-/// Whether nodes or a witness that the simulation can't add might prevent the harm of a run.
+/// Returns whether nodes or a witness that the simulation can't add might prevent the harm of a run.
 pub(super) fn may_prevent_harm(estate: &Estate, effects: &Effects) -> bool {
     let lacks_nodes = is_unread(estate, Object::Cluster, "node");
     let lacks_votes = lacks_nodes || estate.unknown.iter().any(|fact| lacks_witness_variant(estate, fact));
@@ -150,7 +154,7 @@ pub(super) fn may_prevent_harm(estate: &Estate, effects: &Effects) -> bool {
             && matches!(cause, Some(OfflineCause::NoPossibleOwner(_) | OfflineCause::CandidatesPaused(_)))
     };
     lacks_votes && effects.cluster_stop.is_some()
-        || !effects.lost.is_empty() && effects.lost.iter().all(|lost| is_preventable(&lost.cause))
+        || !effects.lost_roles.is_empty() && effects.lost_roles.iter().all(|lost| is_preventable(&lost.cause))
 }
 
 fn lacks_witness_variant(estate: &Estate, fact: &UnknownFact) -> bool {

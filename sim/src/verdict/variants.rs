@@ -1,9 +1,9 @@
 //! Alternative values for the unknown settings of an estate.
 //!
-//! The simulation uses the default for an unknown setting. A [`Variant`] gives it another value that Windows
-//! allows, so that a caller can simulate again and compare. A key of roles or resources is varied for all of
-//! them at once, because roles rarely affect each other. A key of nodes is varied node by node, and for
-//! several nodes together.
+//! The simulation uses the default for an unknown setting. A [`SettingVariant`] gives it another value that
+//! Windows allows, so that a caller can simulate again and compare. A key of roles or resources is varied for
+//! all of them at once, because roles rarely affect each other. A key of nodes is varied node by node, and
+//! for several nodes together.
 
 use std::collections::BTreeSet;
 
@@ -24,8 +24,8 @@ use crate::model::unknown::UnknownFact;
 
 /// An alternative value for one unknown key of some objects.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Variant {
-    /// The settings that get the value. All have the same key.
+pub(super) struct SettingVariant {
+    /// The unknown settings that get the alternative value. All have the same key.
     pub(super) facts: Vec<UnknownFact>,
     value: AlternativeValue,
 }
@@ -34,10 +34,10 @@ pub(super) struct Variant {
 enum AlternativeValue {
     /// The resource can run only on its present owner and on these nodes.
     RunsOnlyOn(NodeSet),
-    /// An address is in this network, if its owner is.
+    /// The IP address is in this network, provided that its owner node is.
     InNetwork(NetworkId),
     /// The addresses of the network can't come online on another node.
-    NetworkOfOwners,
+    AddressesStayOnOwner,
     NetworkUnused,
     /// A service depends on every other resource of its role, and a name on every address that is online.
     DependsOnAll,
@@ -62,11 +62,14 @@ enum AlternativeValue {
     EnforcedAntiAffinity,
 }
 
-/// The variants that are worth simulating, the simplest of each key first.
-///
-/// Nodes in `singled_out` are tried one by one. The state of those in `presumed` is not varied, because the
-/// what-if takes it for granted.
-pub(super) fn variants(estate: &Estate, singled_out: NodeSet, presumed: NodeSet) -> Vec<Variant> {
+/// Lists the alternative values of unknown settings that are worth simulating, the simplest of each key
+/// first. Nodes in `varied_nodes` are tried one by one. The state of those in `fixed_nodes` is not varied,
+/// because the what-if takes it for granted.
+pub(super) fn list_variants(
+    estate: &Estate,
+    varied_nodes: NodeSet,
+    fixed_nodes: NodeSet,
+) -> Vec<SettingVariant> {
     let mut by_key: Vec<Vec<UnknownFact>> = Vec::new();
     for fact in &unknown_facts(estate) {
         let is_alike = |other: &UnknownFact| {
@@ -79,24 +82,34 @@ pub(super) fn variants(estate: &Estate, singled_out: NodeSet, presumed: NodeSet)
     }
     let mut all = Vec::new();
     for facts in by_key {
-        for value in values(estate, &facts[0], singled_out) {
-            let facts: Vec<UnknownFact> =
-                facts.iter().copied().filter(|fact| value.fits(estate, fact.of, presumed)).collect();
-            all.extend(subsets(&facts, singled_out).into_iter().map(|facts| Variant { facts, value }));
+        for value in alternative_values(estate, &facts[0], varied_nodes) {
+            let facts: Vec<UnknownFact> = facts
+                .iter()
+                .copied()
+                .filter(|fact| value.is_consistent_with(estate, fact.of, fixed_nodes))
+                .collect();
+            all.extend(
+                subsets_to_vary(&facts, varied_nodes)
+                    .into_iter()
+                    .map(|facts| SettingVariant { facts, value }),
+            );
         }
     }
     all
 }
 
-/// Whether other values of an unknown setting are simulated. Times, names and rarely changed policies are
-/// not.
+/// Returns whether other values of an unknown setting are simulated. Times, names and rarely changed policies
+/// are not.
 pub(super) fn is_varied(estate: &Estate, fact: &UnknownFact) -> bool {
     let nodes = estate.cluster.nodes.ids().take(1).collect();
-    values(estate, fact, nodes).iter().any(|value| value.fits(estate, fact.of, NodeSet::EMPTY))
+    alternative_values(estate, fact, nodes)
+        .iter()
+        .any(|value| value.is_consistent_with(estate, fact.of, NodeSet::EMPTY))
 }
 
-/// The alternative values to try for an unknown setting; empty for a key that cannot decide a verdict.
-fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<AlternativeValue> {
+/// Returns the alternative values to try for an unknown setting; empty for a key that cannot decide a
+/// verdict.
+fn alternative_values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<AlternativeValue> {
     let nowhere_else = AlternativeValue::RunsOnlyOn(NodeSet::EMPTY);
     let each_node = |value: fn(NodeId) -> AlternativeValue| nodes.iter().map(value);
     let networks_were_read = !is_unread(estate, Object::Cluster, "network");
@@ -123,7 +136,7 @@ fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<Alternativ
             let unread: NodeSet = estate
                 .replicas
                 .ids()
-                .filter(|one| is_unread_partner(estate, *one))
+                .filter(|one| is_unread_synchronous_replica(estate, *one))
                 .flat_map(|one| estate.replica_nodes(one).iter())
                 .collect();
             let last = nodes.intersection(unread).iter().filter(|_| unread.len() > 1).map(NodeSet::of);
@@ -142,7 +155,7 @@ fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<Alternativ
         (Object::Node(_), "state") => vec![AlternativeValue::NodeDown, AlternativeValue::NodePaused],
         (Object::Node(_), "node-weight") => vec![AlternativeValue::NoVote],
         (Object::Node(_), "service") => vec![AlternativeValue::ServicesMissing],
-        (Object::Network(_), "nodes") => vec![AlternativeValue::NetworkOfOwners],
+        (Object::Network(_), "nodes") => vec![AlternativeValue::AddressesStayOnOwner],
         (Object::Network(_), "role") => vec![AlternativeValue::NetworkUnused],
         (Object::Cluster, "quorum" | "quorum-resource" | "quorum-type") => {
             vec![AlternativeValue::WithWitness, AlternativeValue::DiskOnly]
@@ -154,7 +167,7 @@ fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<Alternativ
     }
 }
 
-fn is_unread_partner(estate: &Estate, id: ReplicaId) -> bool {
+fn is_unread_synchronous_replica(estate: &Estate, id: ReplicaId) -> bool {
     estate.replicas[id].state_is_unknown && estate.replicas[id].modes.is_synchronous()
 }
 
@@ -162,14 +175,14 @@ pub(super) fn is_unread(estate: &Estate, of: Object, key: &'static str) -> bool 
     estate.unknown.contains(&UnknownFact { of, key })
 }
 
-/// The sets of objects to vary together. For nodes: each one, all but each one, and all. For other objects:
-/// all.
-fn subsets(facts: &[UnknownFact], singled_out: NodeSet) -> Vec<Vec<UnknownFact>> {
+/// Returns the sets of objects to vary together. For nodes: each one, all but each one, and all. For other
+/// objects: all.
+fn subsets_to_vary(facts: &[UnknownFact], varied_nodes: NodeSet) -> Vec<Vec<UnknownFact>> {
     let single =
-        facts.iter().filter(|fact| matches!(fact.of, Object::Node(node) if singled_out.contains(node)));
-    let but = |one: &UnknownFact| facts.iter().copied().filter(|fact| fact != one).collect();
+        facts.iter().filter(|fact| matches!(fact.of, Object::Node(node) if varied_nodes.contains(node)));
+    let all_except = |one: &UnknownFact| facts.iter().copied().filter(|fact| fact != one).collect();
     let mut all: Vec<Vec<UnknownFact>> = Vec::new();
-    for subset in single.clone().map(|one| vec![*one]).chain(single.map(but)).chain([facts.to_vec()]) {
+    for subset in single.clone().map(|one| vec![*one]).chain(single.map(all_except)).chain([facts.to_vec()]) {
         if !subset.is_empty() && !all.contains(&subset) {
             all.push(subset);
         }
@@ -177,7 +190,7 @@ fn subsets(facts: &[UnknownFact], singled_out: NodeSet) -> Vec<Vec<UnknownFact>>
     all
 }
 
-impl Variant {
+impl SettingVariant {
     /// Sets the alternative value in an estate, for the settings that are unknown there.
     pub(super) fn apply(&self, estate: &mut Estate) {
         let unread: BTreeSet<UnknownFact> = unknown_facts(estate).into_iter().collect();
@@ -185,47 +198,47 @@ impl Variant {
             self.facts.iter().filter(|fact| unread.contains(*fact)).map(|fact| fact.of).collect();
         for object in objects {
             match object {
-                Object::Resource(resource) => self.value.set_of_resource(estate, resource),
-                Object::Group(role) => self.value.set_of_role(estate, role),
-                Object::Node(node) => self.value.set_of_node(estate, node),
-                Object::Network(network) => self.value.set_of_network(estate, network),
-                _ => self.value.set_of_cluster(estate),
+                Object::Resource(resource) => self.value.apply_to_resource(estate, resource),
+                Object::Group(role) => self.value.apply_to_role(estate, role),
+                Object::Node(node) => self.value.apply_to_node(estate, node),
+                Object::Network(network) => self.value.apply_to_network(estate, network),
+                _ => self.value.apply_to_cluster(estate),
             }
         }
     }
 
-    /// The varied settings that belong to `roles`, or all of them if none does.
-    pub(super) fn facts_of(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
+    /// Returns the varied settings that belong to `roles`, or all of them if none does.
+    pub(super) fn facts_for_roles(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
         let is_of_role = |fact: &UnknownFact| fact.role(estate).is_some_and(|role| roles.contains(&role));
         let own: Vec<UnknownFact> = self.facts.iter().copied().filter(is_of_role).collect();
         if own.is_empty() { self.facts.clone() } else { own }
     }
 
-    /// Whether the value changes which services a fault interrupts at all, so that an additional interruption
-    /// counts as worse.
-    pub(super) fn changes_who_is_hit(&self) -> bool {
+    /// Returns whether the value changes which services a fault interrupts at all, so that an additional
+    /// interruption counts as worse.
+    pub(super) fn changes_affected_services(&self) -> bool {
         matches!(self.value, AlternativeValue::OwnedBy(_) | AlternativeValue::DependsOnAll)
     }
 }
 
 impl AlternativeValue {
-    /// Whether this value is consistent with the rest of the estate.
-    fn fits(self, estate: &Estate, object: Object, presumed: NodeSet) -> bool {
+    /// Returns whether this alternative value is consistent with the rest of the estate.
+    fn is_consistent_with(self, estate: &Estate, object: Object, fixed_nodes: NodeSet) -> bool {
         let witness = estate.cluster.witness;
         match (self, object) {
             (AlternativeValue::WitnessOffline, Object::Resource(one)) => {
                 witness.is_some_and(|witness| witness.resource == one)
             }
             (AlternativeValue::NodeDown, Object::Node(node)) => {
-                !presumed.contains(node) && !is_known_to_run(estate, node)
+                !fixed_nodes.contains(node) && !is_known_to_run(estate, node)
             }
-            (AlternativeValue::NodePaused, Object::Node(node)) => !presumed.contains(node),
+            (AlternativeValue::NodePaused, Object::Node(node)) => !fixed_nodes.contains(node),
             (AlternativeValue::WithWitness, _) => witness.is_none() && can_add_witness(estate),
             (AlternativeValue::DiskOnly, _) => {
                 witness.is_some_and(|witness| witness.kind == WitnessKind::Disk)
             }
             (AlternativeValue::NetworkUnused, Object::Network(network)) => {
-                addresses_in(estate, network).is_empty()
+                addresses_in_network(estate, network).is_empty()
             }
             // The cluster itself keeps all nodes as possible owners of the witness and of its own name.
             (AlternativeValue::RunsOnlyOn(_), Object::Resource(one)) => {
@@ -238,7 +251,7 @@ impl AlternativeValue {
         }
     }
 
-    fn set_of_resource(self, estate: &mut Estate, id: ResourceId) {
+    fn apply_to_resource(self, estate: &mut Estate, id: ResourceId) {
         let owner = estate.groups[estate.resources[id].group].owner_node;
         let networks = &estate.cluster.networks;
         let resource = &mut estate.resources[id];
@@ -263,7 +276,7 @@ impl AlternativeValue {
             AlternativeValue::SynchronizedOnlyOn(nodes) => {
                 for replica in estate.replicas.ids() {
                     if estate.replicas[replica].availability_group == id
-                        && is_unread_partner(estate, replica)
+                        && is_unread_synchronous_replica(estate, replica)
                         && estate.replica_nodes(replica).intersection(nodes).is_empty()
                     {
                         estate.replicas[replica].synchronization_state = SynchronizationState::Synchronizing;
@@ -275,7 +288,7 @@ impl AlternativeValue {
         }
     }
 
-    fn set_of_role(self, estate: &mut Estate, id: GroupId) {
+    fn apply_to_role(self, estate: &mut Estate, id: GroupId) {
         match self {
             AlternativeValue::OwnedBy(node) => {
                 let is_possible = possible_owners(estate, id).contains(node);
@@ -295,7 +308,7 @@ impl AlternativeValue {
         }
     }
 
-    fn set_of_node(self, estate: &mut Estate, id: NodeId) {
+    fn apply_to_node(self, estate: &mut Estate, id: NodeId) {
         match self {
             AlternativeValue::NodeDown => estate.cluster.nodes[id].starts_up = false,
             AlternativeValue::NodePaused => estate.cluster.nodes[id].starts_paused = true,
@@ -314,18 +327,18 @@ impl AlternativeValue {
         }
     }
 
-    fn set_of_network(self, estate: &mut Estate, id: NetworkId) {
+    fn apply_to_network(self, estate: &mut Estate, id: NetworkId) {
         match self {
             AlternativeValue::NetworkUnused => estate.cluster.networks[id].role = NetworkRole::None,
             _ => {
-                for address in addresses_in(estate, id) {
-                    AlternativeValue::RunsOnlyOn(NodeSet::EMPTY).set_of_resource(estate, address);
+                for address in addresses_in_network(estate, id) {
+                    AlternativeValue::RunsOnlyOn(NodeSet::EMPTY).apply_to_resource(estate, address);
                 }
             }
         }
     }
 
-    fn set_of_cluster(self, estate: &mut Estate) {
+    fn apply_to_cluster(self, estate: &mut Estate) {
         match self {
             AlternativeValue::WithWitness if estate.cluster.witness.is_none() => add_witness(estate),
             AlternativeValue::DiskOnly => estate.cluster.disk_only = true,
@@ -337,7 +350,7 @@ impl AlternativeValue {
     }
 }
 
-/// Whether a node owns a resource that was imported as Online, so that it can't be Down.
+/// Returns whether a node owns a resource that was imported as Online, so that it can't be Down.
 fn is_known_to_run(estate: &Estate, node: NodeId) -> bool {
     let owned = estate
         .groups
@@ -348,7 +361,7 @@ fn is_known_to_run(estate: &Estate, node: NodeId) -> bool {
     })
 }
 
-fn addresses_in(estate: &Estate, id: NetworkId) -> Vec<ResourceId> {
+fn addresses_in_network(estate: &Estate, id: NetworkId) -> Vec<ResourceId> {
     let is_in =
         |one: &ResourceId| estate.resources[*one].kind == ResourceKind::IpAddress { network: Some(id) };
     estate.resources.ids().filter(is_in).collect()
@@ -372,7 +385,7 @@ fn depend_on_all(estate: &mut Estate, dependent: ResourceId) {
         };
         fits && estate.resources[*one].starts_online
             && !is_unusable_address(estate, *one, estate.groups[role].owner_node)
-            && estate.requirement(*one, dependent).is_empty()
+            && estate.dependency_path(*one, dependent).is_empty()
     };
     let providers: Vec<ResourceId> =
         estate.groups[role].resources.iter().copied().filter(is_provider).collect();
@@ -382,14 +395,14 @@ fn depend_on_all(estate: &mut Estate, dependent: ResourceId) {
     }
 }
 
-/// Whether a witness can be added to the estate. That needs the core group, and some resource to copy
+/// Returns whether a witness can be added to the estate. That needs the core group, and some resource to copy
 /// policies from.
 pub(super) fn can_add_witness(estate: &Estate) -> bool {
     estate.core_group().is_some() && !estate.resources.is_empty()
 }
 
 fn add_witness(estate: &mut Estate) {
-    const ARBITRATION: Millis = Millis(6_000);
+    const ARBITRATION_TIME: Millis = Millis(6_000);
     let Some((core, template)) = estate.core_group().zip(estate.resources.iter().next()) else { return };
     let witness = Resource {
         name: String::from("Witness"),
@@ -409,5 +422,6 @@ fn add_witness(estate: &mut Estate) {
     };
     let resource = estate.resources.push(witness);
     estate.groups[core].resources.push(resource);
-    estate.cluster.witness = Some(Witness { resource, kind: WitnessKind::Cloud, challenge: ARBITRATION });
+    estate.cluster.witness =
+        Some(Witness { resource, kind: WitnessKind::Cloud, challenge: ARBITRATION_TIME });
 }

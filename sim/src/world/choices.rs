@@ -14,7 +14,8 @@ use crate::model::time::Millis;
 
 /// A source of outcomes for the engine's random choices.
 pub trait Choices {
-    /// Picks an option; `weights[i]` is how likely option `i` is, at least one is not zero.
+    /// Picks the index of an option at random. `weights[i]` is the relative probability of option `i`; at
+    /// least one weight is not zero.
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize;
     /// Picks a duration within `range`; `nominal` is the typical one.
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis;
@@ -118,7 +119,7 @@ pub struct Recording<C> {
 }
 
 impl<C> Recording<C> {
-    /// Records what `inner` decides.
+    /// Wraps `inner`, so that its outcomes are recorded.
     pub fn new(inner: C) -> Self {
         Recording { inner, decisions: Vec::new() }
     }
@@ -151,12 +152,12 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Repeats `decisions` in order.
+    /// Creates a source of choices that replays `decisions` in order.
     pub fn new(decisions: Vec<Decision>) -> Self {
         Replay { decisions: decisions.into_iter(), diverged: false }
     }
 
-    /// Whether the recording did not fit the run.
+    /// Whether the run made other random choices than the recorded ones.
     pub fn diverged(&self) -> bool {
         self.diverged || self.decisions.len() > 0
     }
@@ -189,18 +190,18 @@ impl Choices for Replay {
 #[derive(Debug, Clone)]
 pub struct Stated<'a> {
     chosen: &'a [Chosen],
-    calls: usize,
+    choices_made: usize,
 }
 
 impl<'a> Stated<'a> {
     /// Creates a source from fixed outcomes, which may be in any order.
     pub fn new(chosen: &'a [Chosen]) -> Self {
-        Stated { chosen, calls: 0 }
+        Stated { chosen, choices_made: 0 }
     }
 
-    fn next(&mut self) -> Option<Decision> {
-        let number = self.calls;
-        self.calls += 1;
+    fn next_fixed_outcome(&mut self) -> Option<Decision> {
+        let number = self.choices_made;
+        self.choices_made += 1;
         // Fast path: if every choice is fixed, each one is at the index of its number.
         self.chosen
             .get(number)
@@ -213,14 +214,14 @@ impl<'a> Stated<'a> {
 
 impl Choices for Stated<'_> {
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
-        match self.next() {
+        match self.next_fixed_outcome() {
             Some(Decision::Picked(at, option)) if at == site && option < weights.len() => option,
             _ => 0,
         }
     }
 
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
-        match self.next() {
+        match self.next_fixed_outcome() {
             Some(Decision::Lasted(at, lasted)) if at == site && range.contains(&lasted) => lasted,
             _ => nominal,
         }

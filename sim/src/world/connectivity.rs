@@ -21,7 +21,8 @@ pub fn component(from: NodeId, members: NodeSet, deaf_to: impl Fn(NodeId) -> Nod
     members.difference(unreached)
 }
 
-/// Maximum cliques tried before the search returns the largest found so far. No real cluster needs that many.
+/// The maximum number of cliques that the search tries before it returns the largest so far. No real cluster
+/// needs that many.
 const MAX_CLIQUES: u32 = 200_000;
 
 /// The largest set of members that all receive each other's heartbeats. Ties go to the set with the lowest
@@ -35,7 +36,7 @@ pub fn largest_clique(members: NodeSet, hear: impl Fn(NodeId, NodeId) -> bool) -
             .collect();
     }
     let mut search = CliqueSearch { peers, best: NodeSet::EMPTY, tries_left: MAX_CLIQUES };
-    search.extend(NodeSet::EMPTY, members);
+    search.grow_clique(NodeSet::EMPTY, members);
     search.best
 }
 
@@ -48,7 +49,7 @@ struct CliqueSearch {
 
 impl CliqueSearch {
     /// The number of colors in a greedy coloring, which is an upper bound on the clique size.
-    fn colors(&self, mut uncolored: NodeSet) -> u32 {
+    fn count_greedy_colors(&self, mut uncolored: NodeSet) -> u32 {
         let mut colors = 0;
         while !uncolored.is_empty() {
             colors += 1;
@@ -63,20 +64,20 @@ impl CliqueSearch {
 
     /// Grows a clique by backtracking. The lowest candidate is tried first, so that ties go to the lowest
     /// ids.
-    fn extend(&mut self, clique: NodeSet, candidates: NodeSet) {
+    fn grow_clique(&mut self, clique: NodeSet, candidates: NodeSet) {
         if clique.len() > self.best.len() {
             self.best = clique;
         }
         let mut rest = candidates;
         for node in candidates.iter() {
-            if self.tries_left == 0 || clique.len() + self.colors(rest) <= self.best.len() {
+            if self.tries_left == 0 || clique.len() + self.count_greedy_colors(rest) <= self.best.len() {
                 return;
             }
             self.tries_left -= 1;
             rest.remove(node);
             let mut with = clique;
             with.insert(node);
-            self.extend(with, rest.intersection(self.peers[node.index()]));
+            self.grow_clique(with, rest.intersection(self.peers[node.index()]));
         }
     }
 }
@@ -86,11 +87,11 @@ mod tests {
     use super::*;
     use crate::model::ids::Id;
 
-    fn set(nodes: &[usize]) -> NodeSet {
+    fn node_set(nodes: &[usize]) -> NodeSet {
         nodes.iter().map(|node| NodeId::from_index(*node)).collect()
     }
 
-    /// Compares with a brute-force search on every graph of up to five nodes.
+    /// Compares `largest_clique` with a brute-force search on every graph of up to five nodes.
     #[test]
     fn the_largest_clique_is_the_first_of_the_largest_for_every_small_graph() {
         for count in 1..=5usize {
@@ -111,25 +112,29 @@ mod tests {
                     })
                 });
                 let best = cliques.min_by_key(|subset| (std::cmp::Reverse(subset.len()), subset.clone()));
-                assert_eq!(largest_clique(set(&all), hear), set(&best.unwrap()), "{count} {edges:b}");
+                assert_eq!(
+                    largest_clique(node_set(&all), hear),
+                    node_set(&best.unwrap()),
+                    "{count} {edges:b}"
+                );
             }
         }
     }
 
     #[test]
     fn one_way_links_form_no_clique() {
-        let nodes = set(&[0, 1, 2]);
-        assert_eq!(largest_clique(nodes, |a, b| a.index() < b.index()), set(&[0]));
-        assert_eq!(largest_clique(nodes, |a, b| a.index() > b.index()), set(&[0]));
-        assert_eq!(largest_clique(nodes, |a, _| a.index() > 0), set(&[1, 2]));
+        let nodes = node_set(&[0, 1, 2]);
+        assert_eq!(largest_clique(nodes, |a, b| a.index() < b.index()), node_set(&[0]));
+        assert_eq!(largest_clique(nodes, |a, b| a.index() > b.index()), node_set(&[0]));
+        assert_eq!(largest_clique(nodes, |a, _| a.index() > 0), node_set(&[1, 2]));
     }
 
     #[test]
     fn a_component_includes_indirect_peers_only() {
-        let deaf = |a: NodeId| set([&[2, 3][..], &[3], &[0, 3], &[0, 1]][a.index()]);
-        assert_eq!(component(NodeId::from_index(0), set(&[0, 1, 2, 3]), deaf), set(&[0, 1, 2]));
-        assert_eq!(component(NodeId::from_index(3), set(&[0, 1, 2, 3]), deaf), set(&[3]));
-        assert_eq!(component(NodeId::from_index(0), set(&[0, 1]), deaf), set(&[0, 1]));
-        assert_eq!(component(NodeId::from_index(2), set(&[0, 1]), deaf), set(&[]));
+        let deaf = |a: NodeId| node_set([&[2, 3][..], &[3], &[0, 3], &[0, 1]][a.index()]);
+        assert_eq!(component(NodeId::from_index(0), node_set(&[0, 1, 2, 3]), deaf), node_set(&[0, 1, 2]));
+        assert_eq!(component(NodeId::from_index(3), node_set(&[0, 1, 2, 3]), deaf), node_set(&[3]));
+        assert_eq!(component(NodeId::from_index(0), node_set(&[0, 1]), deaf), node_set(&[0, 1]));
+        assert_eq!(component(NodeId::from_index(2), node_set(&[0, 1]), deaf), node_set(&[]));
     }
 }

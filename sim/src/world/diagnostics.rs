@@ -13,7 +13,7 @@ use crate::model::time::{Millis, SimTime};
 pub struct Diagnostics {
     /// Whether the process is running but not responding.
     pub hung: bool,
-    /// The time of the last result before the latest hang.
+    /// The time of the last `sp_server_diagnostics` result before the latest hang.
     silent_since: SimTime,
     /// The time at which the latest hang ended.
     recovered_at: SimTime,
@@ -26,14 +26,14 @@ pub struct Diagnostics {
 /// One result of `sp_server_diagnostics`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct ServerResult {
-    /// The time of the result.
+    /// The time at which SQL Server returned the result.
     pub at: SimTime,
-    /// The component errors that it reports.
+    /// The component errors that SQL Server reported.
     pub components: Components,
 }
 
 impl Diagnostics {
-    /// The state of an instance that has just come online.
+    /// Creates the diagnostics state of a SQL Server instance that has just come online.
     pub fn started(now: SimTime, components: Components) -> Diagnostics {
         let at = now;
         Diagnostics {
@@ -46,8 +46,8 @@ impl Diagnostics {
         }
     }
 
-    /// The latest result up to `at`, for an instance that came online at `phase`, assuming no further
-    /// changes.
+    /// Returns the latest `sp_server_diagnostics` result up to `at`, for an instance that came online at
+    /// `phase`, assuming no further changes.
     pub fn last(&self, phase: SimTime, interval: Millis, at: SimTime) -> ServerResult {
         let due = phase + interval.times(at.since(phase).0 / interval.0.max(1));
         let at = if self.hung || due <= self.recovered_at { self.silent_since } else { due };
@@ -58,8 +58,8 @@ impl Diagnostics {
     /// Whether results arrive on schedule and the latest one is current, so that no earlier history matters.
     pub(crate) fn is_on_schedule(&self, phase: SimTime, interval: Millis, now: SimTime) -> bool {
         let last = self.last(phase, interval, now);
-        let said = last.at > self.changed_at || self.components == self.components_before;
-        !self.hung && now.since(last.at) < interval && said
+        let is_reported = last.at > self.changed_at || self.components == self.components_before;
+        !self.hung && now.since(last.at) < interval && is_reported
     }
 
     /// Maps every stored time through `rebase_time`.
@@ -74,7 +74,8 @@ impl Diagnostics {
         [self.silent_since, self.recovered_at, self.changed_at] == [at; 3]
     }
 
-    /// A copy that keeps only `hung`. The results are reset anyway when the instance comes online.
+    /// Returns a copy that keeps only the `hung` flag. The results are reset anyway when the instance comes
+    /// online.
     pub(crate) fn without_results(&self) -> Diagnostics {
         Diagnostics { hung: self.hung, ..Diagnostics::default() }
     }
@@ -103,13 +104,26 @@ impl Diagnostics {
         self.recover(now);
     }
 
-    /// Changes the component errors that results report from `now` on.
-    pub fn restate(&mut self, phase: SimTime, interval: Millis, now: SimTime, components: Components) {
+    /// Changes the component errors that `sp_server_diagnostics` reports from `now` on.
+    pub fn set_component_errors(
+        &mut self,
+        phase: SimTime,
+        interval: Millis,
+        now: SimTime,
+        components: Components,
+    ) {
         if components != self.components {
             self.components_before = self.last(phase, interval, now).components;
             self.components = components;
             self.changed_at = now;
         }
+    }
+
+    /// Former name of [`Self::set_component_errors`].
+    #[deprecated(note = "renamed: `set_component_errors`")]
+    #[doc(hidden)]
+    pub fn restate(&mut self, phase: SimTime, interval: Millis, now: SimTime, components: Components) {
+        self.set_component_errors(phase, interval, now, components);
     }
 }
 
@@ -169,13 +183,19 @@ mod tests {
     fn a_component_error_appears_in_the_next_result() {
         let mut diagnostics = Diagnostics::started(at(0), Components::default());
         let error = Components { system: true, ..Components::default() };
-        diagnostics.restate(at(0), INTERVAL, at(10), error);
-        let said = |diagnostics: &Diagnostics, now| diagnostics.last(at(0), INTERVAL, now).components;
-        assert_eq!([said(&diagnostics, at(10)), said(&diagnostics, at(20))], [Components::default(), error]);
+        diagnostics.set_component_errors(at(0), INTERVAL, at(10), error);
+        let reported = |diagnostics: &Diagnostics, now| diagnostics.last(at(0), INTERVAL, now).components;
+        assert_eq!(
+            [reported(&diagnostics, at(10)), reported(&diagnostics, at(20))],
+            [Components::default(), error]
+        );
         diagnostics.hang(at(0), INTERVAL, at(25));
-        diagnostics.restate(at(0), INTERVAL, at(26), Components::default());
-        assert_eq!(said(&diagnostics, at(99)), error);
+        diagnostics.set_component_errors(at(0), INTERVAL, at(26), Components::default());
+        assert_eq!(reported(&diagnostics, at(99)), error);
         diagnostics.recover(at(31));
-        assert_eq!([said(&diagnostics, at(39)), said(&diagnostics, at(40))], [error, Components::default()]);
+        assert_eq!(
+            [reported(&diagnostics, at(39)), reported(&diagnostics, at(40))],
+            [error, Components::default()]
+        );
     }
 }

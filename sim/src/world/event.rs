@@ -7,11 +7,12 @@ use crate::model::ids::{
 /// A scheduled event of the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
-    /// The scenario begins: votes are counted.
+    /// The scenario begins, and the quorum votes are counted.
     ScenarioStarted,
     /// The script step with this index is due.
     ScriptStepDue(u16),
-    /// A member has missed `Threshold` heartbeats of another on every route between them.
+    /// A cluster member has missed the threshold number of another member's heartbeats on every route between
+    /// them.
     HeartbeatsMissed(NodeId, NodeId),
     /// A member has missed 40 % of the threshold of another member's heartbeats.
     HeartbeatsLate(NodeId, NodeId),
@@ -49,9 +50,9 @@ pub enum Event {
     GroupSetReady(GroupSetId),
     /// A group's failback window opens.
     FailbackWindowOpened(GroupId),
-    /// The resource DLL reports online.
+    /// A resource's DLL reports that it is online.
     OnlineCompleted(ResourceId),
-    /// The resource DLL reports offline.
+    /// A resource's DLL reports that it is offline.
     OfflineCompleted(ResourceId),
     /// A pending online or offline call has timed out.
     PendingExpired(ResourceId),
@@ -60,9 +61,9 @@ pub enum Event {
     /// A health check is due: the first that can detect a problem, or the next one if every check is
     /// simulated.
     HealthCheckDue(ResourceId),
-    /// RestartDelay has passed.
+    /// A failed resource is due to restart, because its RestartDelay has passed.
     RestartDue(ResourceId),
-    /// RetryPeriodOnFailure has passed.
+    /// A failed resource is due for another attempt, because its RetryPeriodOnFailure has passed.
     RetryDue(ResourceId),
     /// The Service Control Manager's recovery action for a service is due.
     ServiceRecoveryDue(ServiceId),
@@ -70,7 +71,8 @@ pub enum Event {
     CheckpointSaveDue(CheckpointId),
     /// A running package ends. The field is its index in `World::running`.
     PackageFinished(u16),
-    /// Like [`Event::HeartbeatsMissed`], but the second member still receives the first one's heartbeats.
+    /// A cluster member has missed the threshold number of another member's heartbeats, but that member still
+    /// receives its heartbeats.
     HeartbeatsMissedOneWay(NodeId, NodeId),
     /// The Service Control Manager restarts a Cluster service that crashed.
     ClusterServiceRestartDue(NodeId),

@@ -8,7 +8,7 @@ use crate::model::time::{Millis, SimTime};
 /// Why a group changes its owner (`wsfc:W-FO-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum MoveCause {
-    /// The owner left membership.
+    /// The owner node left the cluster.
     NodeDown,
     /// A resource reached its restart threshold.
     ResourceFailure,
@@ -28,20 +28,20 @@ pub enum MoveCause {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Failovers {
     recent: VecDeque<(SimTime, MoveCause)>,
-    counts: [u32; 7],
+    counts_by_cause: [u32; 7],
     last_failure: Option<SimTime>,
-    chain: u32,
+    consecutive_failures: u32,
 }
 
 impl Failovers {
-    /// Records an owner change at `now`.
+    /// Records that the group changed its owner node at `now`.
     pub fn record(&mut self, now: SimTime, cause: MoveCause, period: Millis) {
         self.forget_before(now, period);
         if cause == MoveCause::ResourceFailure {
-            self.chain = self.chained(now, period).saturating_add(1);
+            self.consecutive_failures = self.chained(now, period).saturating_add(1);
             self.last_failure = Some(now);
         }
-        self.counts[cause as usize] += 1;
+        self.counts_by_cause[cause as usize] += 1;
         self.recent.push_back((now, cause));
     }
 
@@ -49,7 +49,7 @@ impl Failovers {
         while let Some((at, cause)) = self.recent.front().copied()
             && now.since(at) >= period
         {
-            self.counts[cause as usize] -= 1;
+            self.counts_by_cause[cause as usize] -= 1;
             self.recent.pop_front();
         }
     }
@@ -63,7 +63,7 @@ impl Failovers {
     ) {
         self.forget_before(now, period);
         if self.chained(now, period) == 0 {
-            self.chain = 0;
+            self.consecutive_failures = 0;
             self.last_failure = None;
         }
         self.recent.iter_mut().for_each(|(at, _)| *at = rebase_time(*at));
@@ -79,14 +79,14 @@ impl Failovers {
     /// counts.
     pub fn within(&mut self, now: SimTime, period: Millis, cause: MoveCause) -> u32 {
         self.forget_before(now, period);
-        self.counts[cause as usize]
+        self.counts_by_cause[cause as usize]
     }
 
     /// Counts the consecutive failovers after resource failures, up to `now`, that were each less than
     /// `period` apart.
     pub fn chained(&self, now: SimTime, period: Millis) -> u32 {
         match self.last_failure {
-            Some(last) if now.since(last) < period => self.chain,
+            Some(last) if now.since(last) < period => self.consecutive_failures,
             _ => 0,
         }
     }

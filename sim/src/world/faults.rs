@@ -23,7 +23,7 @@ pub struct Faults {
 }
 
 impl Faults {
-    /// Whether a health check on `owner` would detect none of these faults.
+    /// Whether a health check on the node `owner` would detect none of the resource's faults.
     pub fn are_harmless(&self, owner: NodeId) -> bool {
         self.dll_hangs.is_none() && !self.no_path.contains(owner) && !self.corrupt
     }

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use crate::model::cluster::Cluster;
 use crate::model::ids::*;
-use crate::model::network::{NetworkRole, Reach, Route};
+use crate::model::network::{LinkSelection, NetworkRole, Route};
 
 /// The networks, adapters and routes that are currently cut.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Links {
-    networks: BTreeSet<NetworkId>,
-    adapters: BTreeSet<(NetworkId, NodeId)>,
-    routes: BTreeSet<Route>,
+    cut_networks: BTreeSet<NetworkId>,
+    cut_adapters: BTreeSet<(NetworkId, NodeId)>,
+    cut_routes: BTreeSet<Route>,
     /// The frozen machines. Their links are up, but they send nothing.
     pub(crate) frozen: NodeSet,
 }
@@ -19,9 +19,9 @@ pub struct Links {
 impl Links {
     /// Whether no link is cut and no machine is frozen.
     pub fn is_intact(&self) -> bool {
-        self.networks.is_empty()
-            && self.adapters.is_empty()
-            && self.routes.is_empty()
+        self.cut_networks.is_empty()
+            && self.cut_adapters.is_empty()
+            && self.cut_routes.is_empty()
             && self.frozen.is_empty()
     }
 
@@ -35,52 +35,55 @@ impl Links {
     /// Whether `self` and `other` have the same cuts in a network.
     pub fn same_on(&self, other: &Links, network: NetworkId) -> bool {
         let of = |links: &Links| -> (bool, Vec<NodeId>, Vec<Route>) {
-            let adapters = links.adapters.iter().filter(|(of, _)| *of == network).map(|(_, node)| *node);
-            let routes = links.routes.iter().filter(|route| route.via == Some(network)).copied();
-            (links.networks.contains(&network), adapters.collect(), routes.collect())
+            let adapters = links.cut_adapters.iter().filter(|(of, _)| *of == network).map(|(_, node)| *node);
+            let routes = links.cut_routes.iter().filter(|route| route.via == Some(network)).copied();
+            (links.cut_networks.contains(&network), adapters.collect(), routes.collect())
         };
         of(self) == of(other)
     }
 
     /// Disconnects the links that `reach` names.
-    pub fn cut(&mut self, cluster: &Cluster, reach: &Reach) {
+    pub fn cut(&mut self, cluster: &Cluster, reach: &LinkSelection) {
         match *reach {
-            Reach::Everything => {}
-            Reach::Network(network) => drop(self.networks.insert(network)),
-            Reach::Adapters { node, on } => {
-                self.adapters.extend(adapters(cluster, node, on).map(|network| (network, node)));
+            LinkSelection::Everything => {}
+            LinkSelection::Network(network) => drop(self.cut_networks.insert(network)),
+            LinkSelection::Adapters { node, on } => {
+                self.cut_adapters.extend(attached_networks(cluster, node, on).map(|network| (network, node)));
             }
-            Reach::Between { these, those, on } => self.routes.extend(between(cluster, these, those, on)),
+            LinkSelection::Between { these, those, on } => {
+                self.cut_routes.extend(routes_between(cluster, these, those, on))
+            }
         }
     }
 
     /// Reconnects the links that `reach` names, including smaller cuts within it.
-    pub fn heal(&mut self, cluster: &Cluster, reach: &Reach) {
+    pub fn heal(&mut self, cluster: &Cluster, reach: &LinkSelection) {
         match *reach {
-            Reach::Everything => *self = Links { frozen: self.frozen, ..Links::default() },
-            Reach::Network(network) => {
-                self.networks.remove(&network);
-                self.adapters.retain(|(of, _)| *of != network);
-                self.routes.retain(|route| route.via != Some(network));
+            LinkSelection::Everything => *self = Links { frozen: self.frozen, ..Links::default() },
+            LinkSelection::Network(network) => {
+                self.cut_networks.remove(&network);
+                self.cut_adapters.retain(|(of, _)| *of != network);
+                self.cut_routes.retain(|route| route.via != Some(network));
             }
-            Reach::Adapters { node, on } => {
+            LinkSelection::Adapters { node, on } => {
                 let within = |network| on.is_none_or(|on| on == network);
-                self.adapters.retain(|(network, of)| *of != node || !within(*network));
+                self.cut_adapters.retain(|(network, of)| *of != node || !within(*network));
                 let touches = |route: &Route| route.a == node || route.b == node;
-                self.routes.retain(|route| !touches(route) || !route.via.map_or(on.is_none(), within));
+                self.cut_routes.retain(|route| !touches(route) || !route.via.map_or(on.is_none(), within));
             }
-            Reach::Between { these, those, on } => {
-                for route in between(cluster, these, those, on) {
-                    self.routes.remove(&route);
+            LinkSelection::Between { these, those, on } => {
+                for route in routes_between(cluster, these, those, on) {
+                    self.cut_routes.remove(&route);
                 }
             }
         }
     }
 
     /// Whether a route carries heartbeats.
-    fn carries(&self, cluster: &Cluster, route: Route) -> bool {
-        let attached =
-            |node, network| !self.networks.contains(&network) && !self.adapters.contains(&(network, node));
+    fn carries_heartbeats(&self, cluster: &Cluster, route: Route) -> bool {
+        let attached = |node, network| {
+            !self.cut_networks.contains(&network) && !self.cut_adapters.contains(&(network, node))
+        };
         let works = match route.via {
             Some(network) => attached(route.a, network) && attached(route.b, network),
             None => [route.a, route.b].into_iter().all(|node| {
@@ -88,10 +91,10 @@ impl Links {
                 networks.peek().is_none() || networks.any(|network| attached(node, network))
             }),
         };
-        works && !self.routes.contains(&route)
+        works && !self.cut_routes.contains(&route)
     }
 
-    /// Whether two nodes can talk: some route between them carries heartbeats.
+    /// Whether two nodes can communicate, because some route between them carries heartbeats.
     pub fn connect(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
         if self.is_intact() || a == b {
             return true;
@@ -99,13 +102,13 @@ impl Links {
         if self.frozen.contains(a) || self.frozen.contains(b) {
             return false;
         }
-        let carries = |via| self.carries(cluster, Route { via, a: a.min(b), b: a.max(b) });
+        let carries = |via| self.carries_heartbeats(cluster, Route { via, a: a.min(b), b: a.max(b) });
         let mut shared =
             cluster.networks_of(a).filter(|network| cluster.networks[*network].nodes.contains(b)).peekable();
         if shared.peek().is_none() { carries(None) } else { shared.any(|network| carries(Some(network))) }
     }
 
-    /// The nodes of a set that a node can talk to, itself included.
+    /// Returns the nodes in `among` that `from` can reach over the network, including itself.
     pub fn reached(&self, cluster: &Cluster, from: NodeId, among: NodeSet) -> NodeSet {
         among.iter().filter(|node| self.connect(cluster, from, *node)).collect()
     }
@@ -113,15 +116,15 @@ impl Links {
     /// Whether a node has a working adapter left (`wsfc:W-NODE-14`).
     pub fn has_adapter(&self, cluster: &Cluster, node: NodeId) -> bool {
         let mut networks = cluster.networks_of(node).peekable();
-        networks.peek().is_none() || networks.any(|network| !self.adapters.contains(&(network, node)))
+        networks.peek().is_none() || networks.any(|network| !self.cut_adapters.contains(&(network, node)))
     }
 
     /// The nodes whose interface in a network has no link, because their cable or the whole network is cut.
     pub fn unplugged(&self, cluster: &Cluster, network: NetworkId) -> NodeSet {
         let nodes = cluster.networks[network].nodes;
-        match self.networks.contains(&network) {
+        match self.cut_networks.contains(&network) {
             true => nodes,
-            false => nodes.iter().filter(|node| self.adapters.contains(&(network, *node))).collect(),
+            false => nodes.iter().filter(|node| self.cut_adapters.contains(&(network, *node))).collect(),
         }
     }
 
@@ -132,7 +135,7 @@ impl Links {
         let unplugged = self.unplugged(cluster, network);
         let is_lost = |one: NodeId, other: NodeId| {
             let (here, there) = (&cluster.nodes[one], &cluster.nodes[other]);
-            self.routes.contains(&Route { via: Some(network), a: one.min(other), b: one.max(other) })
+            self.cut_routes.contains(&Route { via: Some(network), a: one.min(other), b: one.max(other) })
                 || unplugged.contains(other) && (&here.site, &here.subnet) != (&there.site, &there.subnet)
         };
         let nodes = cluster.networks[network].nodes.intersection(members);
@@ -142,13 +145,13 @@ impl Links {
             peers.peek().is_some() && peers.all(|other| is_lost(*node, other))
         };
         let alone: NodeSet = nodes.difference(unplugged).iter().filter(alone).collect();
-        alone.union(unplugged).union(self.without_routed_peer(cluster, network, members))
+        alone.union(unplugged).union(self.isolated_sole_member(cluster, network, members))
     }
 
     /// The only member in a client network, if its interface there can reach no peer; otherwise the empty
     /// set. Such an interface is tested by its routes to the client networks of the members that it reaches
     /// over a stretched private network (`observed:O-041`).
-    pub(crate) fn without_routed_peer(
+    pub(crate) fn isolated_sole_member(
         &self,
         cluster: &Cluster,
         network: NetworkId,
@@ -180,7 +183,7 @@ impl Links {
 
     /// Whether a node's own adapter in a network has lost its link, which the node knows at once.
     pub(crate) fn is_adapter_cut(&self, network: NetworkId, node: NodeId) -> bool {
-        self.adapters.contains(&(network, node))
+        self.cut_adapters.contains(&(network, node))
     }
 
     /// The state of a network, derived from its interfaces.
@@ -188,7 +191,7 @@ impl Links {
         let nodes = cluster.networks[network].nodes;
         if !nodes.is_empty() && self.unplugged(cluster, network) == nodes {
             NetworkState::Down
-        } else if self.routes.iter().any(|route| route.via == Some(network)) {
+        } else if self.cut_routes.iter().any(|route| route.via == Some(network)) {
             NetworkState::Partitioned
         } else {
             NetworkState::Up
@@ -216,13 +219,17 @@ impl NetworkState {
     }
 }
 
-fn adapters(cluster: &Cluster, node: NodeId, on: Option<NetworkId>) -> impl Iterator<Item = NetworkId> {
+fn attached_networks(
+    cluster: &Cluster,
+    node: NodeId,
+    on: Option<NetworkId>,
+) -> impl Iterator<Item = NetworkId> {
     cluster.networks.ids().filter(move |network| {
         on.is_none_or(|on| on == *network) && cluster.networks[*network].nodes.contains(node)
     })
 }
 
-fn between(cluster: &Cluster, these: NodeSet, those: NodeSet, on: Option<NetworkId>) -> Vec<Route> {
+fn routes_between(cluster: &Cluster, these: NodeSet, those: NodeSet, on: Option<NetworkId>) -> Vec<Route> {
     let pairs = these.iter().flat_map(|a| those.iter().map(move |b| (a, b))).filter(|(a, b)| a != b);
     let wanted = |route: &Route| on.is_none() || route.via == on;
     pairs.flat_map(|(a, b)| cluster.routes(a, b)).filter(wanted).collect()

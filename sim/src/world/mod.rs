@@ -104,7 +104,8 @@ pub struct World {
     /// The time at which the witness became unavailable, through a fault or with the host of its share;
     /// `None` while it is available.
     pub witness_lost_at: Option<SimTime>,
-    /// False while a fault keeps every node from the witness. See also [`World::witness_is_lost`].
+    /// Whether any node can reach the witness, as far as injected faults decide it. See also
+    /// [`World::witness_is_lost`].
     pub witness_reachable: bool,
     /// Whether no DNS server answers (`wsfc:W-NN-01`).
     pub dns_lost: bool,
@@ -114,11 +115,11 @@ pub struct World {
     pub files: Shared<FileId, Option<ContentId>>,
     /// The saved values of each registry checkpoint; `None` while the checkpoint does not exist.
     pub checkpoints: SavedCopies,
-    /// Which store holds which package.
+    /// The SSIS packages that exist, each paired with a store that holds it.
     pub packages: Arc<BTreeSet<(StoreId, PackageId)>>,
     /// The packages started through the SSIS service, in start order; `None` once ended.
     pub running: Vec<Option<RunningPackage>>,
-    /// How health checks are simulated.
+    /// The mode in which health checks are simulated, with their latest results if all are.
     pub polls: Polls,
     /// The readiness of each group set.
     pub group_sets: Shared<GroupSetId, GroupSetWorld>,
@@ -129,7 +130,7 @@ pub struct World {
     /// The state before a forced start, as the nodes that have not reconnected since remember it: who has the
     /// newest database, and the votes.
     pub before_force: Option<(NodeSet, Votes)>,
-    /// Availability groups and their replicas.
+    /// The state of the availability groups and their replicas.
     pub replication: replicas::Replication,
 }
 
@@ -156,9 +157,9 @@ pub struct NodeWorld {
     pub losses: Vec<SimTime>,
     /// The end of the node's quarantine, during which it may not join (`wsfc:W-NODE-10`).
     pub quarantined_until: Option<SimTime>,
-    /// Whether it is paused; that survives a reboot (`wsfc:W-NODE-06`).
+    /// Whether the node is paused. A pause survives a reboot (`wsfc:W-NODE-06`).
     pub paused: bool,
-    /// `StatusInformation`, such as Isolated or DrainFailed (`wsfc:W-NODE-02`).
+    /// The node's `StatusInformation`, such as Isolated or DrainFailed (`wsfc:W-NODE-02`).
     pub status: NodeStatus,
     /// The estate version in the node's own cluster database, if that copy is out of date (`wsfc:W-Q-21`).
     pub old_settings: Option<EstateId>,
@@ -174,26 +175,26 @@ pub struct NodeWorld {
 /// The power state of a machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Machine {
-    /// No power, or shut down.
+    /// The machine has no power, or is shut down.
     Off,
-    /// Booting Windows.
+    /// The machine is booting Windows.
     Booting,
-    /// Running Windows.
+    /// The machine is running Windows.
     On,
 }
 
 /// The state of a node's Cluster service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ClusterService {
-    /// Not running.
+    /// The Cluster service is not running.
     Stopped,
-    /// Looking for an active node.
+    /// The Cluster service is looking for a running cluster to join.
     Joining,
-    /// Running without quorum, waiting for others (`wsfc:W-NODE-03`, `W-NODE-05`).
+    /// The Cluster service runs without quorum and waits for other nodes (`wsfc:W-NODE-03`, `W-NODE-05`).
     Waiting,
-    /// Running as a member of the cluster.
+    /// The Cluster service runs as a member of the cluster.
     Member,
-    /// A member that is stopping cleanly (`wsfc:W-NODE-07`).
+    /// The Cluster service is still a member, but is stopping cleanly (`wsfc:W-NODE-07`).
     Stopping(StopClass),
 }
 
@@ -219,31 +220,32 @@ impl From<StopKind> for StopClass {
 /// The runtime state of a group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct GroupWorld {
-    /// The node that owns it.
+    /// The node that owns the group.
     pub owner: NodeId,
     /// The move in progress, if any.
     pub moving: Option<Moving>,
-    /// Whether it has just changed its owner and is about to be brought online there.
+    /// Whether the group has just changed its owner and is about to be brought online there.
     pub arriving: bool,
-    /// `DefaultOwner`: where an operator last put it (`wsfc:W-START-07`).
+    /// The group's `DefaultOwner`: the node to which an administrator last moved it (`wsfc:W-START-07`).
     pub default_owner: Option<NodeId>,
     /// `PersistentState`: whether the group is meant to be online (`wsfc:W-START-06`).
     pub persistent: bool,
     /// Whether the group is queued to move off a draining node.
     pub queued: bool,
-    /// The node it was drained from and may return to (`wsfc:W-DRAIN-03`).
+    /// The node that the group was drained from and may return to (`wsfc:W-DRAIN-03`).
     pub drained_from: Option<NodeId>,
     /// Whether the group's virtual machines stay, unmonitored, on a node that lost membership
     /// (`wsfc:W-NODE-09`).
     pub unmonitored: bool,
-    /// Whether the host of those unmonitored virtual machines has stopped since.
+    /// Whether the node that hosts the group's unmonitored virtual machines has stopped, unnoticed by the
+    /// cluster.
     pub stopped_unseen: bool,
 }
 
 /// A move in progress: the resources go offline on the owner before `to` takes over.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Moving {
-    /// The node that takes over.
+    /// The node that becomes the group's owner.
     pub to: NodeId,
     /// The cause of the move.
     pub cause: MoveCause,
@@ -252,37 +254,40 @@ pub struct Moving {
 /// The runtime state of a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ResourceWorld {
-    /// The state that the cluster reports.
+    /// The resource state that the cluster reports.
     pub state: ResourceState,
-    /// `PersistentState`: whether it is meant to be online (`wsfc:W-RES-11`).
+    /// Whether the resource is meant to be online: its `PersistentState` (`wsfc:W-RES-11`).
     pub wanted: bool,
-    /// The time at which it entered its state. While it is Online, health checks are timed from here
-    /// (`wsfc:W-HP-04`). While it is pending, so is the timeout, unless its DLL reports progress.
+    /// The time at which the resource entered its state. While it is Online, health checks are timed from
+    /// here (`wsfc:W-HP-04`). While it is pending, so is the timeout, unless its DLL reports progress.
     pub since: SimTime,
-    /// Whether its process has crashed.
+    /// Whether the resource's process has crashed.
     pub broken: bool,
-    /// Whether its pending call is overdue because its process is not responding.
+    /// Whether the resource's pending call is overdue, because its process is not responding.
     pub stalled: bool,
-    /// Whether its process responds, and the results of `sp_server_diagnostics`.
+    /// Whether the resource's process responds and, for SQL Server, the results of `sp_server_diagnostics`.
     pub diagnostics: Diagnostics,
-    /// Its other active faults.
+    /// The resource's persistent faults, such as a lost disk path.
     pub faults: Faults,
-    /// `MaintenanceMode` as the cluster last saw it.
+    /// The resource's `MaintenanceMode`, as the cluster last saw it.
     pub maintenance: MaintenanceMode,
-    /// Whether it has had a monitor process of its own since its last Online call (`wsfc:W-HP-07`).
+    /// Whether the resource has run in a separate monitor process since its last Online call
+    /// (`wsfc:W-HP-07`).
     pub own_monitor: bool,
-    /// Whether a call into its DLL has deadlocked before (`wsfc:W-HP-08`).
+    /// Whether a call into the resource's DLL has deadlocked before (`wsfc:W-HP-08`).
     pub deadlocked: bool,
-    /// Whether it goes offline as soon as its dependents are offline.
+    /// Whether the resource goes offline as soon as its dependents are offline.
     pub going_down: bool,
-    /// Whether the cluster has stopped starting it, until a command, a retry or a move to another node.
+    /// Whether the cluster has stopped trying to start the resource, until a command, a retry or a move to
+    /// another node.
     pub parked: bool,
-    /// Whether it stays offline until an administrator brings it online, because its group was excluded from
-    /// an automatic start.
+    /// Whether the resource stays offline until an administrator brings it online, because its group was
+    /// excluded from an automatic start.
     pub held: bool,
-    /// Whether it is a disk whose reservation must first be taken from a lost owner (`wsfc:W-DISK-04`).
+    /// Whether the resource is a disk whose reservation must first be taken from a lost owner
+    /// (`wsfc:W-DISK-04`).
     pub seized: bool,
-    /// Whether its one retry has been used (`retry-mode = "once"`).
+    /// Whether the resource has used its only retry (`retry-mode = "once"`).
     pub retried: bool,
     /// The resource's scheduled event. It has at most one.
     pub timer: Option<Timer>,
@@ -301,16 +306,16 @@ impl ResourceWorld {
 /// A cluster network as the members see it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct NetworkWorld {
-    /// Its state, as it was last logged.
+    /// The network's state, as it was last logged.
     pub state: NetworkState,
-    /// The nodes whose interface in it fails (`wsfc:W-IP-02`).
+    /// The nodes whose interface in this network has failed (`wsfc:W-IP-02`).
     pub failed: NodeSet,
 }
 
 /// The state of a running Windows service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct RunningService {
-    /// The resource that started it; `None` outside the cluster.
+    /// The cluster resource that started the service; `None` if it runs outside the cluster.
     pub by: Option<ResourceId>,
     /// For an SSIS service: the configuration it read when it started.
     pub loaded: Option<Loaded>,
@@ -321,24 +326,24 @@ pub struct RunningService {
 /// The configuration that an SSIS service read when it started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Loaded {
-    /// The file or defaults that it was read from.
+    /// The file or built-in defaults from which the configuration was read.
     pub source: LoadedFrom,
-    /// The content at the time it was read.
+    /// The content of the configuration when the service read it.
     pub content: ContentId,
 }
 
 /// The source of the configuration that an SSIS service runs with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum LoadedFrom {
-    /// The file that the registry points to.
+    /// The service read the file that the registry points to.
     Configured(FileId),
-    /// The file setup installed, after event 274.
+    /// The service read the file that setup installed, and logged event 274.
     DefaultFile(FileId),
-    /// No file: built-in defaults, after event 272 or 273.
+    /// The service read no file and uses its built-in defaults, after event 272 or 273.
     BuiltIn {
         /// The event that the service logged: 272 (file missing) or 273 (file invalid).
         event: u16,
-        /// The file that was tried.
+        /// The file that the service tried to read, if any.
         tried: Option<FileId>,
     },
 }
@@ -348,9 +353,9 @@ pub enum LoadedFrom {
 pub struct RunningPackage {
     /// The package that is running.
     pub package: PackageId,
-    /// The SSIS service that runs it, on that service's node.
+    /// The SSIS service that runs the package.
     pub service: ServiceId,
-    /// When it started.
+    /// The time at which the package started.
     pub since: SimTime,
 }
 
@@ -481,7 +486,7 @@ impl World {
         // A role without resources shows its persistent state (`observed:O-044`), but Available Storage is
         // Offline.
         if estate.groups[group].resources.is_empty()
-            && !estate.groups[group].available_storage
+            && !estate.groups[group].is_available_storage
             && self.groups[group].persistent
             && self.view.contains(self.groups[group].owner)
         {

@@ -7,7 +7,7 @@ use crate::model::ids::NodeSet;
 pub struct Votes {
     /// The nodes whose `DynamicWeight` is 1.
     pub nodes: NodeSet,
-    /// Whether `WitnessDynamicWeight` is 1.
+    /// Whether the witness has a vote, which means that `WitnessDynamicWeight` is 1.
     pub witness: bool,
 }
 
@@ -33,18 +33,19 @@ impl Votes {
 pub struct Partition {
     /// The nodes that are running in this partition.
     pub nodes: NodeSet,
-    /// The cluster membership that they last agreed on.
+    /// The cluster membership that the partition's nodes last agreed on.
     pub view: NodeSet,
-    /// The votes that they last agreed on.
+    /// The quorum votes that the partition's nodes last agreed on.
     pub votes: Votes,
-    /// Whether it runs with forced quorum, regardless of votes (`wsfc:W-Q-21`).
+    /// Whether the partition runs with forced quorum, regardless of votes (`wsfc:W-Q-21`).
     pub forced: bool,
-    /// Whether it formed by its own votes, without knowing of a forced start (`wsfc:W-Q-23`).
+    /// Whether the partition formed a cluster by its own votes, without knowing of a forced start
+    /// (`wsfc:W-Q-23`).
     pub unaware: bool,
 }
 
 impl Partition {
-    /// Whether it runs as a second cluster, rather than being about to lose quorum.
+    /// Whether the partition runs as a second cluster, rather than being about to lose quorum.
     pub(crate) fn is_second_cluster(&self) -> bool {
         self.forced || self.unaware
     }

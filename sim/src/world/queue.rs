@@ -18,10 +18,10 @@ pub struct Timer {
 /// that the next scheduled event can reuse it.
 #[derive(Debug, Default)]
 pub struct Queue {
-    due: Vec<HeapEntry>,
+    heap: Vec<HeapEntry>,
     /// Whether the root of the heap is vacant.
     is_root_vacant: bool,
-    next_number: u64,
+    next_sequence_number: u64,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -37,7 +37,7 @@ const ORDER_BITS: u32 = 22;
 const NOT_A_HEALTH_CHECK: u64 = 1 << (ORDER_BITS - 1);
 /// The key of a vacant root, which sorts before every event.
 const VACANT: u64 = 0;
-const CHILDREN: usize = 4;
+const HEAP_ARITY: usize = 4;
 
 /// The latest time that the queue can represent, which is more than a century.
 pub const LAST: SimTime = SimTime((1 << (u64::BITS - ORDER_BITS)) - 1);
@@ -50,45 +50,45 @@ impl Queue {
     /// Schedules an event. Times after [`LAST`] are clamped to it.
     pub fn schedule(&mut self, due: SimTime, event: Event) -> Timer {
         let due = due.min(LAST);
-        let key = due.0 << ORDER_BITS | self.order_of(event);
+        let key = due.0 << ORDER_BITS | self.next_tiebreak_key(event);
         if std::mem::take(&mut self.is_root_vacant) {
             self.sift_down(0, HeapEntry { key, event });
         } else {
-            self.due.push(HeapEntry { key, event });
-            self.sift_up(self.due.len() - 1, HeapEntry { key, event });
+            self.heap.push(HeapEntry { key, event });
+            self.sift_up(self.heap.len() - 1, HeapEntry { key, event });
         }
         Timer { due, event }
     }
 
-    fn order_of(&mut self, event: Event) -> u64 {
+    fn next_tiebreak_key(&mut self, event: Event) -> u64 {
         if let Event::HealthCheckDue(resource) = event {
             return resource.index() as u64;
         }
-        // It sorts like a script step that ends the fault would.
+        // The end of a temporary fault sorts like a script step that ends the fault.
         if let Event::InterruptionEnded(line) = event {
             return NOT_A_HEALTH_CHECK - (1 << u16::BITS) + u64::from(line);
         }
-        if self.next_number == NOT_A_HEALTH_CHECK {
+        if self.next_sequence_number == NOT_A_HEALTH_CHECK {
             self.renumber();
         }
-        let number = self.next_number;
-        self.next_number += 1;
+        let number = self.next_sequence_number;
+        self.next_sequence_number += 1;
         NOT_A_HEALTH_CHECK | number
     }
 
     /// Restarts the sequence numbers from zero, keeping the order of the events.
     fn renumber(&mut self) {
-        let mut due = self.in_order();
-        self.next_number = 0;
+        let mut due = self.sorted_entries();
+        self.next_sequence_number = 0;
         for HeapEntry { key, .. } in &mut due {
             if *key & NOT_A_HEALTH_CHECK != 0 {
-                *key = time_of_key(*key).0 << ORDER_BITS | NOT_A_HEALTH_CHECK | self.next_number;
-                self.next_number += 1;
+                *key = time_of_key(*key).0 << ORDER_BITS | NOT_A_HEALTH_CHECK | self.next_sequence_number;
+                self.next_sequence_number += 1;
             }
         }
-        assert!(self.next_number < NOT_A_HEALTH_CHECK, "more than two million events are due");
+        assert!(self.next_sequence_number < NOT_A_HEALTH_CHECK, "more than two million events are due");
         // A sorted vector is a valid heap.
-        self.due = due;
+        self.heap = due;
         self.is_root_vacant = false;
     }
 
@@ -96,8 +96,8 @@ impl Queue {
     pub fn cancel(&mut self, timer: Timer) {
         let is_it = |due: &HeapEntry| time_of_key(due.key) == timer.due && due.event == timer.event;
         let first = usize::from(self.is_root_vacant);
-        if let Some(index) = self.occupied().iter().position(is_it) {
-            self.remove(first + index);
+        if let Some(index) = self.occupied_entries().iter().position(is_it) {
+            self.remove_at(first + index);
         }
     }
 
@@ -105,57 +105,63 @@ impl Queue {
     pub fn pop(&mut self) -> Option<(SimTime, Event)> {
         if self.is_root_vacant {
             self.is_root_vacant = false;
-            self.remove(0);
+            self.remove_at(0);
         }
-        let top = self.due.first_mut()?;
+        let top = self.heap.first_mut()?;
         let HeapEntry { key, event } = *top;
         top.key = VACANT;
         self.is_root_vacant = true;
         Some((time_of_key(key), event))
     }
 
-    /// When the next event is due.
+    /// Returns the time of the next scheduled event.
     pub fn next_due(&self) -> Option<SimTime> {
-        let top =
-            if self.is_root_vacant { 1..self.due.len().min(CHILDREN + 1) } else { 0..self.due.len().min(1) };
-        self.due[top].iter().map(|due| due.key).min().map(time_of_key)
+        let top = if self.is_root_vacant {
+            1..self.heap.len().min(HEAP_ARITY + 1)
+        } else {
+            0..self.heap.len().min(1)
+        };
+        self.heap[top].iter().map(|due| due.key).min().map(time_of_key)
     }
 
-    /// The event that is due next, and when.
+    /// Returns the next scheduled event and its time, without removing it.
     pub fn peek(&self) -> Option<(SimTime, Event)> {
-        self.occupied()
+        self.occupied_entries()
             .iter()
-            .take(CHILDREN)
+            .take(HEAP_ARITY)
             .min_by_key(|due| due.key)
             .map(|due| (time_of_key(due.key), due.event))
     }
 
     /// Cancels every event that satisfies the predicate.
     pub fn cancel_all(&mut self, should_cancel: impl Fn(Event) -> bool) {
-        let Some(last) = self.occupied().iter().rposition(|due| should_cancel(due.event)) else { return };
+        let Some(last) = self.occupied_entries().iter().rposition(|due| should_cancel(due.event)) else {
+            return;
+        };
         // Usually only one event matches, and the heap need not be rebuilt.
-        if !self.occupied()[..last].iter().any(|due| should_cancel(due.event)) {
-            return self.remove(usize::from(self.is_root_vacant) + last);
+        if !self.occupied_entries()[..last].iter().any(|due| should_cancel(due.event)) {
+            return self.remove_at(usize::from(self.is_root_vacant) + last);
         }
         if std::mem::take(&mut self.is_root_vacant) {
-            self.due.swap_remove(0);
+            self.heap.swap_remove(0);
         }
-        self.due.retain(|due| !should_cancel(due.event));
-        for parent in (0..self.due.len().div_ceil(CHILDREN)).rev() {
-            self.sift_down(parent, self.due[parent]);
+        self.heap.retain(|due| !should_cancel(due.event));
+        for parent in (0..self.heap.len().div_ceil(HEAP_ARITY)).rev() {
+            self.sift_down(parent, self.heap[parent]);
         }
     }
 
     /// The scheduled events that satisfy `wanted`, with their times, soonest first.
     pub fn find(&self, wanted: impl Fn(Event) -> bool) -> Vec<(SimTime, Event)> {
-        let mut selected: Vec<&HeapEntry> = self.occupied().iter().filter(|due| wanted(due.event)).collect();
+        let mut selected: Vec<&HeapEntry> =
+            self.occupied_entries().iter().filter(|due| wanted(due.event)).collect();
         selected.sort_unstable_by_key(|due| due.key);
         selected.into_iter().map(|due| (time_of_key(due.key), due.event)).collect()
     }
 
     /// The number of scheduled events.
     pub fn len(&self) -> usize {
-        self.occupied().len()
+        self.occupied_entries().len()
     }
 
     /// Whether no event is scheduled.
@@ -165,7 +171,7 @@ impl Queue {
 
     /// Iterates over the scheduled events, in no particular order.
     pub fn events(&self) -> impl Iterator<Item = Event> + '_ {
-        self.occupied().iter().map(|due| due.event)
+        self.occupied_entries().iter().map(|due| due.event)
     }
 
     /// Whether any scheduled event satisfies `wanted`.
@@ -173,35 +179,35 @@ impl Queue {
         self.events().any(wanted)
     }
 
-    fn occupied(&self) -> &[HeapEntry] {
-        &self.due[usize::from(self.is_root_vacant)..]
+    fn occupied_entries(&self) -> &[HeapEntry] {
+        &self.heap[usize::from(self.is_root_vacant)..]
     }
 
-    fn in_order(&self) -> Vec<HeapEntry> {
-        let mut due = self.occupied().to_vec();
+    fn sorted_entries(&self) -> Vec<HeapEntry> {
+        let mut due = self.occupied_entries().to_vec();
         due.sort_unstable_by_key(|due| due.key);
         due
     }
 
-    fn remove(&mut self, index: usize) {
-        self.due.swap_remove(index);
-        if let Some(moved) = self.due.get(index).copied() {
+    fn remove_at(&mut self, index: usize) {
+        self.heap.swap_remove(index);
+        if let Some(moved) = self.heap.get(index).copied() {
             self.sift_down(index, moved);
-            self.sift_up(index, self.due[index]);
+            self.sift_up(index, self.heap[index]);
         }
     }
 
     /// Stores an entry at a heap index, moving it up while it is earlier than its parent.
     fn sift_up(&mut self, mut index: usize, due: HeapEntry) {
         while index > 0 {
-            let parent = (index - 1) / CHILDREN;
-            if self.due[parent].key <= due.key {
+            let parent = (index - 1) / HEAP_ARITY;
+            if self.heap[parent].key <= due.key {
                 break;
             }
-            self.due[index] = self.due[parent];
+            self.heap[index] = self.heap[parent];
             index = parent;
         }
-        self.due[index] = due;
+        self.heap[index] = due;
     }
 
     /// Stores an entry at a heap index, moving it down while a child is earlier.
@@ -209,34 +215,34 @@ impl Queue {
         while let Some((child, soonest)) = self.soonest_child(index)
             && soonest.key < due.key
         {
-            self.due[index] = soonest;
+            self.heap[index] = soonest;
             index = child;
         }
-        self.due[index] = due;
+        self.heap[index] = due;
     }
 
     fn soonest_child(&self, index: usize) -> Option<(usize, HeapEntry)> {
-        let first = index * CHILDREN + 1;
-        let at = match self.due.get(first..first + CHILDREN) {
+        let first = index * HEAP_ARITY + 1;
+        let at = match self.heap.get(first..first + HEAP_ARITY) {
             Some([a, b, c, d]) => {
                 let (left, right) = (usize::from(b.key < a.key), 2 + usize::from(d.key < c.key));
                 first + if c.key.min(d.key) < a.key.min(b.key) { right } else { left }
             }
-            _ => (first..self.due.len()).min_by_key(|child| self.due[*child].key)?,
+            _ => (first..self.heap.len()).min_by_key(|child| self.heap[*child].key)?,
         };
-        Some((at, self.due[at]))
+        Some((at, self.heap[at]))
     }
 }
 
 impl Clone for Queue {
     fn clone(&self) -> Queue {
-        Queue { due: self.due.clone(), ..*self }
+        Queue { heap: self.heap.clone(), ..*self }
     }
 
-    /// Reuses the existing allocation.
+    /// Copies `other` into `self`, reusing the existing allocation.
     fn clone_from(&mut self, other: &Queue) {
-        self.due.clone_from(&other.due);
-        (self.is_root_vacant, self.next_number) = (other.is_root_vacant, other.next_number);
+        self.heap.clone_from(&other.heap);
+        (self.is_root_vacant, self.next_sequence_number) = (other.is_root_vacant, other.next_sequence_number);
     }
 }
 
@@ -244,7 +250,7 @@ impl Clone for Queue {
 impl PartialEq for Queue {
     fn eq(&self, other: &Self) -> bool {
         let due = |queue: &Queue| queue.find(|_| true);
-        self.occupied().len() == other.occupied().len() && due(self) == due(other)
+        self.occupied_entries().len() == other.occupied_entries().len() && due(self) == due(other)
     }
 }
 

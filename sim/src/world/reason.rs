@@ -80,7 +80,7 @@ reasons! {
     InitialVotes ("initial state") &["wsfc:W-Q-01"];
     MembershipChanged ("cluster membership changed") &["wsfc:W-Q-05"];
     WitnessChanged ("the witness changed") &["wsfc:W-Q-11", "wsfc:W-Q-20"];
-    HeartbeatsMissed { delay: Millis, threshold: u64 } ("{threshold} heartbeats missed, one every {}", delay.spoken())
+    HeartbeatsMissed { delay: Millis, threshold: u64 } ("{threshold} heartbeats missed, one every {}", delay.human_readable())
         &["wsfc:W-HB-01", "wsfc:W-HB-02"];
     HeartbeatsLate { missed: u64, threshold: u64 } ("{missed} missed in a row, and the threshold is {threshold}")
         &["wsfc:W-HB-04"];
@@ -93,7 +93,7 @@ reasons! {
     LeftCleanly ("it stopped cleanly, so the other nodes do not wait for heartbeats") &["wsfc:W-NODE-07", "wsfc:W-HB-07"];
     Joined ("it joined the cluster") &["wsfc:W-NODE-03", "wsfc:W-RG-06"], &[(Joined, &[1062])];
     OneVoteShort ("it is one vote short of a majority, so the witness decides") &["wsfc:W-RG-07", "wsfc:W-Q-15"];
-    ArbitrationWon { wait: Millis } ("the owner of the witness did not respond within {}", wait.spoken())
+    ArbitrationWon { wait: Millis } ("the owner of the witness did not respond within {}", wait.human_readable())
         &["wsfc:W-RG-07", "wsfc:W-Q-15", "wsfc:W-Q-17m"];
     NoMajority ("the remaining nodes have no majority of the votes") &["wsfc:W-Q-01", "wsfc:W-NODE-05"];
     QuorumReached ("the waiting nodes have a majority of the votes as last assigned")
@@ -103,13 +103,13 @@ reasons! {
     RoutesChanged ("heartbeats on this network stopped or resumed") &["wsfc:W-HB-01"];
     LostTooOften { count: u32 } ("it lost cluster membership {count} times within an hour")
         &["wsfc:W-NODE-10", "wsfc:W-NODE-11"];
-    HungFor { after: Millis } ("it did not respond to Windows for {}", after.spoken()) &["wsfc:W-NODE-12"];
+    HungFor { after: Millis } ("it did not respond to Windows for {}", after.human_readable()) &["wsfc:W-NODE-12"];
     HangRecovery ("its Cluster service hung and restarts") &["wsfc:W-NODE-12"];
     HasVirtualMachines ("the node lost cluster membership, but its virtual machines may still be running") &["wsfc:W-NODE-09"];
-    ResiliencyPeriod { period: Millis } ("it fails over unless its node is back within {}", period.spoken())
+    ResiliencyPeriod { period: Millis } ("it fails over unless its node is back within {}", period.human_readable())
         &["wsfc:W-NODE-09"];
     NothingUnmonitored ("it has no more unmonitored roles") &["wsfc:W-NODE-09"];
-    NoReplies { after: Millis } ("it did not answer cluster database updates for {}", after.spoken())
+    NoReplies { after: Millis } ("it did not answer cluster database updates for {}", after.human_readable())
         &["wsfc:W-NODE-13"];
     NetworkNotForClients ("its network does not allow client connections (Role is not 3)")
         &["wsfc:W-IP-01"], &[(Failed, &[1223])];
@@ -140,29 +140,29 @@ reasons! {
     NothingToWaitFor ("it has no dependencies") &["wsfc:W-DEP-03"];
     OperatorOnline ("an administrator brings it online") &["wsfc:W-RES-08", "wsfc:W-RES-11"];
     OperatorOffline ("an administrator takes it offline") &["wsfc:W-RES-10", "wsfc:W-RES-11"];
-    OnlineTook { challenge: Millis, time: TypicalDuration } ("{}", online_took(challenge, time))
+    OnlineTook { challenge: Millis, time: TypicalDuration } ("{}", describe_online_time(challenge, time))
         match challenge {
             Millis::ZERO => &["wsfc:W-RES-02"],
             _ => &["wsfc:W-RES-02", "wsfc:W-DISK-04", "wsfc:W-Q-17m"],
         };
-    OfflineTook { time: TypicalDuration } ("{}", took(time)) &["wsfc:W-RES-02"];
+    OfflineTook { time: TypicalDuration } ("{}", describe_duration(time)) &["wsfc:W-RES-02"];
     DependentsOffline ("nothing that depends on it is online") &["wsfc:W-DEP-07"];
     ProviderLost ("a resource that it depends on is no longer online") &["wsfc:W-DEP-05"];
-    HealthCheck { interval: Millis } ("a health check (every {}) found it stopped", interval.spoken())
+    HealthCheck { interval: Millis } ("a health check (every {}) found it stopped", interval.human_readable())
         &["wsfc:W-HP-01", "wsfc:W-HP-05", "wsfc:W-GS-04"];
     FailedByScript ("simulated failure") &["wsfc:W-HP-05"];
-    FileSystemCheck { interval: Millis } ("the IsAlive health check (every {}) found its file system damaged", interval.spoken())
+    FileSystemCheck { interval: Millis } ("the IsAlive health check (every {}) found its file system damaged", interval.human_readable())
         &["wsfc:W-HP-01", "wsfc:W-HP-05", "wsfc:W-DISK-03"];
-    Unresponsive { limit: Millis } ("a health check found no response from sp_server_diagnostics for more than {}", limit.spoken())
+    Unresponsive { limit: Millis } ("a health check found no response from sp_server_diagnostics for more than {}", limit.human_readable())
         &["wsfc:W-SQL-01", "wsfc:W-SQL-02", "wsfc:W-SQL-03"];
     ComponentError { component: &'static str, level: u8 } ("sp_server_diagnostics reports a `{component}` error, which is a failure at FailureConditionLevel {level} and above")
         &["wsfc:W-SQL-02"];
-    ReservationLost { interval: Millis } ("the node lost its disk reservation (renewed every {})", interval.spoken())
+    ReservationLost { interval: Millis } ("the node lost its disk reservation (renewed every {})", interval.human_readable())
         &["wsfc:W-DISK-01", "wsfc:W-DISK-02"], &[(Failed, &[1038])];
     ToldAtOnce ("its resource DLL reported the failure immediately") &["wsfc:W-HP-03", "wsfc:W-HP-05"];
-    PendingTimeout { limit: Millis } ("the cluster terminated it after {} without progress", limit.spoken())
+    PendingTimeout { limit: Millis } ("the cluster terminated it after {} without progress", limit.human_readable())
         &["wsfc:W-RES-04", "wsfc:W-RES-05", "wsfc:W-RES-06", "wsfc:W-RES-07"];
-    Deadlock { limit: Millis } ("a call did not return within {}", limit.spoken()) &["wsfc:W-HP-06"];
+    Deadlock { limit: Millis } ("a call did not return within {}", limit.human_readable()) &["wsfc:W-HP-06"];
     DeadlockEndsMonitor ("a call to a resource DLL hangs") &["wsfc:W-HP-06"];
     MonitorEnded ("the cluster ended its Resource Hosting Subsystem (RHS) process")
         &["wsfc:W-HP-06", "wsfc:W-HP-07", "wsfc:W-HP-08"];
@@ -186,7 +186,7 @@ reasons! {
         &["wsfc:W-GS-02"], &[(Failed, &[1042])];
     Restart { number: u32, threshold: u32 } ("restart {number} of {threshold} allowed on this node")
         &["wsfc:W-RST-02", "wsfc:W-RST-03"];
-    Retry { period: Millis } ("RetryPeriodOnFailure ({}) has passed", period.spoken())
+    Retry { period: Millis } ("RetryPeriodOnFailure ({}) has passed", period.human_readable())
         &["wsfc:W-RST-09", "wsfc:W-RST-10"];
     RestartsExhausted { threshold: u32 } ("it reached its restart threshold ({threshold}) on this node")
         &["wsfc:W-RST-05"];
@@ -269,12 +269,12 @@ reasons! {
     OwnerExcluded ("the resource runs on a node that would no longer be a possible owner") &[];
     GroupAttempt ("the Cluster service requests it") &["wsfc:W-GRP-04"];
     WaitsForCoreGroup ("the core cluster resources start first") &["wsfc:W-START-05"];
-    WaitsForOwner { wait: Millis } ("its default or preferred owner is not up, and has {} to join", wait.spoken())
+    WaitsForOwner { wait: Millis } ("its default or preferred owner is not up, and has {} to join", wait.human_readable())
         &["wsfc:W-START-07"];
-    WaitsForSets { wait: Millis } ("the group sets that it depends on are not ready (timeout {})", wait.spoken())
+    WaitsForSets { wait: Millis } ("the group sets that it depends on are not ready (timeout {})", wait.human_readable())
         &["wsfc:W-START-09", "wsfc:W-START-10"];
     WaitsForPriority ("roles with a higher priority are still starting") &["wsfc:W-START-01", "wsfc:W-START-02"];
-    StartDelay { wait: Millis } ("GroupStartDelay is {}", wait.spoken()) &["wsfc:W-START-08"];
+    StartDelay { wait: Millis } ("GroupStartDelay is {}", wait.human_readable()) &["wsfc:W-START-08"];
     PlacedAtColdStart ("the cluster has just started and assigns it to this node") &["wsfc:W-START-07"];
     AutoStartOff ("an administrator must bring it online (Priority 0, No Auto Start)") &["wsfc:W-START-03"];
     ColdStartForbidden ("it does not start with the cluster (ColdStartSetting 1)") &["wsfc:W-START-06"];
@@ -351,9 +351,9 @@ reasons! {
     SuspendedByForcedFailover ("the failover was forced") &["ag:AG-51", "ag:AG-64"], &[(SqlServerReports, &[35264])];
     DbaResumes ("a DBA resumes it") &["ag:AG-51"];
     ResumeRollsBack ("a DBA resumes it, which rolls back what only this replica had") &["ag:AG-64"];
-    SessionTimeout { after: Millis } ("it was silent for its session timeout ({})", after.spoken())
+    SessionTimeout { after: Millis } ("it was silent for its session timeout ({})", after.human_readable())
         &["ag:AG-06"], &[(SqlServerReports, &[35206])];
-    CatchesUp { time: Millis } ("it needs {} to catch up", time.spoken()) &["ag:AG-08"];
+    CatchesUp { time: Millis } ("it needs {} to catch up", time.human_readable()) &["ag:AG-08"];
     HasCaughtUp ("it is synchronous and has caught up") &["ag:AG-05", "ag:AG-08"];
     PrimaryGoesOnAlone ("the primary commits without it") &["ag:AG-06", "ag:AG-11"];
     CommitsAreAsynchronous ("commits do not wait for it") &["ag:AG-03", "ag:AG-07"];
@@ -363,36 +363,36 @@ reasons! {
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.
-fn online_took(challenge: Millis, time: TypicalDuration) -> String {
+fn describe_online_time(challenge: Millis, time: TypicalDuration) -> String {
     match challenge {
-        Millis::ZERO => took(time),
-        _ => format!("took {} for disk arbitration, then {time}", challenge.spoken()),
+        Millis::ZERO => describe_duration(time),
+        _ => format!("took {} for disk arbitration, then {time}", challenge.human_readable()),
     }
 }
 
-fn took(time: TypicalDuration) -> String {
+fn describe_duration(time: TypicalDuration) -> String {
     format!("{} {time}", if time.varies { "takes" } else { "took" })
 }
 
 impl Reason {
-    /// Whether a resource is left Failed by its restart policy alone (`wsfc:W-RST-05`).
+    /// Whether this reason leaves a resource Failed only because of its restart policy (`wsfc:W-RST-05`).
     pub fn is_policy(self) -> bool {
         matches!(self, Reason::RestartsExhausted { .. } | Reason::RetryUsedUp | Reason::AlternativeNotNeeded)
     }
 
     /// The Windows event ids that report this reason in a situation.
-    pub(crate) fn events_when(self, trigger: EventTrigger) -> &'static [u16] {
+    pub(crate) fn events_for_trigger(self, trigger: EventTrigger) -> &'static [u16] {
         self.events().iter().find(|(when, _)| *when == trigger).map_or(&[], |(_, events)| events)
     }
 
     /// The number of SQL Server's error or message for this reason.
     pub fn sql_error(self) -> Option<u16> {
-        self.events_when(EventTrigger::SqlServerReports).first().copied()
+        self.events_for_trigger(EventTrigger::SqlServerReports).first().copied()
     }
 
     /// The type-specific Windows events that say why a resource failed. Event 1069 follows them
     /// (`wsfc:W-GS-02`, `W-DISK-03`).
     pub fn failure_events(self) -> &'static [u16] {
-        self.events_when(EventTrigger::Failed)
+        self.events_for_trigger(EventTrigger::Failed)
     }
 }

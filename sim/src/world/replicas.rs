@@ -17,7 +17,7 @@ pub struct Replication {
 }
 
 impl Replication {
-    /// Whether there is no state to keep up to date.
+    /// Whether the estate has no availability group state to keep up to date.
     #[inline]
     pub(crate) fn is_empty(&self) -> bool {
         self.groups.is_empty() && self.stopped_instances.is_empty()
@@ -34,7 +34,8 @@ pub struct AvailabilityGroupWorld {
     pub keeps_stated_possible_owners: bool,
     /// Whether the role's preferred owners from the estate still apply.
     pub keeps_stated_preferred_owners: bool,
-    /// Whether quorum was forced, so that only a forced failover brings it online (`ag:AG-62`).
+    /// Whether quorum was forced, so that only a forced failover brings the availability group online
+    /// (`ag:AG-62`).
     pub needs_forced_failover: bool,
     /// The manual failover that is under way.
     pub request: Option<FailoverRequest>,
@@ -47,11 +48,11 @@ pub struct AvailabilityGroupWorld {
 /// An `ALTER AVAILABILITY GROUP ... FAILOVER` that SQL Server has accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct FailoverRequest {
-    /// The replica on which it was run.
+    /// The replica on which the failover command was run.
     pub to: ReplicaId,
-    /// Whether it is a `FORCE_FAILOVER_ALLOW_DATA_LOSS`.
+    /// Whether the command is a `FORCE_FAILOVER_ALLOW_DATA_LOSS`.
     pub is_forced: bool,
-    /// Whether the cluster has begun to carry it out.
+    /// Whether the cluster has begun to carry out the failover.
     pub(crate) has_begun: bool,
 }
 
@@ -60,23 +61,27 @@ pub struct FailoverRequest {
 pub struct ReplicaWorld {
     /// The current availability and failover modes.
     pub modes: ReplicaModes,
-    /// Its session with the primary.
+    /// The state of the replica's session with the primary.
     pub session: Session,
-    /// `is_failover_ready`, as the cluster has stored it: the replica has every committed transaction (`ag:AG-05`, `AG-12`).
+    /// Whether the cluster has stored that the replica has every committed transaction: `is_failover_ready`
+    /// (`ag:AG-05`, `AG-12`).
     pub is_failover_ready: bool,
-    /// Whether data movement to it is suspended (`ag:AG-07`, `AG-51`).
+    /// Whether data movement to the replica is suspended (`ag:AG-07`, `AG-51`).
     pub is_suspended: bool,
-    /// Whether it is synchronous and never catches up, as the estate states.
+    /// Whether the estate states that this synchronous replica never catches up.
     pub stays_behind: bool,
-    /// Whether its failover readiness still depends on a synchronization state that was not imported.
+    /// Whether the replica's failover readiness still depends on a synchronization state that was not
+    /// imported.
     pub state_is_unknown: bool,
-    /// Whether it was the primary before a forced failover, and can have transactions that the new one lacks (`ag:AG-64`).
+    /// Whether the replica was the primary before a forced failover, and can have transactions that the new
+    /// primary lacks (`ag:AG-64`).
     pub has_diverged: bool,
-    /// Whether it was lost as the primary, and is no possible owner until it is ready (`ag:AG-42`).
+    /// Whether the replica failed as the primary, so that its node is not a possible owner until it is ready
+    /// again (`ag:AG-42`).
     pub(crate) is_withdrawn: bool,
-    /// Whether its instance has stopped since it last had a session.
+    /// Whether the replica's SQL Server instance has stopped since it last had a session.
     pub(crate) was_stopped: bool,
-    /// Whether a `service-hang` of the availability group hit its instance.
+    /// Whether a `service-hang` fault of the availability group hit this replica's instance.
     pub(crate) hung_as_primary: bool,
 }
 
@@ -93,24 +98,24 @@ pub enum Session {
     CatchingUp,
 }
 
-const AT_START: &str = "a world starts with a state for each availability group and replica";
+const MISSING_STATE_MESSAGE: &str = "a world starts with a state for each availability group and replica";
 
 impl World {
     /// The state of an availability group that has replicas.
     pub fn availability_group(&self, resource: ResourceId) -> &AvailabilityGroupWorld {
-        self.replication.groups.get(resource).expect(AT_START)
+        self.replication.groups.get(resource).expect(MISSING_STATE_MESSAGE)
     }
 
     pub(crate) fn availability_group_mut(&mut self, resource: ResourceId) -> &mut AvailabilityGroupWorld {
-        self.replication.groups.get_mut(resource).expect(AT_START)
+        self.replication.groups.get_mut(resource).expect(MISSING_STATE_MESSAGE)
     }
 
     /// The state of a replica.
     pub fn replica(&self, replica: ReplicaId) -> &ReplicaWorld {
-        self.replication.replicas.get(replica).expect(AT_START)
+        self.replication.replicas.get(replica).expect(MISSING_STATE_MESSAGE)
     }
 
     pub(crate) fn replica_mut(&mut self, replica: ReplicaId) -> &mut ReplicaWorld {
-        self.replication.replicas.get_mut(replica).expect(AT_START)
+        self.replication.replicas.get_mut(replica).expect(MISSING_STATE_MESSAGE)
     }
 }

@@ -9,18 +9,18 @@ use crate::model::time::{Millis, SimTime};
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Restarts {
     recent: VecDeque<SimTime>,
-    anchor: Option<SimTime>,
-    since_anchor: u32,
+    window_start: Option<SimTime>,
+    count_in_window: u32,
 }
 
 impl Restarts {
-    /// Records a restart at `now`.
+    /// Records that the resource restarted at `now`.
     pub fn record(&mut self, now: SimTime, period: Millis) {
         if self.anchored(now, period) == 0 {
-            self.anchor = Some(now);
-            self.since_anchor = 0;
+            self.window_start = Some(now);
+            self.count_in_window = 0;
         }
-        self.since_anchor = self.since_anchor.saturating_add(1);
+        self.count_in_window = self.count_in_window.saturating_add(1);
         self.recent.push_back(now);
     }
 
@@ -40,8 +40,8 @@ impl Restarts {
 
     /// Counts the restarts in a fixed window of length `period` that began with the first restart.
     pub fn anchored(&self, now: SimTime, period: Millis) -> u32 {
-        match self.anchor {
-            Some(first) if now.since(first) < period => self.since_anchor,
+        match self.window_start {
+            Some(first) if now.since(first) < period => self.count_in_window,
             _ => 0,
         }
     }
@@ -55,11 +55,11 @@ impl Restarts {
     ) {
         self.forget_before(now, period);
         if self.anchored(now, period) == 0 {
-            self.anchor = None;
-            self.since_anchor = 0;
+            self.window_start = None;
+            self.count_in_window = 0;
         }
         self.recent.iter_mut().for_each(|at| *at = rebase_time(*at));
-        self.anchor = self.anchor.map(rebase_time);
+        self.window_start = self.window_start.map(rebase_time);
     }
 }
 

@@ -10,7 +10,7 @@ pub struct Drain {
     pub to: Option<NodeId>,
     /// The treatment of a group that no node can take.
     pub stuck: UndrainableGroup,
-    /// Whether a group could not be moved.
+    /// Whether some group could not be moved off the node.
     pub failed: bool,
     /// Whether the trace already records that lower priorities are waiting.
     pub told: bool,
@@ -19,64 +19,64 @@ pub struct Drain {
 /// The treatment of a group that cannot be drained.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum UndrainableGroup {
-    /// It stays online where it is, and the drain fails (`wsfc:W-DRAIN-02`).
+    /// The group stays online on its node, and the drain fails (`wsfc:W-DRAIN-02`).
     Stays,
-    /// It is stopped and moved as failed (`-ForceDrain`).
+    /// The group is stopped and moved as failed (`-ForceDrain`).
     Forced,
-    /// It goes offline: its node is shutting down.
+    /// The group goes offline, because its node is shutting down.
     Stops,
 }
 
 /// The state of a group that is waiting for its turn to come online (`wsfc:W-START-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct StartWait {
-    /// The condition that it waits for. Stages are passed in declaration order.
+    /// The condition that the group waits for. Stages are passed in declaration order.
     pub stage: StartStage,
     /// Whether the trace already records this wait.
     pub told: bool,
-    /// The timer for the stage's timeout.
+    /// The timer that ends the wait for the current condition.
     pub timer: Option<Timer>,
-    /// Whether the stage has timed out.
+    /// Whether the wait for the current condition has timed out.
     pub over: bool,
 }
 
 /// A condition that a group waits for before it comes online.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StartStage {
-    /// The core group has settled (`wsfc:W-START-05`).
+    /// The group waits until the cluster's core group has settled (`wsfc:W-START-05`).
     Core,
-    /// Its default or preferred owner is up (`wsfc:W-START-07`).
+    /// The group waits until this node, its default or preferred owner, is up (`wsfc:W-START-07`).
     Owner(NodeId),
-    /// The sets that its set depends on are ready (`wsfc:W-START-09`).
+    /// The group waits until the group sets that its own set depends on are ready (`wsfc:W-START-09`).
     Sets,
-    /// No group of a higher priority is pending (`wsfc:W-START-02`).
+    /// The group waits until no group of a higher priority is pending (`wsfc:W-START-02`).
     Priority,
-    /// The group's start delay (GroupStartDelay) has passed (`wsfc:W-START-08`).
+    /// The group waits until its GroupStartDelay has passed (`wsfc:W-START-08`).
     Delay,
 }
 
 /// Why anti-affinity keeps a group offline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Blocked {
-    /// Every node that could run it owns a conflicting group.
+    /// Every node that could run the group owns a conflicting group.
     Everywhere,
-    /// It reached its restart threshold on its owner, and every other node owns a conflicting group.
+    /// The group reached its restart threshold on its owner, and every other node owns a conflicting group.
     Elsewhere,
 }
 
 /// The destination of a pending failback.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Failback {
-    /// To its best preferred owner (`wsfc:W-FB-02`).
+    /// The group fails back to its most preferred owner (`wsfc:W-FB-02`).
     Policy,
-    /// To the node it was drained from (`wsfc:W-DRAIN-03`).
+    /// The group fails back to the node that it was drained from (`wsfc:W-DRAIN-03`).
     To(NodeId),
 }
 
 /// The readiness of a group set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct GroupSetWorld {
-    /// Whether enough of its groups have reached its StartupSetting.
+    /// Whether enough groups of the set have reached its StartupSetting.
     pub reached: bool,
     /// Whether StartupDelay has passed since enough groups started (`wsfc:W-START-09`).
     pub ready: bool,

@@ -88,7 +88,7 @@ pub fn loss(estate: &Estate, node: usize) -> Scenario {
     let script =
         vec![ScriptStep { at: SimTime(60_000), action: Action::NodePowerOff(NodeId::from_index(node)) }];
     let horizon = SimTime::START + Millis::minutes(30);
-    Scenario { script, horizon, ..Scenario::of_nothing(estate.clone()) }
+    Scenario { script, horizon, ..Scenario::without_script(estate.clone()) }
 }
 
 /// The groups that go elsewhere when a node is lost. `Cluster Group`, which the others do not know, is left out.

@@ -9,9 +9,9 @@ use crate::source::{Place, Source, SourceId};
 /// The result of parsing an SSIS configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConfigurationFile {
-    /// The name under which the file was read.
+    /// The path under which the configuration file was read.
     pub name: String,
-    /// The id of the file, for source locations.
+    /// The id of the configuration file among the loaded sources, for locations in findings.
     pub source: SourceId,
     /// The parsed settings. `None` if the SSIS service would reject the file.
     pub configuration: Option<Arc<ServiceConfiguration>>,
@@ -27,13 +27,13 @@ impl ConfigurationFile {
         ConfigurationFile { name: name.to_owned(), source, configuration, problems: problems.into() }
     }
 
-    /// Parses a file, and also checks that its encoding matches its XML declaration.
-    pub(crate) fn of(id: SourceId, source: &Source) -> Self {
+    /// Parses an SSIS configuration file, and also checks that its encoding matches its XML declaration.
+    pub(crate) fn from_source(id: SourceId, source: &Source) -> Self {
         let mut file = ConfigurationFile::read(&source.name, id, &source.text);
-        if let Some(problem) = declared_encoding::problem(id, source) {
+        if let Some(problem) = declared_encoding::find_encoding_error(id, source) {
             file.problems = std::iter::once(problem).chain(file.problems.iter().cloned()).collect();
             file.configuration = None;
-        } else if let Some(problem) = declared_encoding::misread_letters(id, source) {
+        } else if let Some(problem) = declared_encoding::check_misread_characters(id, source) {
             file.problems = std::iter::once(problem).chain(file.problems.iter().cloned()).collect();
         }
         file

@@ -5,7 +5,7 @@ use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 
 use super::problems::Excerpt;
 use super::{Problem, ProblemClass};
-use crate::source::text::{Encoding, declared_encoding, encode};
+use crate::source::text::{Encoding, declared_encoding_span, encode};
 use crate::source::{Place, Source, SourceId};
 
 /// Encoding names that browsers accept, but .NET does not.
@@ -14,9 +14,9 @@ const BROWSER_ONLY_ENCODINGS: [&str; 5] = ["utf8", "unicode11utf8", "unicode20ut
 const DOTNET_ONLY_ENCODINGS: [&str; 6] = ["ibm437", "cp437", "ibm850", "cp850", "ibm852", "cp852"];
 
 /// Returns the encoding error that would keep the SSIS service from reading the file, if any.
-pub(super) fn problem(id: SourceId, source: &Source) -> Option<Problem> {
+pub(super) fn find_encoding_error(id: SourceId, source: &Source) -> Option<Problem> {
     let is_utf16 = matches!(source.encoding, Encoding::Utf16Le | Encoding::Utf16Be);
-    let span = declared_encoding(&source.text);
+    let span = declared_encoding_span(&source.text);
     let name = match &span {
         Some(span) => &source.text[span.clone()],
         None if is_utf16 => "utf-16",
@@ -48,9 +48,10 @@ pub(super) fn problem(id: SourceId, source: &Source) -> Option<Problem> {
     Some(Problem { class: ProblemClass::Invalid, place: Place::new(id, span), message, help })
 }
 
-/// Warns of a file that declares a code page but is saved as UTF-8, so that the service reads other letters than an editor shows.
-pub(super) fn misread_letters(id: SourceId, source: &Source) -> Option<Problem> {
-    let span = declared_encoding(&source.text).filter(|_| source.encoding == Encoding::CodePage)?;
+/// Warns of a file that declares a code page but is saved as UTF-8, so that the service reads other letters
+/// than an editor shows.
+pub(super) fn check_misread_characters(id: SourceId, source: &Source) -> Option<Problem> {
+    let span = declared_encoding_span(&source.text).filter(|_| source.encoding == Encoding::CodePage)?;
     let name = &source.text[span];
     encoding_rs::Encoding::for_label(name.as_bytes()).filter(|declared| declared.is_single_byte())?;
     let shown = String::from_utf8(encode(&source.text, Encoding::CodePage)).ok()?;

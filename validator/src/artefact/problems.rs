@@ -10,51 +10,51 @@ use crate::words::names::is_invisible;
 /// The maximum number of problems per file. A binary or malicious file can have one on every line.
 pub(super) const MAX_PROBLEMS: usize = 200;
 
-/// Collects the problems of one file.
-pub(super) struct Problems {
+/// Collects the errors and warnings from parsing one file, up to a limit.
+pub(super) struct ProblemCollector {
     source: SourceId,
-    found: Vec<Problem>,
-    refused: bool,
+    problems: Vec<Problem>,
+    is_fatal: bool,
 }
 
-impl Problems {
+impl ProblemCollector {
     pub(super) fn new(source: SourceId) -> Self {
-        Problems { source, found: Vec::new(), refused: false }
+        ProblemCollector { source, problems: Vec::new(), is_fatal: false }
     }
 
     /// Whether any reported problem makes the whole file unusable.
     pub(super) fn has_fatal_problem(&self) -> bool {
-        self.refused
+        self.is_fatal
     }
 
-    pub(super) fn into_found(self) -> Vec<Problem> {
-        self.found
+    pub(super) fn into_problems(self) -> Vec<Problem> {
+        self.problems
     }
 
-    pub(super) fn place(&self, span: Range<usize>) -> Place {
+    pub(super) fn place_of_span(&self, span: Range<usize>) -> Place {
         Place::new(self.source, span)
     }
 
-    /// Adds a problem. Past the limit nothing is even formatted.
-    pub(super) fn report(
+    /// Adds a parse problem. Once the limit on problems is reached, its message is not even formatted.
+    pub(super) fn push_problem(
         &mut self,
         class: ProblemClass,
         span: Range<usize>,
         message: fmt::Arguments<'_>,
         help: fmt::Arguments<'_>,
     ) {
-        self.refused |= class.is_refused();
-        if self.found.len() > MAX_PROBLEMS {
+        self.is_fatal |= class.is_refused();
+        if self.problems.len() > MAX_PROBLEMS {
             return;
         }
-        let place = self.place(span);
-        let problem = if self.found.len() == MAX_PROBLEMS {
+        let place = self.place_of_span(span);
+        let problem = if self.problems.len() == MAX_PROBLEMS {
             let message = format!("more than {MAX_PROBLEMS} problems; the rest are not listed");
             Problem { class, place, message, help: None }
         } else {
             Problem { class, place, message: message.to_string(), help: Some(help.to_string()) }
         };
-        self.found.push(problem);
+        self.problems.push(problem);
     }
 }
 
@@ -85,14 +85,14 @@ mod tests {
 
     #[test]
     fn problems_past_the_limit_are_summarized() {
-        let mut problems = Problems::new(Sources::default().add("x", ""));
+        let mut problems = ProblemCollector::new(Sources::default().add("x", ""));
         for byte in 0..10_000 {
-            problems.report(ProblemClass::Suspicious, byte..byte, format_args!("m"), format_args!("h"));
+            problems.push_problem(ProblemClass::Suspicious, byte..byte, format_args!("m"), format_args!("h"));
         }
         assert!(!problems.has_fatal_problem());
-        problems.report(ProblemClass::Invalid, 0..0, format_args!("m"), format_args!("h"));
+        problems.push_problem(ProblemClass::Invalid, 0..0, format_args!("m"), format_args!("h"));
         assert!(problems.has_fatal_problem(), "also counts what is no longer listed");
-        let found = problems.into_found();
+        let found = problems.into_problems();
         assert_eq!(found.len(), MAX_PROBLEMS + 1);
         assert!(found[MAX_PROBLEMS].message.starts_with("more than 200 problems"));
     }

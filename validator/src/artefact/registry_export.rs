@@ -1,4 +1,4 @@
-//! Reader of `.reg` files as `reg export` and the registry editor write them.
+//! Parses `.reg` files as `reg export` and the registry editor write them.
 
 mod data;
 #[cfg(test)]
@@ -6,7 +6,7 @@ mod tests;
 
 use std::ops::Range;
 
-use super::problems::{Excerpt, Problems};
+use super::problems::{Excerpt, ProblemCollector};
 use super::{Problem, ProblemClass};
 use crate::source::{Located, SourceId};
 
@@ -22,9 +22,10 @@ pub struct RegistryExport {
 /// The format of a `.reg` file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum HeaderVersion {
-    /// `Windows Registry Editor Version 5.00`: strings in hexadecimal form are UTF-16.
+    /// The header `Windows Registry Editor Version 5.00`. Strings in hexadecimal form are UTF-16.
     Version5,
-    /// `REGEDIT4`: strings in hexadecimal form are in the code page of the machine that wrote them.
+    /// The header `REGEDIT4`. Strings in hexadecimal form are in the code page of the machine that wrote
+    /// them.
     Regedit4,
 }
 
@@ -33,7 +34,7 @@ pub enum HeaderVersion {
 pub struct ExportedKey {
     /// The path of the registry key, without the brackets and the `-` of a deletion.
     pub path: Located<String>,
-    /// Whether importing deletes the key: `[-key]`.
+    /// Whether importing the file deletes this registry key, which is written as `[-key]`.
     pub deleted: bool,
     /// The values of the key, in file order.
     pub values: Vec<ExportedValue>,
@@ -44,38 +45,38 @@ pub struct ExportedKey {
 pub struct ExportedValue {
     /// The unescaped name of the value. `None` for `@`, the default value.
     pub name: Option<Located<String>>,
-    /// The data to the right of the `=`.
+    /// The type and content of the registry value, from the right of the `=`.
     pub data: Located<ExportedData>,
 }
 
 /// The typed data of a registry value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ExportedData {
-    /// `REG_SZ`, written in quotes or as `hex(1):`.
+    /// A string (`REG_SZ`), written in quotes or as `hex(1):`.
     Sz(String),
-    /// `REG_EXPAND_SZ`: variables such as `%ProgramFiles%` are expanded by whoever reads it.
+    /// A string with environment variables such as `%ProgramFiles%` (`REG_EXPAND_SZ`).
     ExpandSz(String),
     /// `REG_DWORD`, a 32-bit number.
     Dword(u32),
     /// `REG_MULTI_SZ`, a list of strings.
     MultiSz(Vec<String>),
-    /// Bytes of any other type.
+    /// The raw bytes of a registry value of any type that is not decoded, such as `REG_BINARY`.
     Binary {
         /// The number of the registry type; 3 is `REG_BINARY`.
         kind: u32,
         /// The raw content of the value.
         bytes: Vec<u8>,
     },
-    /// `-`: importing deletes the value.
+    /// The marker `-`, which deletes the registry value when the file is imported.
     Deleted,
 }
 
 /// Reads a `.reg` file; a line that cannot be read is reported and left out.
 pub fn read(source: SourceId, text: &str) -> (RegistryExport, Vec<Problem>) {
-    let mut parser = ExportParser {
+    let mut parser = RegFileParser {
         text,
-        lines: Lines { text, next: 0 },
-        problems: Problems::new(source),
+        lines: LineSpans { text, next_offset: 0 },
+        problems: ProblemCollector::new(source),
         export: RegistryExport { version: HeaderVersion::Version5, keys: Vec::new() },
         current_key: CurrentKey::None,
     };
@@ -83,38 +84,38 @@ pub fn read(source: SourceId, text: &str) -> (RegistryExport, Vec<Problem>) {
     while let Some(line) = parser.lines.next() {
         parser.parse_line(line);
     }
-    (parser.export, parser.problems.into_found())
+    (parser.export, parser.problems.into_problems())
 }
 
 /// The key that the following value lines belong to.
 enum CurrentKey {
-    /// No key was seen yet.
+    /// No `[key]` line has been parsed yet.
     None,
-    /// The most recently parsed key.
+    /// Values belong to the most recently parsed `[key]` line.
     Last,
-    /// A malformed key, whose values are parsed and then dropped.
+    /// The last `[key]` line was malformed, so its values are parsed and then dropped.
     Unreadable,
 }
 
-struct ExportParser<'a> {
+struct RegFileParser<'a> {
     text: &'a str,
-    lines: Lines<'a>,
-    problems: Problems,
+    lines: LineSpans<'a>,
+    problems: ProblemCollector,
     export: RegistryExport,
     current_key: CurrentKey,
 }
 
-impl ExportParser<'_> {
+impl RegFileParser<'_> {
     fn parse_header(&mut self) {
         const HEADER_HELP: &str =
             "the first line must be `Windows Registry Editor Version 5.00` or `REGEDIT4`";
-        let after_header = self.lines.next;
+        let after_header = self.lines.next_offset;
         let Some(line) = self.lines.next() else {
             return self.report_malformed(0..0, format_args!("the file is empty"), HEADER_HELP);
         };
         match self.text[line.clone()].trim_end_matches(WHITESPACE) {
-            VERSION_5 => {}
-            VERSION_4 => self.export.version = HeaderVersion::Regedit4,
+            VERSION_5_HEADER => {}
+            VERSION_4_HEADER => self.export.version = HeaderVersion::Regedit4,
             "" => {
                 self.report_malformed(
                     line,
@@ -130,20 +131,23 @@ impl ExportParser<'_> {
                 );
                 // A file whose header is merely missing starts with a comment, a key or a blank line.
                 if other.trim_start_matches(WHITESPACE).starts_with(['[', ';', '"', '@']) {
-                    self.lines.next = after_header;
+                    self.lines.next_offset = after_header;
                 }
             }
         }
     }
 
     fn parse_line(&mut self, line: Range<usize>) {
-        let line = trimmed(self.text, line);
+        let line = trim_span(self.text, line);
         let content = &self.text[line.clone()];
         match content.as_bytes().first() {
             None | Some(b';') => {}
             // `copy a.reg+b.reg` leaves repeated headers and a final Ctrl-Z in the file. Windows ignores both
             // on import.
-            _ if matches!(content.trim_start_matches('\u{feff}'), VERSION_5 | VERSION_4 | "\u{1a}") => {}
+            _ if matches!(
+                content.trim_start_matches('\u{feff}'),
+                VERSION_5_HEADER | VERSION_4_HEADER | "\u{1a}"
+            ) => {}
             Some(b'[') => self.parse_key(line),
             Some(b'@') => self.parse_value(None, line.start + 1, line),
             Some(b'"') => {
@@ -178,14 +182,14 @@ impl ExportParser<'_> {
                 "write the full path of the key",
             );
         }
-        let rest = trimmed(self.text, line.start + close + 1..line.end);
+        let rest = trim_span(self.text, line.start + close + 1..line.end);
         if !self.is_end_of_line(&rest) {
             let message = format_args!("unexpected `{}` after the key", Excerpt(&self.text[rest.clone()]));
             self.report_malformed(rest, message, "write nothing after the `]`");
         }
         let path = Located::new(
             self.text[path.clone()].trim_end_matches('\\').to_owned(),
-            self.problems.place(path),
+            self.problems.place_of_span(path),
         );
         self.export.keys.push(ExportedKey { path, deleted, values: Vec::new() });
         self.current_key = CurrentKey::Last;
@@ -193,13 +197,13 @@ impl ExportParser<'_> {
 
     /// Parses the rest of a value line, starting at the offset `after` just past the name.
     fn parse_value(&mut self, name: Option<Located<String>>, after: usize, line: Range<usize>) {
-        let rest = trimmed(self.text, after..line.end);
+        let rest = trim_span(self.text, after..line.end);
         if !self.text[rest.clone()].starts_with('=') {
             let message = format_args!("`{}` has no `=`", Excerpt(&self.text[line.clone()]));
             return self.report_malformed(line, message, "write the data as `\"name\"=data`");
         }
         let named = line.start..rest.start + 1;
-        let right = trimmed(self.text, rest.start + 1..line.end);
+        let right = trim_span(self.text, rest.start + 1..line.end);
         // The data is parsed even without a key, because it may continue on the next lines.
         let data = self.parse_data(named.clone(), right);
         let key = match self.current_key {
@@ -232,7 +236,7 @@ impl ExportParser<'_> {
             let special = from + special;
             value.push_str(&self.text[from..special]);
             if self.text.as_bytes()[special] == b'"' {
-                return Some(Located::new(value, self.problems.place(span.start..special + 1)));
+                return Some(Located::new(value, self.problems.place_of_span(span.start..special + 1)));
             }
             match self.text[special + 1..span.end].chars().next() {
                 Some(escaped @ ('"' | '\\')) => {
@@ -248,7 +252,7 @@ impl ExportParser<'_> {
                         Excerpt(&self.text[escape.clone()])
                     );
                     let help = format_args!("write a backslash in a string as `\\\\`");
-                    self.problems.report(ProblemClass::Suspicious, escape, message, help);
+                    self.problems.push_problem(ProblemClass::Suspicious, escape, message, help);
                 }
             }
         }
@@ -266,52 +270,52 @@ impl ExportParser<'_> {
         let Some(end) = closing.map(|at| span.start + at + 2).filter(|end| *end > span.end) else {
             return span;
         };
-        let mut lines = Lines { text: self.text, next: end };
-        if lines.next().is_some_and(|rest| !trimmed(self.text, rest).is_empty()) {
+        let mut lines = LineSpans { text: self.text, next_offset: end };
+        if lines.next().is_some_and(|rest| !trim_span(self.text, rest).is_empty()) {
             return span;
         }
         self.lines = lines;
         span.start..end
     }
 
-    /// Whether nothing but a comment is left in a trimmed span.
+    /// Whether the trimmed rest of a line is empty or only a `;` comment.
     fn is_end_of_line(&self, rest: &Range<usize>) -> bool {
         rest.is_empty() || self.text.as_bytes()[rest.start] == b';'
     }
 
     fn report_malformed(&mut self, span: Range<usize>, message: std::fmt::Arguments<'_>, help: &str) {
-        self.problems.report(ProblemClass::Malformed, span, message, format_args!("{help}"));
+        self.problems.push_problem(ProblemClass::Malformed, span, message, format_args!("{help}"));
     }
 }
 
-pub(crate) const VERSION_5: &str = "Windows Registry Editor Version 5.00";
-pub(crate) const VERSION_4: &str = "REGEDIT4";
+pub(crate) const VERSION_5_HEADER: &str = "Windows Registry Editor Version 5.00";
+pub(crate) const VERSION_4_HEADER: &str = "REGEDIT4";
 
 const WHITESPACE: [char; 3] = [' ', '\t', '\r'];
 
 /// Shrinks `span` to exclude leading and trailing whitespace.
-fn trimmed(text: &str, span: Range<usize>) -> Range<usize> {
+fn trim_span(text: &str, span: Range<usize>) -> Range<usize> {
     let content = text[span.clone()].trim_end_matches(WHITESPACE);
     let end = span.start + content.len();
     end - content.trim_start_matches(WHITESPACE).len()..end
 }
 
 /// An iterator over the byte ranges of lines, without their line feeds.
-struct Lines<'a> {
+struct LineSpans<'a> {
     text: &'a str,
-    next: usize,
+    next_offset: usize,
 }
 
-impl Iterator for Lines<'_> {
+impl Iterator for LineSpans<'_> {
     type Item = Range<usize>;
 
     fn next(&mut self) -> Option<Range<usize>> {
-        let start = self.next;
+        let start = self.next_offset;
         if start >= self.text.len() {
             return None;
         }
         let end = self.text[start..].find('\n').map_or(self.text.len(), |feed| start + feed);
-        self.next = end + 1;
+        self.next_offset = end + 1;
         Some(start..end)
     }
 }

@@ -29,17 +29,17 @@ impl RegistryValue {
     }
 }
 
-const HIVES: [&str; 2] = [r"HKEY_LOCAL_MACHINE\", r"HKLM\"];
+const HKLM_PREFIXES: [&str; 2] = [r"HKEY_LOCAL_MACHINE\", r"HKLM\"];
 
 /// Strips the hive from a key below `HKEY_LOCAL_MACHINE`. Returns `None` for other keys.
 pub fn relative_to_hklm(key: &str) -> Option<&str> {
-    HIVES.iter().find_map(|hive| {
+    HKLM_PREFIXES.iter().find_map(|hive| {
         let start = key.get(..hive.len())?;
         start.eq_ignore_ascii_case(hive).then(|| &key[hive.len()..])
     })
 }
 
-/// The values of one export, shared by every node and checkpoint that names it.
+/// The registry values from one `.reg` file, shared by every node and checkpoint that refers to that file.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RegistryValues {
     values: Arc<Vec<RegistryValue>>,
@@ -48,7 +48,8 @@ pub struct RegistryValues {
 }
 
 impl RegistryValues {
-    /// Whether a key exists. `None` if the export includes no parent of the key, so that it cannot tell.
+    /// Whether a registry key exists. `None` if that is unknown, because the export includes no parent of the
+    /// key.
     pub(crate) fn has_key(&self, key: &str) -> Option<bool> {
         let key = key.to_ascii_lowercase();
         if self.keys.contains(&key) || self.keys.range(format!("{key}\\")..format!("{key}]")).next().is_some()
@@ -96,25 +97,25 @@ pub fn values(export: &RegistryExport) -> RegistryValues {
         let Some(path) = relative_to_hklm(&key.path.value) else { continue };
         let folded = path.to_ascii_lowercase();
         if key.deleted {
-            delete(&mut values, &folded);
+            delete_subtree(&mut values, &folded);
             continue;
         }
         let path: Arc<str> = path.into();
-        let of_key = values.entry(folded).or_default();
+        let key_values = values.entry(folded).or_default();
         for exported in &key.values {
             let name = exported.name.as_ref().map_or("", |name| &name.value);
             let folded = name.to_ascii_lowercase();
             line += 1;
-            match as_text(&exported.data.value) {
+            match data_as_text(&exported.data.value) {
                 None => {
-                    of_key.remove(&folded);
+                    key_values.remove(&folded);
                 }
                 Some(data) => {
                     let place = exported.data.place;
                     let is_text =
                         matches!(exported.data.value, ExportedData::Sz(_) | ExportedData::ExpandSz(_));
                     let (key, name) = (Arc::clone(&path), name.to_owned());
-                    of_key.insert(folded, (line, RegistryValue { key, name, data, is_text, place }));
+                    key_values.insert(folded, (line, RegistryValue { key, name, data, is_text, place }));
                 }
             }
         }
@@ -126,8 +127,8 @@ pub fn values(export: &RegistryExport) -> RegistryValues {
     RegistryValues { values: Arc::new(values.into_iter().map(|(_, value)| value).collect()), keys }
 }
 
-/// Deletes a key and everything below it.
-fn delete<T>(values: &mut BTreeMap<String, T>, key: &str) {
+/// Deletes a registry key and all its subkeys.
+fn delete_subtree<T>(values: &mut BTreeMap<String, T>, key: &str) {
     let (below, after) = (format!("{key}\\"), format!("{key}]"));
     values.remove(key);
     let gone: Vec<String> = values.range(below..after).map(|(key, _)| key.clone()).collect();
@@ -136,7 +137,7 @@ fn delete<T>(values: &mut BTreeMap<String, T>, key: &str) {
     }
 }
 
-pub(crate) fn as_text(data: &ExportedData) -> Option<String> {
+pub(crate) fn data_as_text(data: &ExportedData) -> Option<String> {
     match data {
         ExportedData::Sz(text) | ExportedData::ExpandSz(text) => Some(text.clone()),
         ExportedData::Dword(number) => Some(number.to_string()),

@@ -1,7 +1,8 @@
-//! Reader of `MsDtsSrvr.ini.xml`, the configuration file of the SSIS service.
+//! Parses `MsDtsSrvr.ini.xml`, the configuration file of the SSIS service.
 //!
-//! No schema is published. The rules are those of the .NET `XmlSerializer`, whose output the default file looks
-//! like: names are case-sensitive, unknown elements are skipped, the first of a repeated element counts.
+//! No schema is published. The rules are those of the .NET `XmlSerializer`, whose output the default file
+//! looks like: names are case-sensitive, unknown elements are skipped, the first of a repeated element
+//! counts.
 
 mod folder;
 mod nearest;
@@ -19,9 +20,10 @@ use parser::ConfigurationParser;
 pub struct ServiceConfiguration {
     /// The source location of the root element's start tag.
     pub root: Place,
-    /// Whether stopping the service stops running packages; the service takes `true` when it is not given.
+    /// Whether stopping the SSIS service stops running packages. The service assumes `true` if the file omits
+    /// it.
     pub stop_executing_packages_on_shutdown: Option<Located<bool>>,
-    /// The top-level folders, in the order of the file.
+    /// The top-level package folders, in the order of the file.
     pub folders: Vec<Folder>,
 }
 
@@ -32,23 +34,23 @@ pub struct Folder {
     pub place: Place,
     /// Whether the packages are stored in SQL Server or in the file system.
     pub kind: FolderKind,
-    /// The name that users see; may be empty.
+    /// The name of the package folder that users see. It may be empty.
     pub name: Option<Located<String>>,
-    /// The `ServerName` or `StorePath`, depending on `kind`. It may be empty.
+    /// The place where the folder's packages are stored: its `ServerName` or `StorePath`. It may be empty.
     pub location: Option<Located<String>>,
 }
 
 /// The kind of storage that holds the packages of an SSIS folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FolderKind {
-    /// In the msdb database of the instance that `ServerName` names.
+    /// Packages are stored in the msdb database of the instance that `ServerName` names.
     SqlServer,
-    /// In the directory that `StorePath` names.
+    /// Packages are stored in the directory that `StorePath` names.
     FileSystem,
 }
 
 impl FolderKind {
-    /// Both kinds of folder.
+    /// Both kinds of SSIS package folder: SQL Server and file system.
     pub const ALL: [FolderKind; 2] = [FolderKind::SqlServer, FolderKind::FileSystem];
 
     /// Returns the `xsi:type` attribute value for this kind of folder.
@@ -75,9 +77,9 @@ pub fn read(source: SourceId, text: &str) -> (Option<ServiceConfiguration>, Vec<
     let mut xml = XmlReader::new(text);
     loop {
         match xml.next() {
-            Ok(Some(event)) => parser.event(event),
+            Ok(Some(event)) => parser.handle_event(event),
             Ok(None) => return parser.finish(),
-            Err(error) => parser.error(error),
+            Err(error) => parser.report_xml_error(error),
         }
     }
 }

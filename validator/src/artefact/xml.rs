@@ -18,10 +18,10 @@ use quick_xml::{Reader, events};
 
 use super::problems::Excerpt;
 pub(super) use characters::WHITESPACE;
-use namespaces::Namespaces;
-pub(super) use namespaces::{Namespace, SCHEMA_INSTANCE};
+use namespaces::NamespaceScopes;
+pub(super) use namespaces::{Namespace, SCHEMA_INSTANCE_NAMESPACE};
 
-/// Elements nested deeper than this are refused. The configuration file needs four levels.
+/// The limit on the nesting of XML elements. The SSIS configuration file needs four levels.
 const MAX_DEPTH: usize = 64;
 
 const ONE_ROOT_HELP: &str = "an XML file must have one root element, with only comments around it";
@@ -32,9 +32,9 @@ pub(crate) const ESCAPED_BRACKETS_HELP: &str = "remove the `\\` before each `<`:
 
 /// An event of the XML pull parser.
 #[derive(Debug)]
-pub(super) enum Event<'a> {
-    /// A start tag; an empty-element tag is followed by its own [`Event::End`].
-    Start(Element<'a>),
+pub(super) enum XmlEvent<'a> {
+    /// A start tag; an empty-element tag is followed by its own [`XmlEvent::End`].
+    Start(XmlElement<'a>),
     /// The end of the innermost open element, with the span of its end tag.
     End(Range<usize>),
     /// Text, a CDATA section or a reference inside an element.
@@ -43,41 +43,41 @@ pub(super) enum Event<'a> {
 
 /// The start tag of an XML element, with namespaces resolved.
 #[derive(Debug)]
-pub(super) struct Element<'a> {
+pub(super) struct XmlElement<'a> {
     /// The qualified name, including any prefix.
     pub(super) name: &'a str,
-    pub(super) local: &'a str,
+    pub(super) local_name: &'a str,
     pub(super) namespace: Namespace,
-    pub(super) attributes: Vec<Attribute<'a>>,
-    pub(super) at: Range<usize>,
+    pub(super) attributes: Vec<XmlAttribute<'a>>,
+    pub(super) span: Range<usize>,
 }
 
 /// An attribute that is not a namespace declaration.
 #[derive(Debug)]
-pub(super) struct Attribute<'a> {
-    pub(super) local: &'a str,
+pub(super) struct XmlAttribute<'a> {
+    pub(super) local_name: &'a str,
     pub(super) namespace: Namespace,
     pub(super) value: Cow<'a, str>,
-    pub(super) at: Range<usize>,
+    pub(super) span: Range<usize>,
 }
 
-/// Why a document is not well-formed.
+/// An error that makes an XML document not well-formed, with its location and advice.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct XmlError {
-    pub(super) at: Range<usize>,
+    pub(super) span: Range<usize>,
     pub(super) message: String,
     pub(super) help: String,
     /// Whether parsing can continue after this error.
-    recoverable: bool,
+    is_recoverable: bool,
 }
 
 impl XmlError {
     fn new(at: Range<usize>, message: impl Into<String>, help: impl Into<String>) -> Self {
-        XmlError { at, message: message.into(), help: help.into(), recoverable: false }
+        XmlError { span: at, message: message.into(), help: help.into(), is_recoverable: false }
     }
 
-    fn recoverable(self) -> Self {
-        XmlError { recoverable: true, ..self }
+    fn into_recoverable(self) -> Self {
+        XmlError { is_recoverable: true, ..self }
     }
 }
 
@@ -86,11 +86,11 @@ pub(super) struct XmlReader<'a> {
     text: &'a str,
     reader: Reader<&'a [u8]>,
     /// The offset of the first character that XML forbids, if any.
-    forbidden: Option<usize>,
-    open: Vec<(&'a str, Range<usize>)>,
-    namespaces: Namespaces<'a>,
+    first_forbidden_offset: Option<usize>,
+    open_elements: Vec<(&'a str, Range<usize>)>,
+    namespaces: NamespaceScopes<'a>,
     /// The offset of a pending end event for an empty-element tag such as `<a/>`.
-    ends_at: Option<usize>,
+    pending_end_offset: Option<usize>,
     root_seen: bool,
     has_error: bool,
     finished: bool,
@@ -105,10 +105,10 @@ impl<'a> XmlReader<'a> {
         XmlReader {
             text,
             reader,
-            forbidden: text.find(|character| !characters::is_allowed(character)),
-            open: Vec::new(),
-            namespaces: Namespaces::default(),
-            ends_at: None,
+            first_forbidden_offset: text.find(|character| !characters::is_xml_char(character)),
+            open_elements: Vec::new(),
+            namespaces: NamespaceScopes::default(),
+            pending_end_offset: None,
             root_seen: false,
             has_error: false,
             finished: false,
@@ -116,26 +116,26 @@ impl<'a> XmlReader<'a> {
     }
 
     /// Returns the next event. `None` at the end of the document, and after an unrecoverable error.
-    pub(super) fn next(&mut self) -> Result<Option<Event<'a>>, XmlError> {
+    pub(super) fn next(&mut self) -> Result<Option<XmlEvent<'a>>, XmlError> {
         if self.finished {
             return Ok(None);
         }
-        let next = self.advance();
+        let next = self.read_next_event();
         match &next {
             Ok(Some(_)) => {}
             Ok(None) => self.finished = true,
             Err(error) => {
                 self.has_error = true;
-                self.finished = !error.recoverable;
+                self.finished = !error.is_recoverable;
             }
         }
         next
     }
 
-    fn advance(&mut self) -> Result<Option<Event<'a>>, XmlError> {
-        if let Some(end) = self.ends_at.take() {
-            self.close();
-            return Ok(Some(Event::End(end..end)));
+    fn read_next_event(&mut self) -> Result<Option<XmlEvent<'a>>, XmlError> {
+        if let Some(end) = self.pending_end_offset.take() {
+            self.close_element();
+            return Ok(Some(XmlEvent::End(end..end)));
         }
         // quick-xml would skip a byte order mark without counting its bytes. Decoding already removed the
         // first one.
@@ -153,11 +153,11 @@ impl<'a> XmlReader<'a> {
                 events::Event::Start(_) => return self.start_element(at, false).map(Some),
                 events::Event::Empty(_) => return self.start_element(at, true).map(Some),
                 events::Event::End(_) => return self.end_element(at).map(Some),
-                events::Event::Eof => return self.finish(at.start).map(|()| None),
+                events::Event::Eof => return self.check_end_of_document(at.start).map(|()| None),
                 events::Event::DocType(_) => return Err(markup::doctype_error(at)),
                 events::Event::Comment(_) => markup::check_comment(text, &at)?,
                 events::Event::Decl(_) => self.check_declaration(at)?,
-                events::Event::PI(_) => markup::check_instruction(text, at)?,
+                events::Event::PI(_) => markup::check_processing_instruction(text, at)?,
                 events::Event::Text(_) => {
                     if let Some(close) = text.find("]]>") {
                         let close = start + close..start + close + 3;
@@ -167,20 +167,20 @@ impl<'a> XmlReader<'a> {
                             "write it as `]]&gt;`",
                         ));
                     }
-                    if !self.open.is_empty() {
-                        return Ok(Some(Event::Text(Cow::Borrowed(text), at)));
+                    if !self.open_elements.is_empty() {
+                        return Ok(Some(XmlEvent::Text(Cow::Borrowed(text), at)));
                     }
                     self.check_whitespace_only(text, start)?;
                 }
                 events::Event::CData(_) => {
                     self.check_inside_root(&at)?;
                     let content = &text["<![CDATA[".len()..text.len() - "]]>".len()];
-                    return Ok(Some(Event::Text(Cow::Borrowed(content), at)));
+                    return Ok(Some(XmlEvent::Text(Cow::Borrowed(content), at)));
                 }
                 events::Event::GeneralRef(_) => {
                     self.check_inside_root(&at)?;
-                    let character = characters::reference(text, at.clone())?;
-                    return Ok(Some(Event::Text(Cow::Owned(character.to_string()), at)));
+                    let character = characters::resolve_reference(text, at.clone())?;
+                    return Ok(Some(XmlEvent::Text(Cow::Owned(character.to_string()), at)));
                 }
             }
         }
@@ -191,7 +191,7 @@ impl<'a> XmlReader<'a> {
     }
 
     fn check_allowed_characters(&self, at: &Range<usize>) -> Result<(), XmlError> {
-        let Some(forbidden) = self.forbidden.filter(|forbidden| at.contains(forbidden)) else {
+        let Some(forbidden) = self.first_forbidden_offset.filter(|forbidden| at.contains(forbidden)) else {
             return Ok(());
         };
         let length = self.text[forbidden..].chars().next().map_or(0, char::len_utf8);
@@ -201,32 +201,32 @@ impl<'a> XmlReader<'a> {
         Err(XmlError::new(character, message, "delete it"))
     }
 
-    fn start_element(&mut self, at: Range<usize>, empty: bool) -> Result<Event<'a>, XmlError> {
-        let tag = tag::parse(self.text, at.clone(), empty)?;
-        if self.open.is_empty() && self.root_seen {
+    fn start_element(&mut self, at: Range<usize>, empty: bool) -> Result<XmlEvent<'a>, XmlError> {
+        let tag = tag::parse_start_tag(self.text, at.clone(), empty)?;
+        if self.open_elements.is_empty() && self.root_seen {
             let message = format!("`<{}>` follows the root element", Excerpt(tag.name));
             return Err(XmlError::new(at, message, ONE_ROOT_HELP));
         }
-        if self.open.len() == MAX_DEPTH {
+        if self.open_elements.len() == MAX_DEPTH {
             let message = format!("elements are nested deeper than {MAX_DEPTH} levels");
             return Err(XmlError::new(at, message, "the configuration file needs four levels"));
         }
         self.root_seen = true;
-        self.open.push((tag.name, at.clone()));
-        self.ends_at = empty.then_some(at.end);
-        self.namespaces.element(tag, at).map(Event::Start)
+        self.open_elements.push((tag.name, at.clone()));
+        self.pending_end_offset = empty.then_some(at.end);
+        self.namespaces.enter_element(tag, at).map(XmlEvent::Start)
     }
 
-    fn end_element(&mut self, at: Range<usize>) -> Result<Event<'a>, XmlError> {
+    fn end_element(&mut self, at: Range<usize>) -> Result<XmlEvent<'a>, XmlError> {
         let name = self.text[at.start + "</".len()..at.end - ">".len()].trim_end_matches(WHITESPACE);
-        match self.open.last() {
+        match self.open_elements.last() {
             Some((open, _)) if *open == name => {
-                self.close();
-                Ok(Event::End(at))
+                self.close_element();
+                Ok(XmlEvent::End(at))
             }
             Some((open, opened)) => {
                 let expected = format!("write `</{}>` before `</{}>`", Excerpt(open), Excerpt(name));
-                if self.open.iter().any(|(outer, _)| *outer == name) {
+                if self.open_elements.iter().any(|(outer, _)| *outer == name) {
                     let message = format!("`<{}>` is not closed", Excerpt(open));
                     return Err(XmlError::new(opened.clone(), message, expected));
                 }
@@ -244,13 +244,13 @@ impl<'a> XmlReader<'a> {
         }
     }
 
-    fn close(&mut self) {
-        self.open.pop();
-        self.namespaces.leave();
+    fn close_element(&mut self) {
+        self.open_elements.pop();
+        self.namespaces.leave_element();
     }
 
-    fn finish(&self, end: usize) -> Result<(), XmlError> {
-        if let Some((name, at)) = self.open.last() {
+    fn check_end_of_document(&self, end: usize) -> Result<(), XmlError> {
+        if let Some((name, at)) = self.open_elements.last() {
             let message = format!("`<{}>` is not closed", Excerpt(name));
             return Err(XmlError::new(at.clone(), message, format!("write `</{}>`", Excerpt(name))));
         }
@@ -270,11 +270,11 @@ impl<'a> XmlReader<'a> {
         let side = if self.root_seen { "after" } else { "before" };
         let message = format!("unexpected `{}` {side} the root element", Excerpt(content));
         let help = if content == "\\" { ESCAPED_BRACKETS_HELP } else { ONE_ROOT_HELP };
-        Err(XmlError::new(at, message, help).recoverable())
+        Err(XmlError::new(at, message, help).into_recoverable())
     }
 
     fn check_inside_root(&self, at: &Range<usize>) -> Result<(), XmlError> {
-        if self.open.is_empty() {
+        if self.open_elements.is_empty() {
             self.check_whitespace_only(&self.text[at.clone()], at.start)
         } else {
             Ok(())
@@ -286,9 +286,8 @@ impl<'a> XmlReader<'a> {
         let reported = self.has_error && !self.root_seen;
         if at.start > 0 && !reported {
             let help = "delete everything before it, including blank lines";
-            return Err(
-                XmlError::new(at, "the XML declaration is not at the start of the file", help).recoverable()
-            );
+            return Err(XmlError::new(at, "the XML declaration is not at the start of the file", help)
+                .into_recoverable());
         }
         markup::check_declaration(self.text, at)
     }

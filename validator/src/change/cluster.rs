@@ -16,7 +16,7 @@ use serde_json::{Value as Json, json};
 
 use super::description::{Description, Kind};
 use super::manual::ManualWork;
-use super::object::{Extras, Notes, items, items_mut, text};
+use super::object::{ObjectMetadata, UnsimulatedState, list_items, list_items_mut, text_or_empty};
 use super::registry::{Registry, RegistryData};
 use super::setting::{Setting, Value};
 use crate::check;
@@ -56,15 +56,15 @@ pub struct LiveCluster {
     /// Nodes and resources outside the cluster, which serve as templates when objects of those names are
     /// added.
     pub(super) spare: Arc<Description>,
-    /// Checkpoints that stopped saving because their key was deleted, each with the time its resource came
-    /// online.
-    pub(super) unwatched: Vec<(String, SimTime)>,
-    pub(super) manual: ManualWork,
-    index: Arc<BTreeMap<(Kind, String), usize>>,
+    /// The registry keys whose checkpoints stopped saving because the key was deleted, each with the time at
+    /// which the checkpoint's resource came online.
+    pub(super) stalled_checkpoints: Vec<(String, SimTime)>,
+    pub(super) manual_work: ManualWork,
+    index_by_name: Arc<BTreeMap<(Kind, String), usize>>,
 }
 
-fn lower(description: &Description) -> Result<Estate, Refusal> {
-    let (_, report) = description.checked(check::model);
+fn build_model(description: &Description) -> Result<Estate, Refusal> {
+    let (_, report) = description.write_and_validate(check::build_model_only);
     let mut errors: Vec<_> =
         report.findings.iter().filter(|finding| finding.severity == Severity::Error).collect();
     errors.retain(|finding| finding.code.starts_with("SYN") || ["CLU001", "CLU011"].contains(&finding.code));
@@ -81,16 +81,16 @@ fn lower(description: &Description) -> Result<Estate, Refusal> {
         .ok_or_else(|| Refusal(why.unwrap_or_else(|| "the cluster would be invalid".to_owned())))
 }
 
-fn index_of(estate: &Estate) -> Arc<BTreeMap<(Kind, String), usize>> {
+fn build_name_index(estate: &Estate) -> Arc<BTreeMap<(Kind, String), usize>> {
     let mut index = BTreeMap::new();
     let mut add = |kind, names: Vec<&str>| {
         for (at, name) in names.into_iter().enumerate() {
             index.insert((kind, folded(name)), at);
         }
     };
-    add(Kind::Node, estate.cluster.nodes.iter().map(|one| &*one.name).collect());
-    add(Kind::Role, estate.groups.iter().map(|one| &*one.name).collect());
-    add(Kind::Resource, estate.resources.iter().map(|one| &*one.name).collect());
+    add(Kind::Node, estate.cluster.nodes.iter().map(|object| &*object.name).collect());
+    add(Kind::Role, estate.groups.iter().map(|object| &*object.name).collect());
+    add(Kind::Resource, estate.resources.iter().map(|object| &*object.name).collect());
     Arc::new(index)
 }
 
@@ -98,15 +98,15 @@ impl LiveCluster {
     /// Starts simulating `description`. A node or resource that is added later is copied from `spare`, if
     /// that has one of the same name.
     pub fn new(mut description: Description, spare: Description) -> Result<LiveCluster, Refusal> {
-        description.texts.extend(spare.texts.clone());
-        let estate = lower(&description)?;
+        description.file_contents.extend(spare.file_contents.clone());
+        let estate = build_model(&description)?;
         let mut cluster = LiveCluster {
-            index: index_of(&estate),
-            manual: ManualWork::new(&estate),
+            index_by_name: build_name_index(&estate),
+            manual_work: ManualWork::new(&estate),
             simulation: Simulation::new(estate),
             description: Arc::new(description),
             spare: Arc::new(spare),
-            unwatched: Vec::new(),
+            stalled_checkpoints: Vec::new(),
         };
         cluster.copy_registries_back();
         Ok(cluster)
@@ -145,31 +145,36 @@ impl LiveCluster {
     }
 
     /// Stores an unsimulated value with an object. `key` must begin with a capital letter.
-    #[deprecated = "use `extras_mut`"]
+    #[deprecated = "use `unsimulated_state_mut`"]
     #[doc(hidden)]
     pub fn note(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
-        Arc::make_mut(&mut self.description).edit(kind, name)[key] = value;
+        Arc::make_mut(&mut self.description).table_mut(kind, name)[key] = value;
     }
 
-    /// Returns the unsimulated state of an object, for modification.
-    pub fn extras_mut(&mut self, kind: Kind, name: &str) -> Result<&mut Extras, Refusal> {
-        self.require(kind, name)?;
-        Ok(&mut self.notes_mut(kind, name).extras)
+    /// Returns the Windows state of an object that commands can set but that the simulation ignores, for
+    /// modification.
+    pub fn unsimulated_state_mut(
+        &mut self,
+        kind: Kind,
+        name: &str,
+    ) -> Result<&mut UnsimulatedState, Refusal> {
+        self.require_object(kind, name)?;
+        Ok(&mut self.metadata_mut(kind, name).unsimulated_state)
     }
 
-    pub(super) fn notes_mut(&mut self, kind: Kind, name: &str) -> &mut Notes {
-        Arc::make_mut(&mut self.description).notes_mut(kind, name)
+    pub(super) fn metadata_mut(&mut self, kind: Kind, name: &str) -> &mut ObjectMetadata {
+        Arc::make_mut(&mut self.description).metadata_mut(kind, name)
     }
 
-    pub(super) fn require(&self, kind: Kind, name: &str) -> Result<(), Refusal> {
+    pub(super) fn require_object(&self, kind: Kind, name: &str) -> Result<(), Refusal> {
         self.description
             .has(kind, name)
             .then_some(())
             .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.word())))
     }
 
-    fn position(&self, kind: Kind, name: &str) -> Result<usize, Refusal> {
-        self.index
+    fn find_index(&self, kind: Kind, name: &str) -> Result<usize, Refusal> {
+        self.index_by_name
             .get(&(kind, folded(name)))
             .copied()
             .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.word())))
@@ -177,17 +182,17 @@ impl LiveCluster {
 
     /// Finds the id of a node by name.
     pub fn node(&self, name: &str) -> Result<NodeId, Refusal> {
-        self.position(Kind::Node, name).map(Id::from_index)
+        self.find_index(Kind::Node, name).map(Id::from_index)
     }
 
     /// Finds the id of a role by name.
     pub fn role(&self, name: &str) -> Result<GroupId, Refusal> {
-        self.position(Kind::Role, name).map(Id::from_index)
+        self.find_index(Kind::Role, name).map(Id::from_index)
     }
 
     /// Finds the id of a resource by name.
     pub fn resource(&self, name: &str) -> Result<ResourceId, Refusal> {
-        self.position(Kind::Resource, name).map(Id::from_index)
+        self.find_index(Kind::Resource, name).map(Id::from_index)
     }
 
     /// Finds the id of a service on a node by name.
@@ -198,7 +203,7 @@ impl LiveCluster {
             .ok_or_else(|| Refusal(format!("the service {name} is not installed on {node}")))
     }
 
-    /// The name of the node that owns a role.
+    /// Returns the name of the node that owns a role.
     pub fn owner(&self, role: &str) -> Option<&str> {
         Some(&self.estate().cluster.nodes[self.simulation.world().groups[self.role(role).ok()?].owner].name)
     }
@@ -210,7 +215,7 @@ impl LiveCluster {
         let mut put = |name: &str, key, value: Json, default: Json| {
             // A default is left out unless the estate states it.
             let is_stated = value != default || *now.value(name, key) == default;
-            now.put(name, key, if is_stated { value } else { Json::Null });
+            now.set_value(name, key, if is_stated { value } else { Json::Null });
         };
         for (id, node) in estate.cluster.nodes.pairs() {
             let state = match world.node_state(id) {
@@ -262,11 +267,13 @@ impl LiveCluster {
     }
 
     /// Returns a copy in which each role without a stated owner runs on the same node as in `other`, or else
-    /// on its first possible owner. [`Description::is_placed`] identifies those roles.
-    pub fn placed_like(&self, other: &LiveCluster) -> Result<LiveCluster, Refusal> {
+    /// on its first possible owner. [`Description::has_assumed_owner`] identifies those roles.
+    pub fn with_owner_nodes_from(&self, other: &LiveCluster) -> Result<LiveCluster, Refusal> {
         let (estate, mut placed) = (self.estate(), Description::clone(&self.description));
-        for (id, role) in
-            estate.groups.pairs().filter(|(_, role)| !self.description.states(&role.name, Key::OwnerNode))
+        for (id, role) in estate
+            .groups
+            .pairs()
+            .filter(|(_, role)| !self.description.has_explicit_value(&role.name, Key::OwnerNode))
         {
             let takes_roles = |node: &NodeId| {
                 let state = Setting::Node(estate.cluster.nodes[*node].name.clone());
@@ -284,53 +291,71 @@ impl LiveCluster {
                 .into_iter()
                 .chain(may_own.iter())
                 .find(takes_roles);
-            placed.put(&role.name, Key::OwnerNode, json!(node.map(|node| &estate.cluster.nodes[node].name)));
-            placed.notes_mut(Kind::Role, &role.name).is_placed = true;
+            placed.set_value(
+                &role.name,
+                Key::OwnerNode,
+                json!(node.map(|node| &estate.cluster.nodes[node].name)),
+            );
+            placed.metadata_mut(Kind::Role, &role.name).has_assumed_owner = true;
         }
         LiveCluster::new(placed, Description::clone(&self.spare))
     }
 
-    /// Copies the keys that are not Windows settings, such as timings, loads and clients, from `other`.
-    /// Promises are merged.
-    pub fn annotate_like(&mut self, other: &Description) -> Result<(), Refusal> {
+    /// Former name of [`Self::with_owner_nodes_from`].
+    #[deprecated(note = "renamed: `with_owner_nodes_from`")]
+    #[doc(hidden)]
+    pub fn placed_like(&self, other: &LiveCluster) -> Result<LiveCluster, Refusal> {
+        self.with_owner_nodes_from(other)
+    }
+
+    /// Copies the estate keys that are not Windows settings, such as timings, loads and clients, from
+    /// `other`. The availability requirements (`promise` tables) of both are merged.
+    pub fn copy_annotations_from(&mut self, other: &Description) -> Result<(), Refusal> {
         let mut next = self.snapshot();
-        let mut promises = items(next.value("", Key::Promises)).to_vec();
-        for ((kind, name), theirs) in
+        let mut promises = list_items(next.value("", Key::Promises)).to_vec();
+        for ((kind, name), source) in
             other.objects.iter().filter(|(id, _)| self.description.objects.contains_key(id))
         {
-            let theirs = &theirs.keys;
+            let source = &source.keys;
             for key in kind
                 .keys_changed_by(ChangedBy::Nobody)
-                .filter(|key| !theirs[*key].is_null() || *key == Key::Ssis)
+                .filter(|key| !source[*key].is_null() || *key == Key::Ssis)
             {
-                next.put(name, key, theirs[key].clone());
+                next.set_value(name, key, source[key].clone());
             }
             let folders = if *kind == Kind::Node { Key::NodeFolders } else { Key::DiskFolders };
-            for folder in items(&theirs[folders]) {
-                let own = next.edit(*kind, name)[folders].as_array_mut().into_iter().flatten();
-                for own in
-                    own.filter(|own| same_name(text(&own[Key::FolderPath]), text(&folder[Key::FolderPath])))
-                {
+            for folder in list_items(&source[folders]) {
+                let own = next.table_mut(*kind, name)[folders].as_array_mut().into_iter().flatten();
+                for own in own.filter(|own| {
+                    same_name(text_or_empty(&own[Key::FolderPath]), text_or_empty(&folder[Key::FolderPath]))
+                }) {
                     own[Key::FolderPackages] = folder[Key::FolderPackages].clone();
                 }
             }
         }
-        let all = items_mut(&mut next.edit(Kind::Estate, "")[Key::Promises]);
+        let all = list_items_mut(&mut next.table_mut(Kind::Estate, "")[Key::Promises]);
         promises.retain(|promise| !all.contains(promise));
         all.extend(promises);
         self.commit(next)
     }
 
+    /// Former name of [`Self::copy_annotations_from`].
+    #[deprecated(note = "renamed: `copy_annotations_from`")]
+    #[doc(hidden)]
+    pub fn annotate_like(&mut self, other: &Description) -> Result<(), Refusal> {
+        self.copy_annotations_from(other)
+    }
+
     /// Makes an edited snapshot the current configuration, or fails if it is invalid.
     pub(super) fn commit(&mut self, next: Description) -> Result<(), Refusal> {
-        let estate = lower(&next)?;
-        (self.description, self.index) = (Arc::new(next), index_of(&estate));
+        let estate = build_model(&next)?;
+        (self.description, self.index_by_name) = (Arc::new(next), build_name_index(&estate));
         self.simulate(|simulation| simulation.reconfigure(estate));
         Ok(())
     }
 
-    /// Copies checkpoint saves and restores from the simulation into the description. The simulation changes
-    /// nothing else in it.
+    /// Copies the registry values that checkpoints have saved or restored from the simulation into the
+    /// description. The simulation changes nothing else in it.
     fn copy_registries_back(&mut self) {
         let (estate, world) = (self.simulation.estate(), self.simulation.world());
         let before = Arc::clone(&self.description);
@@ -347,26 +372,28 @@ impl LiveCluster {
                 .registries
                 .values()
                 .map(|all| &**all)
-                .chain(before.checkpoints.iter().filter_map(|one| one.copy.as_ref()));
+                .chain(before.checkpoints.iter().filter_map(|stored| stored.saved_values.as_ref()));
             let data: Option<&RegistryData> = sources
                 .filter_map(|all| all.get(&entry.key, &entry.value))
                 .find(|data| Some(&data.text) == text);
-            to.set(&entry.key, &entry.value, data.cloned());
+            to.set_value(&entry.key, &entry.value, data.cloned());
         };
         for (id, checkpoint) in estate.checkpoints.pairs() {
             let resource = &estate.resources[checkpoint.resource].name;
             let at = before
                 .checkpoints
                 .iter()
-                .position(|one| one.resource == *resource && same_name(&one.key, &checkpoint.key));
+                .position(|stored| stored.resource == *resource && same_name(&stored.key, &checkpoint.key));
             let Some((at, saved)) = at.zip(world.checkpoints[id].as_ref()) else { continue };
-            if before.checkpoints[at].copy.is_none() {
-                Arc::make_mut(&mut self.description).checkpoints[at].copy = Some(Registry::default());
+            if before.checkpoints[at].saved_values.is_none() {
+                Arc::make_mut(&mut self.description).checkpoints[at].saved_values = Some(Registry::default());
             }
             for (&entry, &data) in checkpoint.covers.iter().zip(saved) {
-                if differs(before.checkpoints[at].copy.as_ref(), entry, data) {
+                if differs(before.checkpoints[at].saved_values.as_ref(), entry, data) {
                     copy(
-                        Arc::make_mut(&mut self.description).checkpoints[at].copy.get_or_insert_default(),
+                        Arc::make_mut(&mut self.description).checkpoints[at]
+                            .saved_values
+                            .get_or_insert_default(),
                         entry,
                         data,
                     );

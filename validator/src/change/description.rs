@@ -6,12 +6,15 @@ use std::sync::{Arc, LazyLock};
 use callboard_sim::model::registry::is_at_or_below;
 use serde_json::{Value as Json, json};
 
-use super::object::{ClusterObject, Extras, Notes, entry, items, items_mut, table, text, texts};
+use super::object::{
+    ClusterObject, ObjectMetadata, UnsimulatedState, find_or_insert_table, json_table, list_items,
+    list_items_mut, list_texts, text_or_empty,
+};
 use super::registry::Registry;
 use super::setting::{Dependencies, TextFile};
 use crate::document::estate::EstateDocument;
-use crate::document::keys::{ChangedBy, Form, Key, TableKind, UNKNOWN};
-use crate::document::spelling::normalize;
+use crate::document::keys::{ChangedBy, Key, TableKind, UNKNOWN_KEY, ValueType};
+use crate::document::spelling::normalize_table;
 use crate::reader::Reader;
 use crate::source::files::{Files, resolve};
 use crate::source::text::{Encoding, decode};
@@ -27,7 +30,8 @@ pub const CORE_ROLE: &str = "Cluster Group";
 /// list it.
 pub const AVAILABLE_STORAGE: &str = "Available Storage";
 
-/// A kind of object in a cluster description. The first three are singletons, and have an empty name.
+/// A kind of object in a cluster description. The estate, cluster and quorum exist once, and have an empty
+/// name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "plain words")]
 pub enum Kind {
@@ -41,19 +45,19 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// The kinds whose objects are identified by name.
+    /// The kinds of cluster object that can exist several times, and are identified by name.
     pub const NAMED: [Kind; 4] = [Kind::Network, Kind::Node, Kind::Role, Kind::Resource];
 
     /// Returns the noun for this kind in messages, such as "role".
     pub fn word(self) -> &'static str {
         match self {
             Kind::Role => "role",
-            _ => self.header().map_or("estate", Key::name),
+            _ => self.table_key().map_or("estate", Key::name),
         }
     }
 
-    /// Returns the top-level estate key that holds objects of this kind.
-    pub(super) fn header(self) -> Option<Key> {
+    /// Returns the top-level estate key that holds objects of this kind, such as `node`.
+    pub(super) fn table_key(self) -> Option<Key> {
         Some(match self {
             Kind::Estate => return None,
             Kind::Cluster => Key::Cluster,
@@ -82,12 +86,12 @@ impl Kind {
     /// # Panics
     ///
     /// If the key belongs to a nested table, such as a service or a promise.
-    pub fn of(key: Key) -> Kind {
-        Kind::of_table(key.row().table).expect("the key is not that of an inner table")
+    pub fn from_key(key: Key) -> Kind {
+        Kind::from_table(key.row().table).expect("the key is not that of an inner table")
     }
 
     /// Returns the kind of object that a table describes. `None` for nested tables.
-    pub const fn of_table(table: TableKind) -> Option<Kind> {
+    pub const fn from_table(table: TableKind) -> Option<Kind> {
         Some(match table {
             TableKind::Estate => Kind::Estate,
             TableKind::Cluster => Kind::Cluster,
@@ -102,21 +106,22 @@ impl Kind {
 
     /// Iterates over the estate keys that objects of this kind have.
     pub fn keys(self) -> impl Iterator<Item = Key> {
-        Key::ALL.iter().copied().filter(move |key| Kind::of_table(key.row().table) == Some(self))
+        Key::ALL.iter().copied().filter(move |key| Kind::from_table(key.row().table) == Some(self))
     }
 
-    /// Iterates over the keys of this kind that `who` changes.
+    /// Iterates over the estate keys of this kind of object that are changed in the given way, such as by a
+    /// cluster property or by hand.
     pub(super) fn keys_changed_by(self, who: ChangedBy) -> impl Iterator<Item = Key> {
         self.keys().filter(move |key| key.row().changed_by == who)
     }
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Checkpoint {
+pub(super) struct CheckpointDescription {
     pub(super) resource: String,
     pub(super) key: String,
-    /// The saved registry values. `None` means those on the owner node.
-    pub(super) copy: Option<Registry>,
+    /// The registry values that the checkpoint has saved. `None` means the current ones on the owner node.
+    pub(super) saved_values: Option<Registry>,
 }
 
 /// An editable estate, with its registry exports and files. Clones share unchanged parts.
@@ -125,9 +130,9 @@ pub struct Description {
     pub(super) objects: BTreeMap<(Kind, String), Arc<ClusterObject>>,
     /// The registry of each node by lowercase name. Nodes whose registry was not read have no entry.
     pub(super) registries: BTreeMap<String, Arc<Registry>>,
-    pub(super) checkpoints: Vec<Checkpoint>,
-    /// The content of each file, by the generated name in its `from` key.
-    pub(super) texts: BTreeMap<String, Arc<TextFile>>,
+    pub(super) checkpoints: Vec<CheckpointDescription>,
+    /// The content of each file on a node or disk, by the generated name in its `from` key.
+    pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
 }
 
 impl Description {
@@ -136,65 +141,68 @@ impl Description {
     pub fn read(files: &dyn Files, name: &str) -> Option<Description> {
         let mut reader = Reader::new(files);
         let (source, mut tree) = (reader.text(name, None)?, reader.toml(name, None)?);
-        let document = reader.document::<EstateDocument>(tree.clone());
+        let document = reader.deserialize_document::<EstateDocument>(tree.clone());
         let survey = Survey::build(document, source, &mut reader);
-        normalize("", &mut tree, &mut Vec::new());
+        normalize_table("", &mut tree, &mut Vec::new());
         let mut description = Description::default();
-        let mut top = json_of(&tree, Some(TableKind::Estate), &mut |file| {
+        let mut top = tree_to_json(&tree, Some(TableKind::Estate), &mut |file| {
             let file = decode(files.read_named(&resolve(name, file)).ok()?).ok()?;
             let is_utf16 = matches!(file.encoding, Encoding::Utf16Le | Encoding::Utf16Be);
-            Some(description.store(TextFile { text: file.text, is_utf16 }))
+            Some(description.store_file(TextFile { text: file.text, is_utf16 }))
         });
         resolve_names(&mut top, &survey);
 
         let mut registry = |file: Json| {
-            reader.registry(&resolve(name, file.as_str()?), Some(tree.place)).as_ref().map(Registry::of)
+            reader
+                .registry(&resolve(name, file.as_str()?), Some(tree.place))
+                .as_ref()
+                .map(Registry::from_export)
         };
-        for node in items_mut(&mut top[Key::Nodes]) {
+        for node in list_items_mut(&mut top[Key::Nodes]) {
             description.registries.extend(
                 registry(node[Key::Registry].take())
-                    .map(|read| (folded(text(&node[Key::NodeName])), Arc::new(read))),
+                    .map(|read| (folded(text_or_empty(&node[Key::NodeName])), Arc::new(read))),
             );
         }
         let stated = top[Key::Checkpoints].take();
         for checkpoint in &survey.checkpoints {
-            description.checkpoints.push(Checkpoint {
+            description.checkpoints.push(CheckpointDescription {
                 resource: survey.resources[checkpoint.resource?].name.value.clone(),
                 key: checkpoint.key.value.clone(),
-                copy: registry(stated[checkpoint.position?][Key::CheckpointCopy].clone()),
+                saved_values: registry(stated[checkpoint.position?][Key::CheckpointCopy].clone()),
             });
         }
         for kind in Kind::NAMED.into_iter().chain([Kind::Cluster, Kind::Quorum]) {
-            match top[kind.header()?].take() {
+            match top[kind.table_key()?].take() {
                 Json::Array(all) => {
                     all.into_iter().for_each(|keys| description.insert(kind, ClusterObject::new(keys)));
                 }
-                single if !Kind::NAMED.contains(&kind) => *description.edit(kind, "") = single,
+                single if !Kind::NAMED.contains(&kind) => *description.table_mut(kind, "") = single,
                 _ => {}
             }
         }
-        *description.edit(Kind::Estate, "") = top;
-        description.note_derived_values(&survey);
+        *description.table_mut(Kind::Estate, "") = top;
+        description.record_derived_values(&survey);
         Some(description)
     }
 
-    fn note_derived_values(&mut self, survey: &Survey) {
+    fn record_derived_values(&mut self, survey: &Survey) {
         // SQL Server creates a listener with all its addresses registered.
         let providers = survey
             .replicas
             .iter()
-            .flat_map(|one| survey.resources[one.availability_group].depends_on.providers());
+            .flat_map(|replica| survey.resources[replica.availability_group].depends_on.providers());
         for listener in providers.filter_map(|provider| provider.resource) {
-            let notes = self.notes_mut(Kind::Resource, &survey.resources[listener].name.value);
+            let notes = self.metadata_mut(Kind::Resource, &survey.resources[listener].name.value);
             notes.defaults.insert(Key::RegisterAllProvidersIp, json!(1));
         }
         for node in &survey.nodes {
-            self.notes_mut(Kind::Node, &node.name.value).node_id = Some(node.number.into());
+            self.metadata_mut(Kind::Node, &node.name.value).node_id = Some(node.number.into());
         }
-        for index in survey.of_kind(ResourceType::NetworkName) {
+        for index in survey.resources_of_type(ResourceType::NetworkName) {
             let name = &survey.resources[index].name.value;
-            if !self.states(name, Key::DnsName) {
-                self.notes_mut(Kind::Resource, name)
+            if !self.has_explicit_value(name, Key::DnsName) {
+                self.metadata_mut(Kind::Resource, name)
                     .defaults
                     .insert(Key::DnsName, json!(survey.dns_name(index)));
             }
@@ -208,38 +216,39 @@ impl Description {
 
     /// Returns the value of a key on the named object. Null if the estate omits it.
     pub fn value(&self, name: &str, key: Key) -> &Json {
-        &self.get(Kind::of(key), name)[key]
+        &self.get(Kind::from_key(key), name)[key]
     }
 
     /// Returns the value of a key on the named object, if it is a string.
-    pub fn text(&self, name: &str, key: Key) -> Option<&str> {
+    pub fn text_value(&self, name: &str, key: Key) -> Option<&str> {
         self.value(name, key).as_str()
     }
 
     /// Returns the strings of a list-valued key on the named object.
-    pub fn texts(&self, name: &str, key: Key) -> Vec<String> {
-        texts(self.value(name, key))
+    pub fn text_values(&self, name: &str, key: Key) -> Vec<String> {
+        list_texts(self.value(name, key))
     }
 
     /// Whether the estate has an explicit value for a key on the named object.
-    pub fn states(&self, name: &str, key: Key) -> bool {
+    pub fn has_explicit_value(&self, name: &str, key: Key) -> bool {
         !self.value(name, key).is_null()
     }
 
     /// Whether the named object lists a key under `unknown`, meaning that it was not read from the real
     /// cluster.
     pub fn is_unread(&self, name: &str, key: Key) -> bool {
-        self.is_unknown(Kind::of(key), name, key.name())
+        self.is_unknown(Kind::from_key(key), name, key.name())
     }
 
-    /// Whether [`LiveCluster::placed_like`](super::LiveCluster::placed_like) has chosen the owner node of a role.
-    pub fn is_placed(&self, role: &str) -> bool {
-        self.notes(Kind::Role, role).is_placed
+    /// Whether [`LiveCluster::with_owner_nodes_from`](super::LiveCluster::with_owner_nodes_from) has chosen
+    /// the owner node of a role, because the estate states none.
+    pub fn has_assumed_owner(&self, role: &str) -> bool {
+        self.metadata(Kind::Role, role).has_assumed_owner
     }
 
-    /// Returns the unsimulated state of an object.
-    pub fn extras(&self, kind: Kind, name: &str) -> &Extras {
-        &self.notes(kind, name).extras
+    /// Returns the Windows state of an object that commands can set but that the simulation ignores.
+    pub fn unsimulated_state(&self, kind: Kind, name: &str) -> &UnsimulatedState {
+        &self.metadata(kind, name).unsimulated_state
     }
 
     /// Whether an object of this kind and name exists.
@@ -249,7 +258,10 @@ impl Description {
 
     /// Iterates over the tables of all objects of a kind.
     pub fn all(&self, kind: Kind) -> impl Iterator<Item = &Json> {
-        self.objects.iter().filter(move |((of, _), _)| *of == kind).map(|(_, object)| &object.keys)
+        self.objects
+            .iter()
+            .filter(move |((object_kind, _), _)| *object_kind == kind)
+            .map(|(_, object)| &object.keys)
     }
 
     /// Returns the names of all objects of a kind. Nodes are sorted by NodeID.
@@ -257,60 +269,76 @@ impl Description {
         if kind < Kind::Network {
             return vec![String::new()];
         }
-        let mut all: Vec<&ClusterObject> =
-            self.objects.iter().filter(|((of, _), _)| *of == kind).map(|(_, object)| &**object).collect();
-        all.sort_by_key(|object| object.notes.node_id);
-        all.into_iter().map(|object| text(&object.keys[kind.name_key()]).to_owned()).collect()
+        let mut all: Vec<&ClusterObject> = self
+            .objects
+            .iter()
+            .filter(|((object_kind, _), _)| *object_kind == kind)
+            .map(|(_, object)| &**object)
+            .collect();
+        all.sort_by_key(|object| object.metadata.node_id);
+        all.into_iter().map(|object| text_or_empty(&object.keys[kind.name_key()]).to_owned()).collect()
     }
 
-    /// Like [`Description::is_unread`], but takes the key as a string.
+    /// Whether the named object lists `key` under `unknown`, meaning that it was not read from the real
+    /// cluster.
     pub fn is_unknown(&self, kind: Kind, name: &str, key: &str) -> bool {
-        items(&self.get(kind, name)[UNKNOWN]).iter().any(|unread| keywords::same_word(text(unread), key))
+        list_items(&self.get(kind, name)[UNKNOWN_KEY])
+            .iter()
+            .any(|unread| keywords::same_word(text_or_empty(unread), key))
     }
 
-    /// The registry of a node, if it was read.
+    /// Returns the registry of a node, if it was read from the real cluster.
     pub fn registry(&self, node: &str) -> Option<&Registry> {
         self.registries.get(&folded(node)).map(|registry| &**registry)
     }
 
     /// Iterates over the registry checkpoints as (resource name, registry key, saved values).
     pub fn checkpoints(&self) -> impl Iterator<Item = (&str, &str, Option<&Registry>)> {
-        self.checkpoints.iter().map(|one| (one.resource.as_str(), one.key.as_str(), one.copy.as_ref()))
+        self.checkpoints.iter().map(|checkpoint| {
+            (checkpoint.resource.as_str(), checkpoint.key.as_str(), checkpoint.saved_values.as_ref())
+        })
     }
 
     /// Returns the name of the role that a resource belongs to.
     pub fn role_of(&self, resource: &str) -> &str {
-        text(&self.get(Kind::Resource, resource)[Key::OwnerGroup])
+        text_or_empty(&self.get(Kind::Resource, resource)[Key::OwnerGroup])
     }
 
     /// Returns the display name of a resource's type.
     pub fn type_of(&self, resource: &str) -> &str {
-        text(&self.get(Kind::Resource, resource)[Key::Type])
+        text_or_empty(&self.get(Kind::Resource, resource)[Key::Type])
     }
 
-    /// The dependencies of a resource, in the order in which they were written.
+    /// Returns the dependencies of a resource, in the order in which they were written.
     pub fn dependencies(&self, resource: &str) -> Dependencies {
-        items(&self.get(Kind::Resource, resource)[Key::DependsOn]).iter().map(texts).collect()
+        list_items(&self.get(Kind::Resource, resource)[Key::DependsOn]).iter().map(list_texts).collect()
     }
 
     /// Returns a copy without possible secrets that a change to `other` does not need: unchanged command
     /// lines, and registry keys that belong to neither SSIS nor a checkpoint.
-    pub fn reduced_for(&self, other: &Description) -> Description {
-        let mut reduced = self.clone().with_keys_of(&[self, other]);
+    pub fn without_unneeded_secrets(&self, other: &Description) -> Description {
+        let mut reduced = self.clone().with_relevant_registry_keys(&[self, other]);
         for resource in
             self.names(Kind::Resource).iter().filter(|name| self.type_of(name) == other.type_of(name))
         {
             for key in Kind::Resource.keys().filter(|key| key.row().is_secret()) {
                 if self.value(resource, key) == other.value(resource, key) {
-                    reduced.put(resource, key, Json::Null);
+                    reduced.set_value(resource, key, Json::Null);
                 }
             }
         }
         reduced
     }
 
+    /// Former name of [`Self::without_unneeded_secrets`].
+    #[deprecated(note = "renamed: `without_unneeded_secrets`")]
+    #[doc(hidden)]
+    pub fn reduced_for(&self, other: &Description) -> Description {
+        self.without_unneeded_secrets(other)
+    }
+
     /// Drops all registry keys except those of SSIS, and those that a checkpoint in `estates` saves.
-    pub fn with_keys_of(mut self, estates: &[&Description]) -> Description {
+    pub fn with_relevant_registry_keys(mut self, estates: &[&Description]) -> Description {
         let saved: Vec<&str> =
             estates.iter().flat_map(|estate| estate.checkpoints()).map(|(_, key, _)| key).collect();
         let is_of_ssis = |key: &str| {
@@ -322,9 +350,16 @@ impl Description {
         };
         for registry in self.registries.values_mut() {
             Arc::make_mut(registry)
-                .retain(&|key| is_of_ssis(key) || saved.iter().any(|root| is_at_or_below(key, root)));
+                .retain_keys(&|key| is_of_ssis(key) || saved.iter().any(|root| is_at_or_below(key, root)));
         }
         self
+    }
+
+    /// Former name of [`Self::with_relevant_registry_keys`].
+    #[deprecated(note = "renamed: `with_relevant_registry_keys`")]
+    #[doc(hidden)]
+    pub fn with_keys_of(self, estates: &[&Description]) -> Description {
+        self.with_relevant_registry_keys(estates)
     }
 
     pub(super) fn object(&self, kind: Kind, name: &str) -> Option<&ClusterObject> {
@@ -335,42 +370,42 @@ impl Description {
         Arc::make_mut(self.objects.entry((kind, folded(name))).or_default())
     }
 
-    pub(super) fn edit(&mut self, kind: Kind, name: &str) -> &mut Json {
+    pub(super) fn table_mut(&mut self, kind: Kind, name: &str) -> &mut Json {
         &mut self.object_mut(kind, name).keys
     }
 
-    pub(super) fn notes(&self, kind: Kind, name: &str) -> &Notes {
-        static NONE: LazyLock<Notes> = LazyLock::new(Notes::default);
-        self.object(kind, name).map_or(&NONE, |object| &object.notes)
+    pub(super) fn metadata(&self, kind: Kind, name: &str) -> &ObjectMetadata {
+        static NONE: LazyLock<ObjectMetadata> = LazyLock::new(ObjectMetadata::default);
+        self.object(kind, name).map_or(&NONE, |object| &object.metadata)
     }
 
-    pub(super) fn notes_mut(&mut self, kind: Kind, name: &str) -> &mut Notes {
-        &mut self.object_mut(kind, name).notes
+    pub(super) fn metadata_mut(&mut self, kind: Kind, name: &str) -> &mut ObjectMetadata {
+        &mut self.object_mut(kind, name).metadata
     }
 
     /// Sets a key on the named object. Null removes the key.
-    pub(super) fn put(&mut self, name: &str, key: Key, value: Json) {
+    pub(super) fn set_value(&mut self, name: &str, key: Key, value: Json) {
         if *self.value(name, key) != value {
-            self.edit(Kind::of(key), name)[key] = value;
+            self.table_mut(Kind::from_key(key), name)[key] = value;
         }
     }
 
-    /// Sets a key like `put`, and also removes it from the object's `unknown` list.
-    pub(super) fn state(&mut self, name: &str, key: Key, value: Json) {
+    /// Sets a key on the named object, and removes it from the object's `unknown` list.
+    pub(super) fn set_known_value(&mut self, name: &str, key: Key, value: Json) {
         if self.is_unread(name, key) {
-            items_mut(&mut self.edit(Kind::of(key), name)[UNKNOWN])
-                .retain(|unread| !keywords::same_word(text(unread), key.name()));
+            list_items_mut(&mut self.table_mut(Kind::from_key(key), name)[UNKNOWN_KEY])
+                .retain(|unread| !keywords::same_word(text_or_empty(unread), key.name()));
         }
-        self.put(name, key, value);
+        self.set_value(name, key, value);
     }
 
     pub(super) fn insert(&mut self, kind: Kind, object: ClusterObject) {
-        self.objects.insert((kind, folded(text(&object.keys[kind.name_key()]))), Arc::new(object));
+        self.objects.insert((kind, folded(text_or_empty(&object.keys[kind.name_key()]))), Arc::new(object));
     }
 
     /// Adds an object that has only a name.
-    pub(super) fn add(&mut self, kind: Kind, name: &str) {
-        self.insert(kind, ClusterObject::new(table([(kind.name_key(), json!(name))])));
+    pub(super) fn add_empty_object(&mut self, kind: Kind, name: &str) {
+        self.insert(kind, ClusterObject::new(json_table([(kind.name_key(), json!(name))])));
     }
 
     pub(super) fn remove(&mut self, kind: Kind, name: &str) -> ClusterObject {
@@ -379,17 +414,17 @@ impl Description {
 
     /// Stores the content of a file, and returns the value for its `from` key. That name is a hash of the
     /// content.
-    pub(super) fn store(&mut self, file: TextFile) -> Json {
+    pub(super) fn store_file(&mut self, file: TextFile) -> Json {
         let hash = hmac_sha256::Hash::hash(file.text.as_bytes());
         let digits: String = hash[..8].iter().map(|byte| format!("{byte:02X}")).collect();
         let name = format!("content {digits}{}", if file.is_utf16 { " in UTF-16" } else { "" });
-        self.texts.insert(name.clone(), Arc::new(file));
+        self.file_contents.insert(name.clone(), Arc::new(file));
         name.into()
     }
 
     /// Returns the stored content that a `file` table refers to, if any.
-    pub(super) fn stored(&self, file: &Json) -> Option<&TextFile> {
-        self.texts.get(file[Key::FileFrom].as_str()?).map(|file| &**file)
+    pub(super) fn stored_file(&self, file: &Json) -> Option<&TextFile> {
+        self.file_contents.get(file[Key::FileFrom].as_str()?).map(|file| &**file)
     }
 
     pub(super) fn registry_mut(&mut self, node: &str) -> &mut Registry {
@@ -399,29 +434,36 @@ impl Description {
 
 /// Converts a TOML tree to JSON, with canonical key names and one grant per account. `store` loads each
 /// referenced file and returns its new name.
-fn json_of(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str) -> Option<Json>) -> Json {
+fn tree_to_json(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str) -> Option<Json>) -> Json {
     let entries = match &tree.node {
         Node::String(text) => return json!(text),
         Node::Integer(number) => return json!(number),
         Node::Float(number) => return json!(number),
         Node::Boolean(yes) => return json!(yes),
-        Node::Array(list) => return list.iter().map(|item| json_of(item, kind, store)).collect(),
+        Node::Array(list) => return list.iter().map(|item| tree_to_json(item, kind, store)).collect(),
         Node::Table(entries) => entries,
     };
     let mut table = json!({});
     for (name, value) in entries {
         let key = kind.and_then(|kind| kind.key(&name.value));
-        let form = key.map(|key| key.row().form);
-        let value =
-            json_of(value, if let Some(Form::Table(inner)) = form { Some(inner) } else { None }, store);
+        let form = key.map(|key| key.row().value_type);
+        let value = tree_to_json(
+            value,
+            if let Some(ValueType::Table(inner)) = form { Some(inner) } else { None },
+            store,
+        );
         match key {
-            Some(Key::FileFrom) => table[Key::FileFrom] = store(text(&value)).unwrap_or_default(),
+            Some(Key::FileFrom) => table[Key::FileFrom] = store(text_or_empty(&value)).unwrap_or_default(),
             Some(Key::Grants) => {
-                for grant in items(&value) {
-                    for account in accounts::several(text(&grant[Key::GrantTo])) {
-                        let own =
-                            entry(&mut table[Key::Grants], Key::GrantTo, &accounts::plain_spelling(account));
-                        items_mut(&mut own[Key::Rights]).extend_from_slice(items(&grant[Key::Rights]));
+                for grant in list_items(&value) {
+                    for account in accounts::split_accounts(text_or_empty(&grant[Key::GrantTo])) {
+                        let own = find_or_insert_table(
+                            &mut table[Key::Grants],
+                            Key::GrantTo,
+                            &accounts::normalize_account(account),
+                        );
+                        list_items_mut(&mut own[Key::Rights])
+                            .extend_from_slice(list_items(&grant[Key::Rights]));
                     }
                 }
             }
@@ -440,7 +482,7 @@ fn resolve_names(top: &mut Json, survey: &Survey) {
     let nodes =
         |all: &[usize]| all.iter().map(|node| json!(survey.nodes[*node].name.value)).collect::<Json>();
     let resource_name =
-        |resource: Option<usize>| json!(resource.map(|one| &survey.resources[one].name.value));
+        |resource: Option<usize>| json!(resource.map(|reference| &survey.resources[reference].name.value));
     let replace = |stated: &mut Json, with: Json| {
         if !stated.is_null() {
             *stated = with;
@@ -449,21 +491,21 @@ fn resolve_names(top: &mut Json, survey: &Survey) {
     top[Key::Quorum][Key::QuorumResource] =
         resource_name(survey.document.quorum.quorum_resource.text().and_then(|name| survey.resource(name)));
     for replica in &survey.replicas {
-        top[Key::Replicas][replica.position][Key::ReplicaGroup] =
+        top[Key::Replicas][replica.document_index][Key::ReplicaGroup] =
             resource_name(Some(replica.availability_group));
     }
-    for (network, facts) in items_mut(&mut top[Key::Networks]).iter_mut().zip(&survey.networks) {
+    for (network, facts) in list_items_mut(&mut top[Key::Networks]).iter_mut().zip(&survey.networks) {
         replace(&mut network[Key::NetworkNodes], nodes(&facts.nodes));
     }
-    if items(&top[Key::Networks]).is_empty() {
-        top[Key::Networks] = json!([table([(Key::NetworkName, json!(ONLY_NETWORK))])]);
+    if list_items(&top[Key::Networks]).is_empty() {
+        top[Key::Networks] = json!([json_table([(Key::NetworkName, json!(ONLY_NETWORK))])]);
     }
-    for (role, facts) in items_mut(&mut top[Key::Roles]).iter_mut().zip(&survey.groups) {
+    for (role, facts) in list_items_mut(&mut top[Key::Roles]).iter_mut().zip(&survey.groups) {
         role[Key::OwnerNode] = nodes(facts.owner.as_slice())[0].clone();
         replace(&mut role[Key::PreferredOwners], nodes(&facts.preferred));
     }
     for (index, (resource, facts)) in
-        items_mut(&mut top[Key::Resources]).iter_mut().zip(&survey.resources).enumerate()
+        list_items_mut(&mut top[Key::Resources]).iter_mut().zip(&survey.resources).enumerate()
     {
         resource[Key::OwnerGroup] = json!(survey.group_name(index));
         replace(&mut resource[Key::PossibleOwners], nodes(&facts.owners));
@@ -473,7 +515,9 @@ fn resolve_names(top: &mut Json, survey: &Survey) {
                 .depends_on
                 .parts
                 .iter()
-                .map(|any| any.iter().map(|one| resource_name(one.resource)).collect::<Json>())
+                .map(|alternatives| {
+                    alternatives.iter().map(|reference| resource_name(reference.resource)).collect::<Json>()
+                })
                 .collect(),
         );
     }

@@ -7,7 +7,7 @@ use super::description::Kind;
 use super::setting::Volume;
 use crate::document::keys::Key;
 use crate::survey::paths;
-use crate::words::names::after;
+use crate::words::names::strip_prefix_ignore_case;
 
 impl LiveCluster {
     /// Changes a drive letter, such as `L:`, on the node on which its disk is online.
@@ -18,15 +18,16 @@ impl LiveCluster {
         if paths::volume(new) == "c:" || matches!(self.volume_of(node, new), Ok(Volume::Disk(_))) {
             return Err(Refusal(format!("the drive letter {new} is in use on {node}")));
         }
-        let relettered =
-            |path: &str| after(path, old).map_or_else(|| path.to_owned(), |rest| format!("{new}{rest}"));
+        let relettered = |path: &str| {
+            strip_prefix_ignore_case(path, old).map_or_else(|| path.to_owned(), |rest| format!("{new}{rest}"))
+        };
         let roots: Vec<String> =
             self.description.mount_points(&disk).iter().map(|root| relettered(root)).collect();
         let mut next = self.snapshot();
-        next.put(&disk, Key::Volumes, json!(roots));
+        next.set_value(&disk, Key::Volumes, json!(roots));
         for list in [Key::DiskFiles, Key::DiskFolders] {
             let entries =
-                next.edit(Kind::Resource, &disk).get_mut(list.name()).and_then(|all| all.as_array_mut());
+                next.table_mut(Kind::Resource, &disk).get_mut(list.name()).and_then(|all| all.as_array_mut());
             for entry in entries.into_iter().flatten() {
                 entry[Key::FilePath] = json!(relettered(entry[Key::FilePath].as_str().unwrap_or_default()));
             }

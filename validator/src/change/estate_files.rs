@@ -9,17 +9,17 @@ use std::collections::BTreeSet;
 use serde_json::{Value as Json, json};
 
 use super::description::{AVAILABLE_STORAGE, Description, Kind};
-use super::object::{FolderOrigin, Notes, items, table, text, texts};
+use super::object::{FolderOrigin, ObjectMetadata, json_table, list_items, list_texts, text_or_empty};
 use super::setting::TextFile;
-use super::storage::path_of;
+use super::storage::table_path;
 use crate::check;
 use crate::document::keys::{Key, TableKind};
 use crate::finding::{Report, Severity};
 use crate::source::files::{Files, MemoryFiles};
-use crate::source::text::{Encoding, declared_encoding, encode};
+use crate::source::text::{Encoding, declared_encoding_span, encode};
 use crate::survey::ONLY_NETWORK;
 use crate::survey::paths::canonical;
-use crate::syntax::quoted;
+use crate::syntax::to_toml_string;
 
 /// The file name of the estate among the files that [`Description::files`] returns.
 pub const ESTATE_FILE: &str = "estate.toml";
@@ -29,34 +29,34 @@ struct EstateWriter<'a> {
     toml: String,
     files: MemoryFiles,
     /// The generated name of each written file, with its path on the cluster.
-    paths: Vec<(String, String)>,
+    cluster_paths: Vec<(String, String)>,
     /// The byte ranges of optional entries, which are omitted if they refer to an object that does not exist.
-    optional: Vec<std::ops::Range<usize>>,
-    left_out: BTreeSet<usize>,
+    optional_spans: Vec<std::ops::Range<usize>>,
+    omitted_entries: BTreeSet<usize>,
 }
 
 impl Description {
     /// Writes the estate and the files that it refers to. Promises, clients and the like are omitted while
     /// they name a missing object.
     pub fn files(&self) -> MemoryFiles {
-        self.checked(check::model).0
+        self.write_and_validate(check::build_model_only).0
     }
 
     /// Validates the description, and returns the same report as `callboard validate`.
     pub fn report(&self) -> Report {
-        self.checked(check::estate).1
+        self.write_and_validate(check::estate).1
     }
 
-    pub(super) fn checked(&self, check: fn(&dyn Files, &str) -> Report) -> (MemoryFiles, Report) {
+    pub(super) fn write_and_validate(&self, check: fn(&dyn Files, &str) -> Report) -> (MemoryFiles, Report) {
         let mut left_out = BTreeSet::new();
         loop {
             let mut writer = EstateWriter {
                 description: self,
                 toml: String::new(),
                 files: MemoryFiles::default(),
-                paths: Vec::new(),
-                optional: Vec::new(),
-                left_out,
+                cluster_paths: Vec::new(),
+                optional_spans: Vec::new(),
+                omitted_entries: left_out,
             };
             writer.write_estate();
             writer.files.0.insert(ESTATE_FILE.to_owned(), writer.toml.into_bytes());
@@ -70,20 +70,20 @@ impl Description {
                 .filter(|place| report.sources.get(place.source).name == ESTATE_FILE);
             let dangling: Vec<usize> = places
                 .filter_map(|place| {
-                    writer.optional.iter().position(|part| part.contains(&(place.start as usize)))
+                    writer.optional_spans.iter().position(|part| part.contains(&(place.start as usize)))
                 })
                 .collect();
             if dangling.is_empty() {
                 // Users never see the generated file names, so messages get the paths on the cluster instead.
                 for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/"))
                 {
-                    for (name, path) in &writer.paths {
+                    for (name, path) in &writer.cluster_paths {
                         finding.message = finding.message.replace(name, path);
                     }
                 }
                 return (writer.files, report);
             }
-            left_out = writer.left_out;
+            left_out = writer.omitted_entries;
             left_out.extend(dangling);
         }
     }
@@ -94,23 +94,23 @@ impl EstateWriter<'_> {
         let description = self.description;
         let top = description.get(Kind::Estate, "");
         let (tables, plain): (Vec<_>, Vec<_>) =
-            keys(top).partition(|(_, value)| value.is_object() || value[0].is_object());
+            non_null_entries(top).partition(|(_, value)| value.is_object() || value[0].is_object());
         plain.into_iter().for_each(|(key, value)| self.write_line(key, value));
         self.write_table("[cluster]", description.get(Kind::Cluster, ""), None);
         self.write_table("[quorum]", description.get(Kind::Quorum, ""), None);
         for kind in Kind::NAMED {
-            let (names, header) = (description.names(kind), kind.header().map_or("", Key::name));
+            let (names, header) = (description.names(kind), kind.table_key().map_or("", Key::name));
             for (position, name) in (1..).zip(&names) {
-                let (object, notes) = (description.get(kind, name), description.notes(kind, name));
+                let (object, notes) = (description.get(kind, name), description.metadata(kind, name));
                 let is_empty = || {
                     description
                         .names(Kind::Resource)
                         .iter()
-                        .all(|one| description.role_of(one) != AVAILABLE_STORAGE)
+                        .all(|resource| description.role_of(resource) != AVAILABLE_STORAGE)
                 };
                 let is_implied = match kind {
-                    Kind::Network => names == [ONLY_NETWORK] && keys(object).count() == 1,
-                    _ => notes.is_implied && is_empty(),
+                    Kind::Network => names == [ONLY_NETWORK] && non_null_entries(object).count() == 1,
+                    _ => notes.is_omitted_while_empty && is_empty(),
                 };
                 if !is_implied {
                     self.write_table(&format!("[[{header}]]"), object, Some(notes));
@@ -122,8 +122,8 @@ impl EstateWriter<'_> {
         }
         self.write_checkpoints();
         for (key, value) in tables {
-            for table in items(value) {
-                self.write_optional(&|writer| writer.write_table(&format!("[[{key}]]"), table, None));
+            for table in list_items(value) {
+                self.write_optional_entry(&|writer| writer.write_table(&format!("[[{key}]]"), table, None));
             }
             if value.is_object() {
                 self.write_optional_keys(key, value);
@@ -132,8 +132,8 @@ impl EstateWriter<'_> {
     }
 
     fn write_node_id_and_registry(&mut self, node: &str, position: u64) {
-        let node_id = self.description.notes(Kind::Node, node).node_id;
-        if !self.description.states(node, Key::NodeId) && node_id != Some(position) {
+        let node_id = self.description.metadata(Kind::Node, node).node_id;
+        if !self.description.has_explicit_value(node, Key::NodeId) && node_id != Some(position) {
             self.write_line(Key::NodeId.name(), &json!(node_id));
         }
         if let Some(registry) = self.description.registry(node) {
@@ -145,10 +145,10 @@ impl EstateWriter<'_> {
     fn write_checkpoints(&mut self) {
         let description = self.description;
         for (resource, key, copy) in description.checkpoints() {
-            let owner = description.text(description.role_of(resource), Key::OwnerNode);
-            let of_owner =
+            let owner = description.text_value(description.role_of(resource), Key::OwnerNode);
+            let owner_values =
                 owner.map(|node| description.registry(node).map(|all| all.subtree(key)).unwrap_or_default());
-            let copy = copy.filter(|copy| of_owner.is_none_or(|values| !values.has_values_of(copy)));
+            let copy = copy.filter(|copy| owner_values.is_none_or(|values| !values.has_values_of(copy)));
             let copy =
                 copy.map(|copy| self.add_file("reg", encode(&copy.to_reg_syntax(), Encoding::Utf16Le)));
             let keys = [
@@ -156,16 +156,16 @@ impl EstateWriter<'_> {
                 (Key::CheckpointKey, json!(key)),
                 (Key::CheckpointCopy, json!(copy)),
             ];
-            self.write_table("[[checkpoint]]", &table(keys), None);
+            self.write_table("[[checkpoint]]", &json_table(keys), None);
         }
     }
 
-    fn write_optional(&mut self, write: &dyn Fn(&mut Self)) {
+    fn write_optional_entry(&mut self, write: &dyn Fn(&mut Self)) {
         let start = self.toml.len();
-        if !self.left_out.contains(&self.optional.len()) {
+        if !self.omitted_entries.contains(&self.optional_spans.len()) {
             write(self);
         }
-        self.optional.push(start..self.toml.len());
+        self.optional_spans.push(start..self.toml.len());
     }
 
     fn write_optional_keys(&mut self, heading: &str, table: &Json) {
@@ -173,30 +173,30 @@ impl EstateWriter<'_> {
         let has_header = |name: &str| {
             [Key::OnlineTimes, Key::OfflineTimes, Key::Intended].iter().any(|key| key.name() == name)
         };
-        let (inner, plain): (Vec<_>, Vec<_>) = keys(table).partition(|(key, _)| has_header(key));
+        let (inner, plain): (Vec<_>, Vec<_>) = non_null_entries(table).partition(|(key, _)| has_header(key));
         for (key, value) in plain {
-            self.write_optional(&|writer| writer.write_line(key, value));
+            self.write_optional_entry(&|writer| writer.write_line(key, value));
         }
         for (name, table) in inner {
             self.toml += &format!("\n[{heading}.{name}]\n");
             for (key, value) in table.as_object().into_iter().flatten() {
-                self.write_optional(&|writer| writer.write_line(&quoted(key), value));
+                self.write_optional_entry(&|writer| writer.write_line(&to_toml_string(key), value));
             }
         }
     }
 
     /// Writes a table with its name first. `notes` tells which folders of a node or disk can be omitted.
-    fn write_table(&mut self, heading: &str, table: &Json, notes: Option<&Notes>) {
+    fn write_table(&mut self, heading: &str, table: &Json, notes: Option<&ObjectMetadata>) {
         self.toml.extend(["\n", heading, "\n"]);
         let (name, rest): (Vec<_>, Vec<_>) =
-            keys(table).partition(|(key, _)| *key == Key::ResourceName.name());
+            non_null_entries(table).partition(|(key, _)| *key == Key::ResourceName.name());
         for (key, value) in name.into_iter().chain(rest) {
             match TableKind::Resource.key(key).zip(notes) {
                 Some((Key::DependsOn, _)) if value[0].is_array() => {
                     self.write_line(key, &format_dependencies(value));
                 }
                 Some((Key::DiskFolders, notes)) => {
-                    let listed: Vec<Json> = items(value)
+                    let listed: Vec<Json> = list_items(value)
                         .iter()
                         .filter(|folder| !is_implied_folder(folder, table, notes))
                         .cloned()
@@ -211,26 +211,28 @@ impl EstateWriter<'_> {
     }
 
     fn write_line(&mut self, key: &str, value: &Json) {
-        let value = self.inline_value(value);
+        let value = self.format_inline_value(value);
         self.toml.extend([key, " = ", &value, "\n"]);
     }
 
-    fn inline_value(&mut self, value: &Json) -> String {
+    fn format_inline_value(&mut self, value: &Json) -> String {
         match value {
-            Json::String(text) => quoted(text),
+            Json::String(text) => to_toml_string(text),
             Json::Array(list) => {
                 format!(
                     "[{}]",
-                    list.iter().map(|item| self.inline_value(item)).collect::<Vec<_>>().join(", ")
+                    list.iter().map(|item| self.format_inline_value(item)).collect::<Vec<_>>().join(", ")
                 )
             }
             Json::Object(_) => {
-                let from = self.description.stored(value).map(|file| self.add_text_file(file));
-                self.paths.extend(from.iter().map(|name| (text(name).to_owned(), path_of(value).to_owned())));
-                let others = keys(value).filter(|(key, _)| *key != Key::FileFrom.name());
+                let from = self.description.stored_file(value).map(|file| self.add_text_file(file));
+                self.cluster_paths.extend(
+                    from.iter().map(|name| (text_or_empty(name).to_owned(), table_path(value).to_owned())),
+                );
+                let others = non_null_entries(value).filter(|(key, _)| *key != Key::FileFrom.name());
                 let all = others.chain(from.iter().map(|name| (Key::FileFrom.name(), name)));
                 let all: Vec<String> =
-                    all.map(|(key, value)| format!("{key} = {}", self.inline_value(value))).collect();
+                    all.map(|(key, value)| format!("{key} = {}", self.format_inline_value(value))).collect();
                 format!("{{ {} }}", all.join(", "))
             }
             _ => value.to_string(),
@@ -240,7 +242,7 @@ impl EstateWriter<'_> {
     fn add_text_file(&mut self, file: &TextFile) -> Json {
         let mut text = file.text.clone();
         // The file is written as UTF-8 or UTF-16, so its XML declaration must not name a code page.
-        if let Some(name) = declared_encoding(&text)
+        if let Some(name) = declared_encoding_span(&text)
             .filter(|name| !text.is_ascii() && !text[name.clone()].starts_with(['u', 'U']))
         {
             text.replace_range(name, "utf-8");
@@ -260,7 +262,7 @@ impl EstateWriter<'_> {
 }
 
 /// Iterates over the non-null keys of a table, skipping entries added by the deprecated `LiveCluster::note`.
-fn keys(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
+fn non_null_entries(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
     table
         .as_object()
         .into_iter()
@@ -271,23 +273,28 @@ fn keys(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
 
 /// Whether a folder can be omitted from the estate, because it was created only to hold files and not
 /// packages.
-fn is_implied_folder(folder: &Json, volume: &Json, notes: &Notes) -> bool {
-    let path = canonical(path_of(folder));
+fn is_implied_folder(folder: &Json, volume: &Json, notes: &ObjectMetadata) -> bool {
+    let path = canonical(table_path(folder));
     let holds_something = || {
         let inside = format!("{path}\\");
-        let mut all = items(&volume[Key::DiskFiles]).iter().chain(items(&volume[Key::DiskFolders]));
-        all.any(|other| canonical(path_of(other)).starts_with(&inside))
+        let mut all = list_items(&volume[Key::DiskFiles]).iter().chain(list_items(&volume[Key::DiskFolders]));
+        all.any(|other| canonical(table_path(other)).starts_with(&inside))
     };
-    let origin = notes.new_folders.get(&path).filter(|_| keys(folder).count() == 1);
+    let origin = notes.new_folders.get(&path).filter(|_| non_null_entries(folder).count() == 1);
     origin.is_some_and(|origin| *origin == FolderOrigin::Emptied || holds_something())
 }
 
 /// Formats dependencies as a list if there are no alternatives, because an expression cannot hold a name with
 /// a bracket.
 fn format_dependencies(parts: &Json) -> Json {
-    let parts: Vec<Vec<String>> = items(parts).iter().map(texts).collect();
-    if parts.iter().all(|any| any.len() == 1) {
+    let parts: Vec<Vec<String>> = list_items(parts).iter().map(list_texts).collect();
+    if parts.iter().all(|alternatives| alternatives.len() == 1) {
         return parts.concat().into();
     }
-    parts.iter().map(|any| format!("([{}])", any.join("] or ["))).collect::<Vec<_>>().join(" and ").into()
+    parts
+        .iter()
+        .map(|alternatives| format!("([{}])", alternatives.join("] or [")))
+        .collect::<Vec<_>>()
+        .join(" and ")
+        .into()
 }

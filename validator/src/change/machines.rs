@@ -10,25 +10,32 @@ use callboard_sim::world::reason::Reason;
 use serde_json::Value as Json;
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::{Checkpoint, Description, Kind};
-use super::object::{entry, items, items_mut, text};
+use super::description::{CheckpointDescription, Description, Kind};
+use super::object::{find_or_insert_table, list_items, list_items_mut, text_or_empty};
 use super::registry::RegistryData;
 use super::setting::Value;
-use super::storage::path_of;
-use super::write::json_of;
+use super::storage::table_path;
+use super::write::value_to_json;
 use crate::document::keys::Key;
 use crate::survey::paths::canonical;
 use crate::words::names::{folded, same_name};
 
 impl LiveCluster {
     /// Finds the id of a node by name, and fails if the node is not powered on.
-    pub fn reach(&self, name: &str) -> Result<NodeId, Refusal> {
+    pub fn require_powered_on(&self, name: &str) -> Result<NodeId, Refusal> {
         let node = self.node(name)?;
         if self.simulation.world().nodes[node].machine == Machine::On {
             Ok(node)
         } else {
             Err(Refusal(format!("{name} does not answer")))
         }
+    }
+
+    /// Former name of [`Self::require_powered_on`].
+    #[deprecated(note = "renamed: `require_powered_on`")]
+    #[doc(hidden)]
+    pub fn reach(&self, name: &str) -> Result<NodeId, Refusal> {
+        self.require_powered_on(name)
     }
 
     /// Sets the start type or account of a service. Setting a start type installs the service, and
@@ -40,16 +47,17 @@ impl LiveCluster {
         key: Key,
         to: &Value,
     ) -> Result<(), Refusal> {
-        self.reach(node)?;
+        self.require_powered_on(node)?;
         let mut next = self.snapshot();
-        let services = &mut next.edit(Kind::Node, node)[Key::Services];
-        entry(services, Key::InstalledService, service)[key] = json_of(to);
+        let services = &mut next.table_mut(Kind::Node, node)[Key::Services];
+        find_or_insert_table(services, Key::InstalledService, service)[key] = value_to_json(to);
         if key == Key::StartType && *to == Value::None {
-            items_mut(services).retain(|one| !same_name(text(&one[Key::InstalledService]), service));
+            list_items_mut(services)
+                .retain(|installed| !same_name(text_or_empty(&installed[Key::InstalledService]), service));
         }
         match (key, self.service(node, service), to) {
-            (Key::StartType, Ok(_), Value::None) => self.run_setup(&mut next, node, service, false),
-            (Key::StartType, Err(_), _) => self.run_setup(&mut next, node, service, true),
+            (Key::StartType, Ok(_), Value::None) => self.apply_ssis_setup(&mut next, node, service, false),
+            (Key::StartType, Err(_), _) => self.apply_ssis_setup(&mut next, node, service, true),
             _ => {}
         }
         self.commit(next)
@@ -57,34 +65,40 @@ impl LiveCluster {
 
     /// Adds or removes the default configuration file and its registry entry when SSIS is installed or
     /// uninstalled, as Setup does.
-    fn run_setup(&self, next: &mut Description, node: &str, service: &str, installs: bool) {
+    fn apply_ssis_setup(&self, next: &mut Description, node: &str, service: &str, installs: bool) {
         let Some(release) = ssis_versions_of_service(service).last() else { return };
         let (key, path) = (release.literals().configuration_key, release.default_configuration_file());
-        let is_its = |file: &Json| canonical(path_of(file)) == canonical(&path);
+        let is_default_file = |file: &Json| canonical(table_path(file)) == canonical(&path);
         if installs && next.registry_mut(node).get(key, "").is_none() {
-            next.registry_mut(node).set(
+            next.registry_mut(node).set_value(
                 key,
                 "",
                 Some(RegistryData { kind: RegistryData::STRING, text: path.clone() }),
             );
-            let files = items_mut(&mut next.edit(Kind::Node, node)[Key::NodeFiles]);
-            if !files.iter().any(is_its) {
+            let files = list_items_mut(&mut next.table_mut(Kind::Node, node)[Key::NodeFiles]);
+            if !files.iter().any(is_default_file) {
                 files.extend(
-                    items(&self.spare.get(Kind::Node, node)[Key::NodeFiles])
+                    list_items(&self.spare.get(Kind::Node, node)[Key::NodeFiles])
                         .iter()
-                        .find(|file| is_its(file))
+                        .find(|file| is_default_file(file))
                         .cloned(),
                 );
             }
-            next.notes_mut(Kind::Node, node).has_ssis_from_setup = true;
-        } else if !installs && next.notes(Kind::Node, node).has_ssis_from_setup {
-            next.registry_mut(node).set(key, "", None);
-            items_mut(&mut next.edit(Kind::Node, node)[Key::NodeFiles]).retain(|file| !is_its(file));
+            next.metadata_mut(Kind::Node, node).has_ssis_from_setup = true;
+        } else if !installs && next.metadata(Kind::Node, node).has_ssis_from_setup {
+            next.registry_mut(node).set_value(key, "", None);
+            list_items_mut(&mut next.table_mut(Kind::Node, node)[Key::NodeFiles])
+                .retain(|file| !is_default_file(file));
         }
     }
 
-    pub(super) fn run_service(&mut self, node: &str, service: &str, runs: bool) -> Result<(), Refusal> {
-        self.reach(node)?;
+    pub(super) fn set_service_running(
+        &mut self,
+        node: &str,
+        service: &str,
+        runs: bool,
+    ) -> Result<(), Refusal> {
+        self.require_powered_on(node)?;
         let service = self.service(node, service)?;
         if runs {
             self.simulate(|simulation| simulation.start_service(service))?;
@@ -105,16 +119,22 @@ impl LiveCluster {
         let resource = self.estate().resources[self.resource(resource)?].name.clone();
         let mut next = self.snapshot();
         match (
-            next.checkpoints.iter().position(|one| one.resource == resource && same_name(&one.key, key)),
+            next.checkpoints
+                .iter()
+                .position(|checkpoint| checkpoint.resource == resource && same_name(&checkpoint.key, key)),
             is_saved,
         ) {
             (Some(_), true) => return Err(Reason::KeyAlreadyRegistered.into()),
             (None, true) if key.starts_with('\\') => return Err(Reason::KeyBeginsWithBackslash.into()),
-            (None, true) => next.checkpoints.push(Checkpoint { resource, key: key.to_owned(), copy: None }),
+            (None, true) => next.checkpoints.push(CheckpointDescription {
+                resource,
+                key: key.to_owned(),
+                saved_values: None,
+            }),
             (Some(at), false) => drop(next.checkpoints.remove(at)),
             (None, false) => return Err(Reason::KeyNotRegistered.into()),
         }
-        self.unwatched.retain(|(unwatched, _)| !same_name(unwatched, key));
+        self.stalled_checkpoints.retain(|(unwatched, _)| !same_name(unwatched, key));
         self.commit(next)
     }
 
@@ -126,7 +146,7 @@ impl LiveCluster {
         to: &Value,
     ) -> Result<(), Refusal> {
         let mut next = self.snapshot();
-        next.registry_mut(node).set(
+        next.registry_mut(node).set_value(
             key,
             name,
             if let Value::Data(data) = to { Some(data.clone()) } else { None },
@@ -137,42 +157,45 @@ impl LiveCluster {
     /// Creates a registry key, if it is missing.
     pub fn create_key(&mut self, node: &str, key: &str) -> Result<(), Refusal> {
         let mut next = self.snapshot();
-        next.registry_mut(node).create(key);
+        next.registry_mut(node).create_key(key);
         self.commit_registry(next, node, key)
     }
 
-    /// Deletes a registry key with all below it. A checkpoint of such a key saves nothing until its resource next comes online,
-    /// even if the key is created again (github.com/knandu/control-plane-experiment, docs/day-05.6.md).
+    /// Deletes a registry key with all below it. A checkpoint of such a key saves nothing until its resource
+    /// next comes online, even if the key is created again (github.com/knandu/control-plane-experiment,
+    /// docs/day-05.6.md).
     pub fn delete_key(&mut self, node: &str, key: &str) -> Result<(), Refusal> {
-        let (id, estate) = (self.reach(node)?, self.estate());
-        let ended = estate.checkpoints.pairs().filter(|(_, one)| {
-            is_at_or_below(&one.key, key) && self.simulation.world().owner_of(estate, one.resource) == id
+        let (id, estate) = (self.require_powered_on(node)?, self.estate());
+        let ended = estate.checkpoints.pairs().filter(|(_, candidate)| {
+            is_at_or_below(&candidate.key, key)
+                && self.simulation.world().owner_of(estate, candidate.resource) == id
         });
-        let ended: Vec<_> = ended.map(|(checkpoint, _)| self.watch_key(checkpoint)).collect();
-        self.unwatched.extend(ended);
+        let ended: Vec<_> = ended.map(|(checkpoint, _)| self.checkpoint_watch_id(checkpoint)).collect();
+        self.stalled_checkpoints.extend(ended);
         let mut next = self.snapshot();
-        next.registry_mut(node).retain(&|other| !is_at_or_below(other, key));
+        next.registry_mut(node).retain_keys(&|other| !is_at_or_below(other, key));
         if let Some((parent, _)) = key.rsplit_once('\\') {
-            next.registry_mut(node).create(parent);
+            next.registry_mut(node).create_key(parent);
         }
         self.commit_registry(next, node, key)
     }
 
-    fn watch_key(&self, checkpoint: CheckpointId) -> (String, SimTime) {
+    fn checkpoint_watch_id(&self, checkpoint: CheckpointId) -> (String, SimTime) {
         let checkpoint = &self.estate().checkpoints[checkpoint];
         (folded(&checkpoint.key), self.simulation.world().resources[checkpoint.resource].since)
     }
 
     /// Commits a registry edit, then notifies the simulation, which decides whether a checkpoint saves it.
     fn commit_registry(&mut self, next: Description, node: &str, key: &str) -> Result<(), Refusal> {
-        let node = self.reach(node)?;
+        let node = self.require_powered_on(node)?;
         self.commit(next)?;
         let estate = self.estate();
-        let watching = estate.checkpoints.pairs().filter(|(id, one)| {
-            is_at_or_below(key, &one.key) && !self.unwatched.contains(&self.watch_key(*id))
+        let watching = estate.checkpoints.pairs().filter(|(id, checkpoint)| {
+            is_at_or_below(key, &checkpoint.key)
+                && !self.stalled_checkpoints.contains(&self.checkpoint_watch_id(*id))
         });
         let edited = watching
-            .flat_map(|(_, one)| one.covers.iter().copied())
+            .flat_map(|(_, checkpoint)| checkpoint.covers.iter().copied())
             .find(|entry| is_at_or_below(&estate.entries[*entry].key, key));
         edited.map_or(Ok(()), |entry| {
             self.order(&Action::RegistryEdit {

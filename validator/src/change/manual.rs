@@ -8,31 +8,36 @@ use callboard_sim::model::estate::Estate;
 use super::setting::{Setting, Value};
 use crate::words::names::same_name;
 
-/// The values of [`Setting::Instance`], [`Setting::Files`], [`Setting::FilePaths`] and [`Setting::Replica`].
+/// The status of tasks that a person does by hand, such as running SQL Server Setup or moving database files.
+/// Holds the values of [`Setting::Instance`], [`Setting::Files`], [`Setting::FilePaths`] and
+/// [`Setting::Replica`].
 #[derive(Debug, Clone)]
 pub(super) struct ManualWork {
-    /// The initial nodes. SQL Server Setup is assumed to have run on these, but not on nodes that join later.
-    first_nodes: Arc<[String]>,
-    /// The values that were written, by [`Setting::identity`].
-    values: BTreeMap<String, Value>,
+    /// The nodes that the cluster started with. SQL Server Setup is assumed to have run on these, but not on
+    /// nodes that join later.
+    initial_nodes: Arc<[String]>,
+    /// The status that was last written for each manual task, by [`Setting::identity`].
+    status_by_task: BTreeMap<String, Value>,
 }
 
 impl ManualWork {
     pub(super) fn new(estate: &Estate) -> ManualWork {
         let first_nodes = estate.cluster.nodes.iter().map(|node| node.name.clone()).collect();
-        ManualWork { first_nodes, values: BTreeMap::new() }
+        ManualWork { initial_nodes: first_nodes, status_by_task: BTreeMap::new() }
     }
 
-    pub(super) fn read(&self, setting: &Setting) -> Value {
-        self.values.get(&setting.identity()).cloned().unwrap_or_else(|| match setting {
-            Setting::Instance { node, .. } if self.first_nodes.iter().any(|one| same_name(one, node)) => {
+    pub(super) fn task_status(&self, setting: &Setting) -> Value {
+        self.status_by_task.get(&setting.identity()).cloned().unwrap_or_else(|| match setting {
+            Setting::Instance { node, .. }
+                if self.initial_nodes.iter().any(|initial| same_name(initial, node)) =>
+            {
                 Value::PRESENT
             }
             _ => Value::None,
         })
     }
 
-    pub(super) fn write(&mut self, setting: &Setting, to: &Value) {
-        self.values.insert(setting.identity(), to.clone());
+    pub(super) fn set_task_status(&mut self, setting: &Setting, to: &Value) {
+        self.status_by_task.insert(setting.identity(), to.clone());
     }
 }

@@ -23,13 +23,18 @@ mod storage;
 mod structure;
 mod write;
 
-pub use crate::document::keys::{Effect, Key};
+pub use crate::document::keys::{Key, SettingEffect};
 pub use cluster::{LiveCluster, Refusal};
 pub use description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind};
 pub use estate_files::ESTATE_FILE;
-pub use object::Extras;
+pub use object::UnsimulatedState;
 pub use properties::{PROPERTIES, Property};
 pub use registry::{Registry, RegistryData};
-pub use replicas::{ReplicaOperation, ReplicaWork};
+pub use replicas::{ReplicaOperation, ReplicaTask};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};
-pub use storage::{parent_of, rights_in_letters};
+pub use storage::{format_icacls_rights, parent_of};
+
+/// Former name of [`format_icacls_rights`].
+#[deprecated(note = "renamed: `format_icacls_rights`")]
+#[doc(hidden)]
+pub use self::format_icacls_rights as rights_in_letters;

@@ -1,4 +1,4 @@
-//! The cluster network that an IP address lies in.
+//! Finds the cluster network that contains an IP address.
 
 use super::cluster::LiveCluster;
 use super::description::Kind;
@@ -7,7 +7,7 @@ use crate::document::keys::Key;
 use crate::words::subnets::Subnet;
 
 impl LiveCluster {
-    /// The name of the first network whose stated subnet contains an IPv4 address.
+    /// Returns the name of the first cluster network whose stated subnet contains an IPv4 address.
     pub fn network_containing(&self, address: &str) -> Option<String> {
         let address = address.trim().parse().ok()?;
         self.description.names(Kind::Network).into_iter().find(|name| {

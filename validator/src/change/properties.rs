@@ -1,13 +1,13 @@
 //! The common and private Windows cluster properties, derived from the key table.
 
 use super::description::Kind;
-use crate::document::keys::{ChangedBy, DefaultValue, Form, Key, Row};
+use crate::document::keys::{ChangedBy, DefaultValue, Key, KeyInfo, ValueType};
 use crate::words::resource_types::ResourceType;
 
 /// A common or private property of a Windows cluster object, such as `RestartAction`.
 #[derive(Debug)]
 pub struct Property {
-    /// The kind of object that has the property.
+    /// The kind of cluster object that has the property, such as a role or a resource.
     pub of: Kind,
     /// The name of the property in PowerShell.
     pub name: &'static str,
@@ -15,15 +15,15 @@ pub struct Property {
     pub key: &'static str,
     /// The resource types that have this private property. Empty for a common property.
     pub types: &'static [ResourceType],
-    id: Key,
+    estate_key: Key,
 }
 
 /// All cluster properties, in an order in which they can be set.
 pub static PROPERTIES: &[Property] = &{
-    let mut all = [const { Property::new(Key::NodeWeight) }; count()];
+    let mut all = [const { Property::new(Key::NodeWeight) }; count_properties()];
     let (mut from, mut to) = (0, 0);
     while to < all.len() {
-        if is_property(Key::ALL[from]) {
+        if is_cluster_property(Key::ALL[from]) {
             all[to] = Property::new(Key::ALL[from]);
             to += 1;
         }
@@ -32,14 +32,14 @@ pub static PROPERTIES: &[Property] = &{
     all
 };
 
-const fn is_property(key: Key) -> bool {
+const fn is_cluster_property(key: Key) -> bool {
     matches!(key.row().changed_by, ChangedBy::Property)
 }
 
-const fn count() -> usize {
+const fn count_properties() -> usize {
     let (mut at, mut count) = (0, 0);
     while at < Key::ALL.len() {
-        count += is_property(Key::ALL[at]) as usize;
+        count += is_cluster_property(Key::ALL[at]) as usize;
         at += 1;
     }
     count
@@ -48,24 +48,24 @@ const fn count() -> usize {
 impl Property {
     const fn new(id: Key) -> Property {
         let row = id.row();
-        let of = Kind::of_table(row.table).expect("only the things of a cluster have properties");
-        let name = row.windows.expect("a property has a name in Windows");
-        Property { of, name, key: row.name, types: row.types, id }
+        let of = Kind::from_table(row.table).expect("only cluster objects have properties");
+        let name = row.windows_name.expect("a property has a name in Windows");
+        Property { of, name, key: row.name, types: row.resource_types, estate_key: id }
     }
 
     /// Returns the Windows property for an estate key, if the key is set as a property.
-    pub fn of_key(key: Key) -> Option<&'static Property> {
-        PROPERTIES.iter().find(|property| property.id == key)
+    pub fn from_key(key: Key) -> Option<&'static Property> {
+        PROPERTIES.iter().find(|property| property.estate_key == key)
     }
 
     /// Returns the estate key that holds this property.
-    pub fn id(&self) -> Key {
-        self.id
+    pub fn estate_key(&self) -> Key {
+        self.estate_key
     }
 
-    /// Returns the metadata of this property from the key table.
-    pub fn row(&self) -> &'static Row {
-        self.id.row()
+    /// Returns this property's row in the table of estate keys, which has its syntax, default and effect.
+    pub fn key_row(&self) -> &'static KeyInfo {
+        self.estate_key.row()
     }
 
     /// Whether this is a private property, which `Set-ClusterParameter` sets.
@@ -75,34 +75,34 @@ impl Property {
 
     /// Whether a resource cannot start without a value for this property.
     pub fn is_needed(&self) -> bool {
-        matches!(self.row().default, DefaultValue::Needed)
+        matches!(self.key_row().default, DefaultValue::Required)
     }
 
     /// Whether the value is known even if an estate omits the key.
     pub fn has_default(&self) -> bool {
         !matches!(
-            self.row().default,
-            DefaultValue::Needed | DefaultValue::Unstated | DefaultValue::Derived(_)
+            self.key_row().default,
+            DefaultValue::Required | DefaultValue::Unknown | DefaultValue::Derived(_)
         )
     }
 
     /// Whether Windows stores this property as a number.
     pub fn is_number(&self) -> bool {
-        self.row().form.is_number()
+        self.key_row().value_type.is_number()
     }
 
     /// Whether the value of this property is a list.
     pub fn is_list(&self) -> bool {
-        matches!(self.row().form, Form::Set(_) | Form::Sequence(_))
+        matches!(self.key_row().value_type, ValueType::Set(_) | ValueType::Sequence(_))
     }
 
     /// Whether a new value takes effect only when the resource next starts.
     pub fn needs_restart(&self) -> bool {
-        self.row().effect.needs_restart()
+        self.key_row().effect.needs_restart()
     }
 
     /// Whether the value may contain a password, and so must not be displayed.
     pub fn may_hold_password(&self) -> bool {
-        self.row().is_secret()
+        self.key_row().is_secret()
     }
 }

@@ -7,10 +7,10 @@ use serde_json::Value as Json;
 
 use super::cluster::LiveCluster;
 use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind};
-use super::object::{items, text, texts};
+use super::object::{list_items, list_texts, text_or_empty};
 use super::properties::{PROPERTIES, Property};
 use super::setting::{Setting, Value, Volume, Witness};
-use crate::document::keys::{ChangedBy, DefaultValue, Form, Key};
+use crate::document::keys::{ChangedBy, DefaultValue, Key, ValueType};
 use crate::survey::keys;
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
@@ -56,8 +56,8 @@ impl LiveCluster {
             );
             all.extend(self.description.contents(&Volume::Disk(own())));
         } else if kind == Kind::Node {
-            for service in items(&object[Key::Services]) {
-                let service = || text(&service[Key::InstalledService]).to_owned();
+            for service in list_items(&object[Key::Services]) {
+                let service = || text_or_empty(&service[Key::InstalledService]).to_owned();
                 all.extend([
                     Setting::StartType { node: own(), service: service() },
                     Setting::ServiceAccount { node: own(), service: service() },
@@ -85,16 +85,16 @@ impl LiveCluster {
     }
 
     /// Returns the current value of a setting. If the estate does not state it, this is the simulation's
-    /// assumption: see [`LiveCluster::knows`].
+    /// assumption: see [`LiveCluster::is_known`].
     pub fn read(&self, setting: &Setting) -> Value {
-        self.value_of(setting).unwrap_or(Value::None)
+        self.try_read(setting).unwrap_or(Value::None)
     }
 
-    fn value_of(&self, setting: &Setting) -> Option<Value> {
-        let (described, estate, world) = (&self.description, self.estate(), self.simulation.world());
+    fn try_read(&self, setting: &Setting) -> Option<Value> {
+        let (description, estate, world) = (&self.description, self.estate(), self.simulation.world());
         Some(match setting {
-            Setting::Node(name) => self.node_state(name)?,
-            Setting::Role(name) => (described.has(Kind::Role, name)
+            Setting::Node(name) => self.read_node_state(name)?,
+            Setting::Role(name) => (description.has(Kind::Role, name)
                 || same_name(name, AVAILABLE_STORAGE)
                 || same_name(name, CORE_ROLE))
             .then_some(Value::PRESENT)?,
@@ -111,8 +111,10 @@ impl LiveCluster {
                 Ok(ResourceState::Failed) | Err(_) => Value::OFFLINE,
                 Ok(state) => Value::Word(state.name()),
             },
-            Setting::Property(name, property) => self.property(name, property)?,
-            Setting::PreferredOwners(role) => Value::Sequence(described.texts(role, Key::PreferredOwners)),
+            Setting::Property(name, property) => self.read_property(name, property)?,
+            Setting::PreferredOwners(role) => {
+                Value::Sequence(description.text_values(role, Key::PreferredOwners))
+            }
             Setting::PossibleOwners(name) => Value::Set(
                 estate.resources[self.resource(name).ok()?]
                     .possible_owners
@@ -120,11 +122,11 @@ impl LiveCluster {
                     .map(|node| estate.cluster.nodes[node].name.clone())
                     .collect(),
             ),
-            Setting::Dependencies(name) => Value::Dependencies(described.dependencies(name)),
-            Setting::Witness => self.witness()?,
-            Setting::Checkpoint { resource, key } => described
+            Setting::Dependencies(name) => Value::Dependencies(description.dependencies(name)),
+            Setting::Witness => self.read_witness()?,
+            Setting::Checkpoint { resource, key } => description
                 .checkpoints()
-                .any(|one| same_name(one.0, resource) && same_name(one.1, key))
+                .any(|checkpoint| same_name(checkpoint.0, resource) && same_name(checkpoint.1, key))
                 .then_some(Value::PRESENT)?,
             Setting::StartType { node, service } => {
                 Value::Word(match estate.services[self.service(node, service).ok()?].start_type {
@@ -134,7 +136,7 @@ impl LiveCluster {
                 })
             }
             Setting::ServiceAccount { node, service } => {
-                Value::Text(self.stated_service(node, service)[Key::ServiceAccount].as_str()?.to_owned())
+                Value::Text(self.service_table(node, service)[Key::ServiceAccount].as_str()?.to_owned())
             }
             Setting::Service { node, service } => {
                 match self.service(node, service).ok().and_then(|service| world.services[service]) {
@@ -143,26 +145,30 @@ impl LiveCluster {
                 }
             }
             Setting::RegistryValue { node, key, name } => {
-                Value::Data(described.registry(node)?.get(key, name)?.clone())
+                Value::Data(description.registry(node)?.get(key, name)?.clone())
             }
             Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
                 self.mounted_on(volume).ok()?;
-                described.content(setting)?
+                description.content(setting)?
             }
             Setting::Name { kind, old, new } => {
-                Value::Text([old, new].into_iter().find(|name| described.has(*kind, name))?.clone())
+                Value::Text([old, new].into_iter().find(|name| description.has(*kind, name))?.clone())
             }
             Setting::Instance { .. }
             | Setting::Files { .. }
             | Setting::FilePaths(_)
-            | Setting::Replica(_) => self.manual.read(setting),
-            Setting::Update(node) => described.notes(Kind::Node, node).is_updated.then_some(Value::DONE)?,
-            Setting::Other { kind, name, key: "" } => described.has(*kind, name).then_some(Value::PRESENT)?,
-            Setting::Other { name, .. } => Value::Other(described.value(name, setting.key()?).clone()),
+            | Setting::Replica(_) => self.manual_work.task_status(setting),
+            Setting::Update(node) => {
+                description.metadata(Kind::Node, node).is_updated.then_some(Value::DONE)?
+            }
+            Setting::Other { kind, name, key: "" } => {
+                description.has(*kind, name).then_some(Value::PRESENT)?
+            }
+            Setting::Other { name, .. } => Value::Other(description.value(name, setting.key()?).clone()),
         })
     }
 
-    fn node_state(&self, name: &str) -> Option<Value> {
+    fn read_node_state(&self, name: &str) -> Option<Value> {
         let (node, world) = (self.node(name).ok()?, self.simulation.world());
         Some(Value::Word(match (world.node_state(node), world.nodes[node].status) {
             (NodeState::Paused, NodeStatus::DrainFailed) => "Paused, drain Failed",
@@ -171,40 +177,47 @@ impl LiveCluster {
         }))
     }
 
-    fn witness(&self) -> Option<Value> {
+    fn read_witness(&self) -> Option<Value> {
         let cluster = &self.estate().cluster;
         let name = self.estate().resources[cluster.witness?.resource].name.clone();
         let kind = match cluster.witness?.kind {
             WitnessKind::Disk if cluster.disk_only => Witness::DiskOnly,
             WitnessKind::Disk => Witness::Disk,
             WitnessKind::FileShare => {
-                Witness::Share(self.description.text(&name, Key::SharePath).map(str::to_owned))
+                Witness::Share(self.description.text_value(&name, Key::SharePath).map(str::to_owned))
             }
             WitnessKind::Cloud => Witness::Cloud,
         };
         Some(Value::Witness(kind, name))
     }
 
-    fn property(&self, name: &str, property: &Property) -> Option<Value> {
+    fn read_property(&self, name: &str, property: &Property) -> Option<Value> {
         let object = self.description.get(property.of, name);
-        let (row, noted) =
-            (property.row(), self.description.notes(property.of, name).defaults.get(&property.id()));
-        let number = match (&object[property.id()], row.default) {
+        let (row, noted) = (
+            property.key_row(),
+            self.description.metadata(property.of, name).defaults.get(&property.estate_key()),
+        );
+        let number = match (&object[property.estate_key()], row.default) {
             _ if object.is_null() && property.of != Kind::Cluster => return None,
-            (stated, _) if property.is_list() => return Some(Value::Set(texts(stated))),
-            (Json::Null, _) if row.form == Form::Flag && !row.exists_in(self.estate().cluster.windows) => 0,
+            (stated, _) if property.is_list() => return Some(Value::Set(list_texts(stated))),
+            (Json::Null, _)
+                if row.value_type == ValueType::Flag
+                    && !row.exists_in_release(self.estate().cluster.windows) =>
+            {
+                0
+            }
             (Json::Null, DefaultValue::Number(number)) => {
                 noted.and_then(Json::as_u64).unwrap_or(number.into())
             }
-            (Json::Null, DefaultValue::OfCluster(_, read)) => read(&self.estate().cluster),
-            (Json::Null, DefaultValue::OfResource(_, read)) => {
+            (Json::Null, DefaultValue::FromCluster(_, read)) => read(&self.estate().cluster),
+            (Json::Null, DefaultValue::FromResource(_, read)) => {
                 read(&self.estate().resources[self.resource(name).ok()?])
             }
             (Json::Null, _) => {
                 return Some(Value::Text(noted?.as_str()?.to_owned()));
             }
             (stated, _) if property.is_number() => {
-                return property.id().stored_number(stated).map(Value::Number);
+                return property.estate_key().stored_number(stated).map(Value::Number);
             }
             (stated, _) => {
                 return Some(Value::Text(stated.as_str().map_or_else(|| stated.to_string(), str::to_owned)));
@@ -213,10 +226,10 @@ impl LiveCluster {
         number.try_into().ok().map(Value::Number)
     }
 
-    fn stated_service(&self, node: &str, service: &str) -> &Json {
-        items(&self.description.get(Kind::Node, node)[Key::Services])
+    fn service_table(&self, node: &str, service: &str) -> &Json {
+        list_items(&self.description.get(Kind::Node, node)[Key::Services])
             .iter()
-            .find(|one| same_name(text(&one[Key::InstalledService]), service))
+            .find(|installed| same_name(text_or_empty(&installed[Key::InstalledService]), service))
             .unwrap_or(&Json::Null)
     }
 
@@ -224,24 +237,24 @@ impl LiveCluster {
     /// lists only some keys of such an output under `unknown`.
     fn is_in_unread_listing(&self, name: &str, property: &Property) -> bool {
         let object = self.description.get(property.of, name);
-        let mut signs = property
+        let mut marker_keys = property
             .of
             .keys()
-            .filter(|key| key.row().stands_for_listing && key.row().read_by == property.row().read_by);
+            .filter(|key| key.row().represents_listing && key.row().read_by == property.key_row().read_by);
         // Some listings of roles have the failover policy, and lack only the lists.
         let has_policy = property.of == Kind::Role && !object[Key::FailoverPeriod].is_null();
-        object[property.id()].is_null()
+        object[property.estate_key()].is_null()
             && !has_policy
-            && signs.any(|key| self.description.is_unread(name, key))
+            && marker_keys.any(|key| self.description.is_unread(name, key))
     }
 
     /// Whether the estate determines the value of a setting, either explicitly or through a default.
-    pub fn knows(&self, setting: &Setting) -> bool {
-        let described = &self.description;
-        let was_read = |name: &str, key| !described.is_unread(name, key);
-        let has = |name: &str, key| described.states(name, key) || was_read(name, key);
+    pub fn is_known(&self, setting: &Setting) -> bool {
+        let description = &self.description;
+        let was_read = |name: &str, key| !description.is_unread(name, key);
+        let has = |name: &str, key| description.has_explicit_value(name, key) || was_read(name, key);
         let lists = |kind: Kind, name: &str| {
-            described.has(kind, name) || kind.header().is_none_or(|all| was_read("", all))
+            description.has(kind, name) || kind.table_key().is_none_or(|all| was_read("", all))
         };
         let exists = || self.read(setting) != Value::None;
         match setting {
@@ -251,28 +264,30 @@ impl LiveCluster {
             Setting::Owner(role) => has(role, Key::OwnerNode),
             Setting::State(name) => has(name, Key::ResourceState),
             Setting::Property(name, property) => {
-                has(name, property.id())
+                has(name, property.estate_key())
                     && !self.is_in_unread_listing(name, property)
                     && (property.has_default()
                         || exists()
                         || has(name, Key::Type)
-                            && !self.properties_of(property.of, name).any(|own| own.id() == property.id()))
+                            && !self
+                                .properties_of(property.of, name)
+                                .any(|own| own.estate_key() == property.estate_key()))
             }
             Setting::PreferredOwners(role) => has(role, Key::PreferredOwners),
             Setting::PossibleOwners(name) => has(name, Key::PossibleOwners),
             Setting::Dependencies(name) => has(name, Key::DependsOn),
             Setting::Witness => exists() || was_read("", Key::Quorum) && was_read("", Key::QuorumResource),
             Setting::Checkpoint { resource, .. } => {
-                exists() || was_read("", Key::Checkpoints) || !described.has(Kind::Resource, resource)
+                exists() || was_read("", Key::Checkpoints) || !description.has(Kind::Resource, resource)
             }
             Setting::StartType { node, service } | Setting::Service { node, service } => {
-                !self.stated_service(node, service).is_null() || was_read(node, Key::Services)
+                !self.service_table(node, service).is_null() || was_read(node, Key::Services)
             }
             Setting::ServiceAccount { node, service } => {
                 exists() || self.service(node, service).is_err() && was_read(node, Key::Services)
             }
             Setting::RegistryValue { node, key, .. } => {
-                described.registry(node).is_some()
+                description.registry(node).is_some()
                     || keys::looks_like_ssis_key(key)
                         && was_read(node, Key::Services)
                         && self.node(node).is_ok_and(|node| {
@@ -284,7 +299,7 @@ impl LiveCluster {
                     || was_read(volume.name(), volume.files_key())
                         && (volume.kind() == Kind::Node || has(volume.name(), Key::Volumes))
             }
-            Setting::Rights { volume, path, .. } => described.knows_rights(volume, path),
+            Setting::Rights { volume, path, .. } => description.are_rights_known(volume, path),
             Setting::Update(_)
             | Setting::Replica(_)
             | Setting::Instance { .. }
@@ -294,5 +309,12 @@ impl LiveCluster {
             Setting::Other { kind, name, key: "" } => lists(*kind, name),
             Setting::Other { name, .. } => setting.key().is_some_and(|key| has(name, key)),
         }
+    }
+
+    /// Former name of [`Self::is_known`].
+    #[deprecated(note = "renamed: `is_known`")]
+    #[doc(hidden)]
+    pub fn knows(&self, setting: &Setting) -> bool {
+        self.is_known(setting)
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use callboard_sim::model::registry::is_at_or_below;
 
 use crate::artefact::registry_export::{ExportedData, RegistryExport};
-use crate::artefact::registry_values::{as_text, relative_to_hklm};
+use crate::artefact::registry_values::{data_as_text, relative_to_hklm};
 
 /// The type and data of a registry value.
 #[derive(Debug, Clone, PartialEq)]
@@ -40,7 +40,7 @@ impl RegistryData {
         }
     }
 
-    fn of(data: &ExportedData) -> Option<RegistryData> {
+    fn from_exported(data: &ExportedData) -> Option<RegistryData> {
         let kind = match data {
             ExportedData::Sz(_) | ExportedData::Deleted => Self::STRING,
             ExportedData::ExpandSz(_) => Self::EXPAND_STRING,
@@ -48,7 +48,7 @@ impl RegistryData {
             ExportedData::MultiSz(_) => Self::MULTI_STRING,
             ExportedData::Binary { kind, .. } => *kind,
         };
-        Some(RegistryData { kind, text: as_text(data)? })
+        Some(RegistryData { kind, text: data_as_text(data)? })
     }
 
     fn to_reg_syntax(&self) -> String {
@@ -56,7 +56,9 @@ impl RegistryData {
             text.encode_utf16().flat_map(u16::to_le_bytes).map(|byte| format!("{byte:02x}")).collect()
         };
         let bytes: Vec<String> = match (self.kind, self.text.parse::<u32>()) {
-            (Self::STRING, _) if !self.text.contains(char::is_control) => return quoted(&self.text),
+            (Self::STRING, _) if !self.text.contains(char::is_control) => {
+                return quote_reg_string(&self.text);
+            }
             (Self::DWORD, Ok(number)) => return format!("dword:{number:08x}"),
             (Self::STRING | Self::EXPAND_STRING, _) => wide(format!("{}\0", self.text)),
             (Self::MULTI_STRING, _) => wide(format!("{}\0\0", self.text.replace('\n', "\0"))),
@@ -71,33 +73,33 @@ impl RegistryData {
     }
 }
 
-fn quoted(text: &str) -> String {
+fn quote_reg_string(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""))
 }
 
 #[derive(Debug, Clone)]
-struct RegistryKey {
+struct StoredRegistryKey {
     path: String,
     values: BTreeMap<String, (String, RegistryData)>,
 }
 
 /// A set of registry keys below `HKEY_LOCAL_MACHINE`, with their values.
 #[derive(Debug, Clone, Default)]
-pub struct Registry(BTreeMap<String, RegistryKey>);
+pub struct Registry(BTreeMap<String, StoredRegistryKey>);
 
 impl Registry {
-    pub(super) fn of(export: &RegistryExport) -> Registry {
+    pub(super) fn from_export(export: &RegistryExport) -> Registry {
         let mut registry = Registry::default();
         for key in &export.keys {
             match relative_to_hklm(&key.path.value) {
-                Some(path) if key.deleted => registry.retain(&|other| !is_at_or_below(other, path)),
+                Some(path) if key.deleted => registry.retain_keys(&|other| !is_at_or_below(other, path)),
                 Some(path) => {
-                    registry.create(path);
+                    registry.create_key(path);
                     for value in &key.values {
-                        registry.set(
+                        registry.set_value(
                             path,
                             value.name.as_ref().map_or("", |name| &name.value),
-                            RegistryData::of(&value.data.value),
+                            RegistryData::from_exported(&value.data.value),
                         );
                     }
                 }
@@ -132,15 +134,15 @@ impl Registry {
             })
     }
 
-    pub(super) fn create(&mut self, key: &str) {
+    pub(super) fn create_key(&mut self, key: &str) {
         self.0
             .entry(key.to_lowercase())
-            .or_insert_with(|| RegistryKey { path: key.to_owned(), values: BTreeMap::new() });
+            .or_insert_with(|| StoredRegistryKey { path: key.to_owned(), values: BTreeMap::new() });
     }
 
-    pub(super) fn set(&mut self, key: &str, name: &str, data: Option<RegistryData>) {
+    pub(super) fn set_value(&mut self, key: &str, name: &str, data: Option<RegistryData>) {
         if data.is_some() {
-            self.create(key);
+            self.create_key(key);
         }
         let Some(key) = self.0.get_mut(&key.to_lowercase()) else { return };
         match data {
@@ -149,14 +151,14 @@ impl Registry {
         };
     }
 
-    pub(super) fn retain(&mut self, keeps: &dyn Fn(&str) -> bool) {
+    pub(super) fn retain_keys(&mut self, keeps: &dyn Fn(&str) -> bool) {
         self.0.retain(|_, key| keeps(&key.path));
     }
 
-    /// Returns a copy with only the key `root` and its subkeys.
+    /// Returns a copy of the registry with only the key `root` and its subkeys.
     pub(super) fn subtree(&self, root: &str) -> Registry {
         let mut copy = self.clone();
-        copy.retain(&|key| is_at_or_below(key, root));
+        copy.retain_keys(&|key| is_at_or_below(key, root));
         copy
     }
 
@@ -168,7 +170,7 @@ impl Registry {
             for (name, data) in key.values.values() {
                 text += &format!(
                     "{}={}\r\n",
-                    if name.is_empty() { "@".to_owned() } else { quoted(name) },
+                    if name.is_empty() { "@".to_owned() } else { quote_reg_string(name) },
                     data.to_reg_syntax()
                 );
             }

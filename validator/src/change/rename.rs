@@ -6,19 +6,19 @@ use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::Kind;
-use crate::document::keys::{Form, Key, Meaning};
+use crate::document::keys::{Key, StringKind, ValueType};
 use crate::words::names::same_name;
 
 impl LiveCluster {
     /// Renames an object and updates every reference to it.
     pub fn rename(&mut self, kind: Kind, old: &str, new: &str) -> Result<(), Refusal> {
         let meaning = match kind {
-            Kind::Role => Meaning::Role,
-            Kind::Resource => Meaning::Resource,
-            Kind::Network => Meaning::Network,
+            Kind::Role => StringKind::Role,
+            Kind::Resource => StringKind::Resource,
+            Kind::Network => StringKind::Network,
             _ => return Err(Refusal(format!("the {} cannot be renamed here", kind.word()))),
         };
-        self.require(kind, old)?;
+        self.require_object(kind, old)?;
         if self.description.has(kind, new) && !same_name(old, new) {
             return Err(Refusal(format!("the {} {new} already exists", kind.word())));
         }
@@ -32,22 +32,22 @@ impl LiveCluster {
         object.keys[kind.name_key()] = json!(new);
         // The DNS name defaults to the resource's name, so it is made explicit to keep it unchanged.
         if object.keys[Key::DnsName].is_null()
-            && let Some(dns_name) = object.notes.defaults.remove(&Key::DnsName)
+            && let Some(dns_name) = object.metadata.defaults.remove(&Key::DnsName)
         {
             object.keys[Key::DnsName] = dns_name;
         }
         next.insert(kind, object);
-        for ((of, _), object) in &mut next.objects {
-            each_reference(&mut Arc::make_mut(object).keys, &mut of.keys(), meaning, &rename);
+        for ((object_kind, _), object) in &mut next.objects {
+            for_each_reference(&mut Arc::make_mut(object).keys, &mut object_kind.keys(), meaning, &rename);
         }
         let mut renamed = self.clone();
         renamed.simulation.rename(|estate| match kind {
-            Kind::Role => estate.groups.iter_mut().for_each(|one| rename(&mut one.name)),
+            Kind::Role => estate.groups.iter_mut().for_each(|item| rename(&mut item.name)),
             Kind::Resource => {
-                estate.resources.iter_mut().for_each(|one| rename(&mut one.name));
-                next.checkpoints.iter_mut().for_each(|one| rename(&mut one.resource));
+                estate.resources.iter_mut().for_each(|item| rename(&mut item.name));
+                next.checkpoints.iter_mut().for_each(|item| rename(&mut item.resource));
             }
-            _ => estate.cluster.networks.iter_mut().for_each(|one| rename(&mut one.name)),
+            _ => estate.cluster.networks.iter_mut().for_each(|item| rename(&mut item.name)),
         });
         renamed.commit(next)?;
         *self = renamed;
@@ -56,25 +56,25 @@ impl LiveCluster {
 }
 
 /// Calls `edit` on each string of the kind `meaning` under these keys, including in nested tables.
-fn each_reference(
+fn for_each_reference(
     table: &mut Json,
     keys: &mut dyn Iterator<Item = Key>,
-    meaning: Meaning,
+    meaning: StringKind,
     edit: &dyn Fn(&mut String),
 ) {
     for key in keys {
         let Some(value) = table.get_mut(key.name()) else { continue };
-        each_item(value, &mut |item| match (key.row().form, item) {
-            (Form::Table(inner), item) => each_reference(item, &mut inner.keys(), meaning, edit),
-            (form, Json::String(name)) if form.meaning() == Some(meaning) => edit(name),
+        for_each_item(value, &mut |item| match (key.row().value_type, item) {
+            (ValueType::Table(inner), item) => for_each_reference(item, &mut inner.keys(), meaning, edit),
+            (form, Json::String(name)) if form.string_kind() == Some(meaning) => edit(name),
             _ => {}
         });
     }
 }
 
-fn each_item(value: &mut Json, visit: &mut dyn FnMut(&mut Json)) {
+fn for_each_item(value: &mut Json, visit: &mut dyn FnMut(&mut Json)) {
     match value {
-        Json::Array(items) => items.iter_mut().for_each(|item| each_item(item, visit)),
+        Json::Array(items) => items.iter_mut().for_each(|item| for_each_item(item, visit)),
         single => visit(single),
     }
 }

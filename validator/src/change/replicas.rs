@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use callboard_sim::decisions::availability::GroupView;
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::{AvailabilityMode, ModeChange, SynchronizationState};
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::scenario::Action;
@@ -11,19 +11,20 @@ use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::{Description, Kind};
-use super::object::{items, items_mut, text};
-use crate::document::keys::{Key, UNKNOWN};
+use super::object::{list_items, list_items_mut, text_or_empty};
+use crate::document::keys::{Key, UNKNOWN_KEY};
 use crate::words::keywords::same_word;
 use crate::words::names::same_name;
 
 /// The longest wait for a replica to catch up.
 const MAX_CATCH_UP_TIME: Millis = Millis::hours(24);
 
-/// A manual task on one replica. No cmdlet shows its result, so its value only records whether it is done.
+/// A manual task in SQL Server on one replica of an availability group. No cmdlet shows its result, so only
+/// its completion is tracked.
 #[derive(Debug, Clone)]
-pub struct ReplicaWork {
+pub struct ReplicaTask {
     /// The resource name of the availability group.
-    pub group: String,
+    pub availability_group: String,
     /// The name of the replica, as in SQL Server's `replica_server_name`.
     pub replica: String,
     /// The operation to perform on the replica.
@@ -47,7 +48,8 @@ pub enum ReplicaOperation {
 }
 
 impl ReplicaOperation {
-    /// Returns the operation that undoes this one. `None` for a wait.
+    /// Returns the replica operation that undoes this one. `None` for waiting until a replica is
+    /// synchronized.
     pub fn inverse(&self) -> Option<ReplicaOperation> {
         Some(match self.clone() {
             Self::SetMode { from, to } => Self::SetMode { from: to, to: from },
@@ -59,9 +61,9 @@ impl ReplicaOperation {
     }
 }
 
-impl fmt::Display for ReplicaWork {
+impl fmt::Display for ReplicaTask {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ReplicaWork { group, replica, operation } = self;
+        let ReplicaTask { availability_group: group, replica, operation } = self;
         match operation {
             ReplicaOperation::SetMode { to, .. } => {
                 write!(f, "Change of the replica {replica} of {group} to {}", to.key_and_value().1)
@@ -78,45 +80,59 @@ impl fmt::Display for ReplicaWork {
     }
 }
 
-fn is_table_of(table: &Json, group: &str, replica: &str) -> bool {
-    same_name(text(&table[Key::ReplicaGroup]), group)
-        && same_name(text(&table[Key::ReplicaServerName]), replica)
+fn is_table_of_replica(table: &Json, group: &str, replica: &str) -> bool {
+    same_name(text_or_empty(&table[Key::ReplicaGroup]), group)
+        && same_name(text_or_empty(&table[Key::ReplicaServerName]), replica)
 }
 
 impl Description {
     /// Returns the estate table of a replica. Null if there is no such replica.
-    pub fn replica(&self, group: &str, replica: &str) -> &Json {
-        let mut all = items(self.value("", Key::Replicas)).iter();
-        all.find(|table| is_table_of(table, group, replica)).unwrap_or(&Json::Null)
+    pub fn replica_table(&self, group: &str, replica: &str) -> &Json {
+        let mut all = list_items(self.value("", Key::Replicas)).iter();
+        all.find(|table| is_table_of_replica(table, group, replica)).unwrap_or(&Json::Null)
     }
 
     fn replicas_mut(&mut self) -> &mut Vec<Json> {
-        items_mut(&mut self.edit(Kind::Estate, "")[Key::Replicas])
+        list_items_mut(&mut self.table_mut(Kind::Estate, "")[Key::Replicas])
     }
 
-    fn put_of_replica(&mut self, work: &ReplicaWork, key: &str, value: Json) {
+    fn set_replica_value(&mut self, work: &ReplicaTask, key: &str, value: Json) {
         let mut all = self.replicas_mut().iter_mut();
-        if let Some(table) = all.find(|table| is_table_of(table, &work.group, &work.replica)) {
+        if let Some(table) =
+            all.find(|table| is_table_of_replica(table, &work.availability_group, &work.replica))
+        {
             table[key] = value;
         }
     }
 }
 
 impl LiveCluster {
-    /// The availability group of a resource, if the estate states its replicas.
-    pub fn availability_group(&self, resource: &str) -> Option<GroupView<'_>> {
+    /// Returns the availability group of a resource, if the estate states its replicas.
+    pub fn availability_group(&self, resource: &str) -> Option<AvailabilityGroupView<'_>> {
         let (estate, world) = (self.estate(), self.simulation.world());
-        Some(GroupView { estate, world, group: estate.availability_group(self.resource(resource).ok()?)? })
+        Some(AvailabilityGroupView {
+            estate,
+            world,
+            group: estate.availability_group(self.resource(resource).ok()?)?,
+        })
     }
 
     /// Returns the availability group in a role, if the estate states its replicas.
-    pub fn availability_group_in(&self, role: &str) -> Option<GroupView<'_>> {
+    pub fn availability_group_in_role(&self, role: &str) -> Option<AvailabilityGroupView<'_>> {
         let (estate, world) = (self.estate(), self.simulation.world());
-        Some(GroupView { estate, world, group: estate.availability_group_in(self.role(role).ok()?)? })
+        Some(AvailabilityGroupView {
+            estate,
+            world,
+            group: estate.availability_group_in_role(self.role(role).ok()?)?,
+        })
     }
 
-    /// The replica of this name, with its availability group.
-    pub fn replica(&self, group: &str, name: &str) -> Result<(GroupView<'_>, ReplicaId), Refusal> {
+    /// Finds a replica by name, and returns it with its availability group.
+    pub fn find_replica(
+        &self,
+        group: &str,
+        name: &str,
+    ) -> Result<(AvailabilityGroupView<'_>, ReplicaId), Refusal> {
         let has_name = |id: &ReplicaId| same_name(&self.estate().replicas[*id].server_name, name);
         self.availability_group(group)
             .and_then(|view| Some((view, view.group.replicas.iter().copied().find(has_name)?)))
@@ -124,11 +140,11 @@ impl LiveCluster {
     }
 
     /// Performs a task on a replica, or undoes it.
-    pub(super) fn work_on_replica(&mut self, work: &ReplicaWork, is_undo: bool) -> Result<(), Refusal> {
+    pub(super) fn perform_replica_task(&mut self, work: &ReplicaTask, is_undo: bool) -> Result<(), Refusal> {
         let operation = if is_undo { work.operation.inverse() } else { Some(work.operation.clone()) };
         let next = match operation {
             None => return Ok(()),
-            Some(ReplicaOperation::SetMode { to, .. }) => self.set_mode(work, to)?,
+            Some(ReplicaOperation::SetMode { to, .. }) => self.set_replica_mode(work, to)?,
             Some(ReplicaOperation::Synchronize(_)) => self.wait_until_synchronized(work)?,
             Some(ReplicaOperation::SetKey { key, to, .. }) => self.set_replica_key(work, key, to)?,
             Some(ReplicaOperation::Add(table)) => {
@@ -138,20 +154,21 @@ impl LiveCluster {
             }
             Some(ReplicaOperation::Remove(_)) => {
                 let mut next = self.snapshot();
-                next.replicas_mut().retain(|table| !is_table_of(table, &work.group, &work.replica));
+                next.replicas_mut()
+                    .retain(|table| !is_table_of_replica(table, &work.availability_group, &work.replica));
                 next
             }
         };
         self.commit(next)
     }
 
-    fn set_mode(&mut self, work: &ReplicaWork, change: ModeChange) -> Result<Description, Refusal> {
-        let (view, replica) = self.replica(&work.group, &work.replica)?;
-        let (availability_group, node) = (view.group.resource, view.node_of(replica));
+    fn set_replica_mode(&mut self, work: &ReplicaTask, change: ModeChange) -> Result<Description, Refusal> {
+        let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
+        let (availability_group, node) = (view.group.resource, view.replica_node(replica));
         let state = *view.world.replica(replica);
         self.order(&Action::ModifyReplica { availability_group, node, change })?;
         let (mut next, (key, value)) = (self.snapshot(), change.key_and_value());
-        next.put_of_replica(work, key, json!(value));
+        next.set_replica_value(work, key, json!(value));
         // A stated SYNCHRONIZING is normal for an asynchronous replica, but marks a synchronous one as
         // lagging for good.
         if let ModeChange::Availability(mode) = change
@@ -159,17 +176,17 @@ impl LiveCluster {
         {
             let stays_behind = state.stays_behind && mode == AvailabilityMode::SynchronousCommit;
             let stated = stays_behind.then_some(SynchronizationState::Synchronizing.name());
-            next.put_of_replica(work, Key::SynchronizationState.name(), json!(stated));
+            next.set_replica_value(work, Key::SynchronizationState.name(), json!(stated));
         }
         Ok(next)
     }
 
-    fn wait_until_synchronized(&mut self, work: &ReplicaWork) -> Result<Description, Refusal> {
+    fn wait_until_synchronized(&mut self, work: &ReplicaTask) -> Result<Description, Refusal> {
         self.simulate(|simulation| simulation.settle(MAX_CATCH_UP_TIME));
-        let (view, replica) = self.replica(&work.group, &work.replica)?;
-        if !view.is_up(replica) || !view.has_all_commits(replica) {
+        let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
+        if !view.is_replica_up(replica) || !view.has_all_commits(replica) {
             let why = match view.world.replica(replica) {
-                _ if !view.is_up(replica) => "its instance does not run",
+                _ if !view.is_replica_up(replica) => "its instance does not run",
                 state if state.is_suspended => "data movement to it is suspended",
                 _ => "it does not catch up",
             };
@@ -177,34 +194,35 @@ impl LiveCluster {
         }
         // Whoever waited has now seen the state, so it is no longer unknown.
         let mut next = self.snapshot();
-        next.put_of_replica(work, UNKNOWN, Json::Null);
+        next.set_replica_value(work, UNKNOWN_KEY, Json::Null);
         Ok(next)
     }
 
-    fn set_replica_key(&mut self, work: &ReplicaWork, key: Key, value: Json) -> Result<Description, Refusal> {
-        let (view, replica) = self.replica(&work.group, &work.replica)?;
-        let (availability_group, node) = (view.group.resource, view.node_of(replica));
+    fn set_replica_key(&mut self, work: &ReplicaTask, key: Key, value: Json) -> Result<Description, Refusal> {
+        let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
+        let (availability_group, node) = (view.group.resource, view.replica_node(replica));
         if key == Key::SynchronizationState
-            && !same_word(text(&value), SynchronizationState::NotSynchronizing.name())
+            && !same_word(text_or_empty(&value), SynchronizationState::NotSynchronizing.name())
         {
             self.order(&Action::ResumeReplica { availability_group, node })?;
         }
         let mut next = self.snapshot();
-        next.put_of_replica(work, key.name(), value);
+        next.set_replica_value(work, key.name(), value);
         Ok(next)
     }
 
-    /// Removes the stated owner lists that SQL Server has overwritten from a snapshot (`ag:AG-40`).
+    /// Removes from a snapshot the possible and preferred owners that SQL Server has since overwritten
+    /// (`ag:AG-40`).
     pub(super) fn drop_replaced_owners(&self, snapshot: &mut Description) {
         let (estate, world) = (self.estate(), self.simulation.world());
         for group in &estate.availability_groups {
             let (resource, state) =
                 (&estate.resources[group.resource], world.availability_group(group.resource));
             if !state.keeps_stated_possible_owners {
-                snapshot.put(&resource.name, Key::PossibleOwners, Json::Null);
+                snapshot.set_value(&resource.name, Key::PossibleOwners, Json::Null);
             }
             if !state.keeps_stated_preferred_owners {
-                snapshot.put(&estate.groups[resource.group].name, Key::PreferredOwners, Json::Null);
+                snapshot.set_value(&estate.groups[resource.group].name, Key::PreferredOwners, Json::Null);
             }
         }
     }

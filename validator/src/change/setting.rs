@@ -5,8 +5,8 @@ use std::fmt;
 use super::description::Kind;
 use super::properties::Property;
 use super::registry::RegistryData;
-use super::replicas::ReplicaWork;
-use crate::document::keys::{Effect, Key};
+use super::replicas::ReplicaTask;
+use crate::document::keys::{Key, SettingEffect};
 use crate::survey::dependencies;
 use crate::words::names::{folded, same_name};
 
@@ -24,11 +24,11 @@ pub enum Volume {
 #[derive(Debug, Clone)]
 #[allow(missing_docs, reason = "the fields are names")]
 pub enum Setting {
-    /// Whether a node is a member, and its state.
+    /// The membership and state of the named node.
     Node(String),
     /// Whether a role exists.
     Role(String),
-    /// Whether a resource exists, its type and its role.
+    /// The existence, type and role of the named resource.
     Resource(String),
     /// The node that owns a role.
     Owner(String),
@@ -46,21 +46,21 @@ pub enum Setting {
     Witness,
     /// Whether a resource has a registry checkpoint for a key.
     Checkpoint { resource: String, key: String },
-    /// The start type of a service, if it is installed.
+    /// The start type of a Windows service on a node, if it is installed there.
     StartType { node: String, service: String },
-    /// The account of a service.
+    /// The logon account of a Windows service on a node.
     ServiceAccount { node: String, service: String },
-    /// Whether a service runs outside the cluster.
+    /// Whether a Windows service runs on a node without being managed by the cluster.
     Service { node: String, service: String },
     /// A registry value; the default value has an empty name.
     RegistryValue { node: String, key: String, name: String },
-    /// Whether a folder exists.
+    /// Whether a folder exists on a node or clustered disk.
     Folder(Volume, String),
-    /// The content of a file.
+    /// The content of a file on a node or clustered disk.
     File(Volume, String),
     /// The rights of an account on a folder, in the notation of `icacls`.
     Rights { volume: Volume, path: String, account: String },
-    /// Whether a node has been updated and restarted.
+    /// Whether a node has had its updates installed and has been restarted.
     Update(String),
     /// An estate key that no generated command changes. An empty key means the existence of the whole object.
     Other { kind: Kind, name: String, key: &'static str },
@@ -72,17 +72,17 @@ pub enum Setting {
     Files { from: String, to: Vec<String> },
     /// Whether a person has given an instance of SQL Server the new paths of its files.
     FilePaths(String),
-    /// Whether a person has done some work on a replica of an availability group.
-    Replica(Box<ReplicaWork>),
+    /// Whether a person has completed a manual task on a replica of an availability group.
+    Replica(Box<ReplicaTask>),
 }
 
 impl Setting {
     /// Returns the setting for a key of the named object. Not for keys that have their own variant, such as
     /// the owner node.
-    pub fn of_key(name: &str, key: Key) -> Setting {
-        match Property::of_key(key) {
+    pub fn from_key(name: &str, key: Key) -> Setting {
+        match Property::from_key(key) {
             Some(property) => Setting::Property(name.to_owned(), property),
-            None => Setting::Other { kind: Kind::of(key), name: name.to_owned(), key: key.name() },
+            None => Setting::Other { kind: Kind::from_key(key), name: name.to_owned(), key: key.name() },
         }
     }
 
@@ -94,9 +94,9 @@ impl Setting {
     /// Returns the estate key that stores this setting, if there is one.
     pub fn key(&self) -> Option<Key> {
         match self {
-            Setting::Property(_, property) => Some(property.id()),
+            Setting::Property(_, property) => Some(property.estate_key()),
             Setting::Other { kind, key, .. } => {
-                kind.keys().find(|known| known.name() == *key || known.row().other_name == Some(key))
+                kind.keys().find(|known| known.name() == *key || known.row().alternative_name == Some(key))
             }
             Setting::Owner(_) => Some(Key::OwnerNode),
             Setting::State(_) => Some(Key::ResourceState),
@@ -111,11 +111,11 @@ impl Setting {
     }
 
     /// Returns when a new value takes effect. Commands such as a move or restart begin immediately.
-    pub fn effect(&self) -> Effect {
+    pub fn effect(&self) -> SettingEffect {
         match (self.key(), self) {
             (Some(key), _) => key.row().effect,
-            (None, Setting::Other { .. }) => Effect::NotSimulated,
-            (None, _) => Effect::AtOnce,
+            (None, Setting::Other { .. }) => SettingEffect::NotSimulated,
+            (None, _) => SettingEffect::AtOnce,
         }
     }
 }
@@ -169,13 +169,13 @@ impl fmt::Display for Setting {
 }
 
 impl Volume {
-    /// The name of the node or the disk.
+    /// Returns the name of the node or disk resource that holds this volume.
     pub fn name(&self) -> &str {
         let (Volume::Local(name) | Volume::Disk(name)) = self;
         name
     }
 
-    /// Returns whether this volume belongs to a node or a resource.
+    /// Returns the kind of object that holds this volume: a node or a disk resource.
     pub fn kind(&self) -> Kind {
         match self {
             Volume::Local(_) => Kind::Node,
@@ -199,7 +199,7 @@ pub type Dependencies = Vec<Vec<String>>;
 
 /// Parses a dependency expression such as `([A] or [B]) and [C]`.
 pub fn dependencies_of_expression(expression: &str) -> Result<Dependencies, String> {
-    dependencies::parse(expression)
+    dependencies::parse_expression(expression)
 }
 
 /// The kind of quorum witness.
@@ -209,7 +209,7 @@ pub enum Witness {
     Disk,
     /// A disk witness that has the only vote.
     DiskOnly,
-    /// A file share, with its path if the estate has it.
+    /// A file share witness, with its path if the estate has it.
     Share(Option<String>),
     /// A cloud witness in an Azure storage account.
     Cloud,
@@ -228,21 +228,21 @@ pub struct TextFile {
 #[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs, reason = "the fields are names")]
 pub enum Value {
-    /// The object or value does not exist.
+    /// The object or value does not exist in the cluster.
     None,
     /// The value was not read from the real cluster.
     Unknown,
-    /// A state, such as [`Value::ONLINE`].
+    /// A fixed keyword for a state, such as [`Value::ONLINE`].
     Word(&'static str),
     /// A number in the unit that Windows uses for the setting.
     Number(i64),
-    /// A name, a path or other text.
+    /// A setting's value that is a name, a path or other text.
     Text(String),
-    /// An ordered list of names.
+    /// A list of names whose order matters, such as preferred owners.
     Sequence(Vec<String>),
-    /// An unordered set of names.
+    /// A set of names whose order does not matter, such as possible owners.
     Set(Vec<String>),
-    /// A dependency expression.
+    /// The dependency expression of a resource.
     Dependencies(Dependencies),
     /// The type and role of an existing resource.
     Resource { kind: String, role: String },
@@ -270,11 +270,18 @@ impl Value {
     pub const DONE: Value = Value::Word("done");
 
     /// Whether Windows would treat both values as equal, ignoring case and the order of sets.
-    pub fn means(&self, other: &Value) -> bool {
+    pub fn is_equivalent_to(&self, other: &Value) -> bool {
         self == other || same_name(&self.to_string(), &other.to_string())
     }
 
-    /// The names in a list or a dependency expression.
+    /// Former name of [`Self::is_equivalent_to`].
+    #[deprecated(note = "renamed: `is_equivalent_to`")]
+    #[doc(hidden)]
+    pub fn means(&self, other: &Value) -> bool {
+        self.is_equivalent_to(other)
+    }
+
+    /// Returns the node or resource names in a list or a dependency expression. Empty for any other value.
     pub fn names(&self) -> Vec<String> {
         match self {
             Value::Sequence(names) | Value::Set(names) => names.clone(),
@@ -285,13 +292,13 @@ impl Value {
 }
 
 /// Sorts names like `StringComparer.OrdinalIgnoreCase`, as the change script does, and joins them.
-fn sort_and_join(mut names: Vec<String>, glue: &str) -> String {
+fn sort_and_join(mut names: Vec<String>, separator: &str) -> String {
     let capital = |letter: char| {
         let mut all = letter.to_uppercase();
         all.next().filter(|_| all.next().is_none()).unwrap_or(letter)
     };
     names.sort_by_cached_key(|name| name.chars().map(capital).collect::<String>());
-    names.join(glue)
+    names.join(separator)
 }
 
 /// Formats a JSON value as text, with lists and keys sorted so that their order does not matter.
@@ -324,9 +331,9 @@ impl fmt::Display for Value {
             Value::Dependencies(parts) => sort_and_join(
                 parts
                     .iter()
-                    .map(|any| match &any[..] {
-                        [one] => one.clone(),
-                        _ => format!("({})", sort_and_join(any.clone(), " or ")),
+                    .map(|alternatives| match &alternatives[..] {
+                        [only] => only.clone(),
+                        _ => format!("({})", sort_and_join(alternatives.clone(), " or ")),
                     })
                     .collect(),
                 " and ",

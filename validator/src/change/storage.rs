@@ -5,12 +5,14 @@ use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::Description;
-use super::object::{FolderOrigin, entry, items, items_mut, table, text, texts};
+use super::object::{
+    FolderOrigin, find_or_insert_table, json_table, list_items, list_items_mut, list_texts, text_or_empty,
+};
 use super::setting::{Setting, TextFile, Value, Volume};
 use crate::document::keys::Key;
 use crate::survey::paths::{self, canonical};
 use crate::words::accounts::same_account;
-use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, plain};
+use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, canonical_keyword};
 
 /// The `icacls` abbreviations, each with the names of its rights in an estate file.
 const ICACLS_RIGHTS: [(&str, &[&str]); 6] = [
@@ -23,11 +25,15 @@ const ICACLS_RIGHTS: [(&str, &[&str]); 6] = [
 ];
 
 /// Converts a list of rights to the shortest `icacls` notation, such as `RX,W`.
-pub fn rights_in_letters(rights: &[String]) -> String {
+pub fn format_icacls_rights(rights: &[String]) -> String {
     let words: Vec<&str> = rights
         .iter()
         .filter_map(|right| {
-            if right.eq_ignore_ascii_case("RD") { Some("List Folders") } else { plain(right, RIGHTS) }
+            if right.eq_ignore_ascii_case("RD") {
+                Some("List Folders")
+            } else {
+                canonical_keyword(right, RIGHTS)
+            }
         })
         .collect();
     let highest = ICACLS_RIGHTS.iter().find(|(letters, needs)| {
@@ -48,77 +54,80 @@ pub fn parent_of(path: &str) -> Option<&str> {
 }
 
 /// Returns the `path` of a `file` or `folder` table.
-pub(super) fn path_of(table: &Json) -> &str {
-    text(&table[Key::FilePath])
+pub(super) fn table_path(table: &Json) -> &str {
+    text_or_empty(&table[Key::FilePath])
 }
 
 fn has_path(table: &Json, path: &str) -> bool {
-    canonical(path_of(table)) == canonical(path)
+    canonical(table_path(table)) == canonical(path)
 }
 
 fn is_within_folder(table: &Json, folder: &str) -> bool {
-    is_at_or_below(&canonical(path_of(table)), &canonical(folder))
+    is_at_or_below(&canonical(table_path(table)), &canonical(folder))
 }
 
 /// Finds the table with this path in a list, and adds it if it is missing.
-fn entry_at<'a>(list: &'a mut Json, path: &str) -> &'a mut Json {
-    let spelled = items(list).iter().find(|table| has_path(table, path)).map_or(path, path_of).to_owned();
-    entry(list, Key::FilePath, &spelled)
+fn find_or_insert_path<'a>(list: &'a mut Json, path: &str) -> &'a mut Json {
+    let spelled =
+        list_items(list).iter().find(|table| has_path(table, path)).map_or(path, table_path).to_owned();
+    find_or_insert_table(list, Key::FilePath, &spelled)
 }
 
 impl Description {
-    fn listed(&self, volume: &Volume, list: Key) -> &[Json] {
-        items(self.value(volume.name(), list))
+    fn volume_entries(&self, volume: &Volume, list: Key) -> &[Json] {
+        list_items(self.value(volume.name(), list))
     }
 
-    fn list_mut(&mut self, volume: &Volume, list: Key) -> &mut Json {
-        &mut self.edit(volume.kind(), volume.name())[list]
+    fn volume_entries_mut(&mut self, volume: &Volume, list: Key) -> &mut Json {
+        &mut self.table_mut(volume.kind(), volume.name())[list]
     }
 
     fn add_folder(&mut self, volume: &Volume, path: &str, origin: FolderOrigin) {
-        entry_at(self.list_mut(volume, volume.folders_key()), path);
-        self.notes_mut(volume.kind(), volume.name()).new_folders.entry(canonical(path)).or_insert(origin);
+        find_or_insert_path(self.volume_entries_mut(volume, volume.folders_key()), path);
+        self.metadata_mut(volume.kind(), volume.name()).new_folders.entry(canonical(path)).or_insert(origin);
     }
 
-    fn folder(&self, volume: &Volume, path: &str) -> &Json {
-        self.listed(volume, volume.folders_key())
+    fn folder_table(&self, volume: &Volume, path: &str) -> &Json {
+        self.volume_entries(volume, volume.folders_key())
             .iter()
             .find(|folder| has_path(folder, path))
             .unwrap_or(&Json::Null)
     }
 
     fn has_folder(&self, volume: &Volume, path: &str) -> bool {
-        self.listed(volume, volume.folders_key())
+        self.volume_entries(volume, volume.folders_key())
             .iter()
-            .chain(self.listed(volume, volume.files_key()))
+            .chain(self.volume_entries(volume, volume.files_key()))
             .any(|table| is_within_folder(table, path))
     }
 
     /// Returns the names of the SSIS packages in a folder.
     pub fn packages(&self, volume: &Volume, path: &str) -> Vec<String> {
-        texts(&self.folder(volume, path)[Key::FolderPackages])
+        list_texts(&self.folder_table(volume, path)[Key::FolderPackages])
     }
 
-    /// Whether the estate says which files a volume has.
+    /// Whether the estate lists the files or folders of a node or disk.
     pub fn lists_files(&self, volume: &Volume) -> bool {
-        self.states(volume.name(), volume.files_key()) || self.states(volume.name(), volume.folders_key())
+        self.has_explicit_value(volume.name(), volume.files_key())
+            || self.has_explicit_value(volume.name(), volume.folders_key())
     }
 
     /// Lists the settings for the folders, folder rights and files of a volume.
     pub fn contents(&self, volume: &Volume) -> Vec<Setting> {
-        let path =
-            |table: &Json| paths::expand(path_of(table)).replace('/', "\\").trim_end_matches('\\').to_owned();
+        let path = |table: &Json| {
+            paths::expand(table_path(table)).replace('/', "\\").trim_end_matches('\\').to_owned()
+        };
         let mut all = Vec::new();
-        for folder in self.listed(volume, volume.folders_key()) {
+        for folder in self.volume_entries(volume, volume.folders_key()) {
             all.push(Setting::Folder(volume.clone(), path(folder)));
-            all.extend(items(&folder[Key::Grants]).iter().map(|grant| Setting::Rights {
+            all.extend(list_items(&folder[Key::Grants]).iter().map(|grant| Setting::Rights {
                 volume: volume.clone(),
                 path: path(folder),
-                account: text(&grant[Key::GrantTo]).to_owned(),
+                account: text_or_empty(&grant[Key::GrantTo]).to_owned(),
             }));
         }
         all.extend(
-            self.listed(volume, volume.files_key())
+            self.volume_entries(volume, volume.files_key())
                 .iter()
                 .map(|file| Setting::File(volume.clone(), path(file))),
         );
@@ -130,26 +139,30 @@ impl Description {
         match setting {
             Setting::Folder(volume, path) => self.has_folder(volume, path).then_some(Value::PRESENT),
             Setting::File(volume, path) => {
-                self.listed(volume, volume.files_key()).iter().find(|file| has_path(file, path)).map(|file| {
-                    let empty = TextFile { text: String::new(), is_utf16: false };
-                    Value::File(self.stored(file).cloned().unwrap_or(empty))
-                })
+                self.volume_entries(volume, volume.files_key()).iter().find(|file| has_path(file, path)).map(
+                    |file| {
+                        let empty = TextFile { text: String::new(), is_utf16: false };
+                        Value::File(self.stored_file(file).cloned().unwrap_or(empty))
+                    },
+                )
             }
-            Setting::Rights { volume, path, account } => items(&self.folder(volume, path)[Key::Grants])
-                .iter()
-                .find(|grant| same_account(text(&grant[Key::GrantTo]), account))
-                .map(|grant| Value::Text(rights_in_letters(&texts(&grant[Key::Rights])))),
+            Setting::Rights { volume, path, account } => {
+                list_items(&self.folder_table(volume, path)[Key::Grants])
+                    .iter()
+                    .find(|grant| same_account(text_or_empty(&grant[Key::GrantTo]), account))
+                    .map(|grant| Value::Text(format_icacls_rights(&list_texts(&grant[Key::Rights]))))
+            }
             _ => None,
         }
     }
 
-    pub(super) fn knows_rights(&self, volume: &Volume, path: &str) -> bool {
-        !self.has_folder(volume, path) || !self.folder(volume, path)[Key::Grants].is_null()
+    pub(super) fn are_rights_known(&self, volume: &Volume, path: &str) -> bool {
+        !self.has_folder(volume, path) || !self.folder_table(volume, path)[Key::Grants].is_null()
     }
 
-    /// The drive letters and mount points of a disk.
+    /// Returns the drive letters and mount points of a clustered disk.
     pub fn mount_points(&self, disk: &str) -> Vec<String> {
-        self.texts(disk, Key::Volumes).iter().map(|root| paths::volume(root)).collect()
+        self.text_values(disk, Key::Volumes).iter().map(|root| paths::volume(root)).collect()
     }
 }
 
@@ -187,7 +200,7 @@ impl LiveCluster {
         path: &str,
         edit: &dyn Fn(&mut Description),
     ) -> Result<(), Refusal> {
-        self.reach(self.mounted_on(volume)?)?;
+        self.require_powered_on(self.mounted_on(volume)?)?;
         let mut next = self.snapshot();
         edit(&mut next);
         // A folder still exists after its last file is deleted.
@@ -203,9 +216,10 @@ impl LiveCluster {
                 return next.add_folder(volume, path, FolderOrigin::Created);
             }
             for list in [volume.files_key(), volume.folders_key()] {
-                items_mut(next.list_mut(volume, list)).retain(|table| !is_within_folder(table, path));
+                list_items_mut(next.volume_entries_mut(volume, list))
+                    .retain(|table| !is_within_folder(table, path));
             }
-            let folders = &mut next.notes_mut(volume.kind(), volume.name()).new_folders;
+            let folders = &mut next.metadata_mut(volume.kind(), volume.name()).new_folders;
             folders.retain(|folder, _| !is_at_or_below(folder, &canonical(path)));
         })
     }
@@ -213,10 +227,14 @@ impl LiveCluster {
     pub(super) fn set_file(&mut self, volume: &Volume, path: &str, to: &Value) -> Result<(), Refusal> {
         self.edit_volume(volume, path, &|next| match to {
             Value::File(file) => {
-                let file = table([(Key::FilePath, json!(path)), (Key::FileFrom, next.store(file.clone()))]);
-                *entry_at(next.list_mut(volume, volume.files_key()), path) = file;
+                let file = json_table([
+                    (Key::FilePath, json!(path)),
+                    (Key::FileFrom, next.store_file(file.clone())),
+                ]);
+                *find_or_insert_path(next.volume_entries_mut(volume, volume.files_key()), path) = file;
             }
-            _ => items_mut(next.list_mut(volume, volume.files_key())).retain(|file| !has_path(file, path)),
+            _ => list_items_mut(next.volume_entries_mut(volume, volume.files_key()))
+                .retain(|file| !has_path(file, path)),
         })
     }
 
@@ -233,16 +251,18 @@ impl LiveCluster {
         let given = to.to_string();
         let words: Vec<&str> = ICACLS_RIGHTS
             .iter()
-            .filter(|(letters, _)| given.split(',').any(|one| one == *letters))
+            .filter(|(letters, _)| given.split(',').any(|part| part == *letters))
             .flat_map(|(_, words)| words.iter().copied())
             .collect();
         self.edit_volume(volume, path, &|next| {
-            let grants =
-                items_mut(&mut entry_at(next.list_mut(volume, volume.folders_key()), path)[Key::Grants]);
-            grants.retain(|grant| !same_account(text(&grant[Key::GrantTo]), account));
+            let grants = list_items_mut(
+                &mut find_or_insert_path(next.volume_entries_mut(volume, volume.folders_key()), path)
+                    [Key::Grants],
+            );
+            grants.retain(|grant| !same_account(text_or_empty(&grant[Key::GrantTo]), account));
             grants.extend(
                 (!words.is_empty())
-                    .then(|| table([(Key::GrantTo, json!(account)), (Key::Rights, json!(words))])),
+                    .then(|| json_table([(Key::GrantTo, json!(account)), (Key::Rights, json!(words))])),
             );
         })
     }

@@ -21,31 +21,35 @@ impl LiveCluster {
             Setting::ServiceAccount { node, service } => {
                 self.configure_service(node, service, Key::ServiceAccount, to)
             }
-            Setting::Service { node, service } => self.run_service(node, service, *to == Value::RUNNING),
+            Setting::Service { node, service } => {
+                self.set_service_running(node, service, *to == Value::RUNNING)
+            }
             Setting::RegistryValue { node, key, name } => self.set_registry_value(node, key, name, to),
             Setting::Folder(volume, path) => self.set_folder(volume, path, *to != Value::None),
             Setting::File(volume, path) => self.set_file(volume, path, to),
             Setting::Rights { volume, path, account } => self.set_rights(volume, path, account, to),
             Setting::Update(node) => {
                 self.order(&Action::NodeReboot(self.node(node)?))?;
-                self.notes_mut(Kind::Node, node).is_updated = *to == Value::DONE;
+                self.metadata_mut(Kind::Node, node).is_updated = *to == Value::DONE;
                 Ok(())
             }
             _ if self.simulation.world().working_members().is_empty() => Err(Reason::ClusterIsDown.into()),
-            Setting::Node(node) => self.set_node(node, to),
-            Setting::Role(role) => self.set_role(role, *to != Value::None),
+            Setting::Node(node) => self.set_node_state(node, to),
+            Setting::Role(role) => self.set_role_exists(role, *to != Value::None),
             Setting::Resource(resource) => self.set_resource(resource, to),
             Setting::Name { kind, .. } => {
                 self.rename(*kind, &self.read(setting).to_string(), &to.to_string())
             }
-            Setting::Instance { node, .. } => self.reach(node).map(|_| self.manual.write(setting, to)),
+            Setting::Instance { node, .. } => {
+                self.require_powered_on(node).map(|_| self.manual_work.set_task_status(setting, to))
+            }
             Setting::Files { .. } | Setting::FilePaths(_) => {
-                self.manual.write(setting, to);
+                self.manual_work.set_task_status(setting, to);
                 Ok(())
             }
-            Setting::Replica(work) => {
-                self.work_on_replica(work, *to == Value::None).map(|()| self.manual.write(setting, to))
-            }
+            Setting::Replica(work) => self
+                .perform_replica_task(work, *to == Value::None)
+                .map(|()| self.manual_work.set_task_status(setting, to)),
             Setting::Witness => self.set_witness(to),
             Setting::Owner(role) => {
                 self.order(&Action::Move { group: self.role(role)?, to: Some(self.node(&to.to_string())?) })
@@ -55,54 +59,56 @@ impl LiveCluster {
             }
             Setting::State(resource) => self.order(&Action::OfflineResource(self.resource(resource)?)),
             Setting::Property(name, property) => self.set_property(name, property, to),
-            Setting::PreferredOwners(role) => self.set_key(role, Key::PreferredOwners, json_of(to)),
+            Setting::PreferredOwners(role) => self.set_key(role, Key::PreferredOwners, value_to_json(to)),
             Setting::PossibleOwners(resource) => self.set_possible_owners(resource, to),
             Setting::Dependencies(resource) => self.set_dependencies(resource, to),
             Setting::Checkpoint { resource, key } => self.set_checkpoint(resource, key, *to != Value::None),
-            Setting::Other { kind, name, key: "" } => self.set_presence(*kind, name, *to != Value::None),
+            Setting::Other { kind, name, key: "" } => self.set_object_exists(*kind, name, *to != Value::None),
             Setting::Other { kind, name, key } => match setting.key() {
-                Some(key) => self.set_key(name, key, json_of(to)),
+                Some(key) => self.set_key(name, key, value_to_json(to)),
                 None => Err(Refusal(format!("a {} has no key `{key}`", kind.word()))),
             },
         }
     }
 
-    /// Starts an administrator's command or a fault in the simulation.
+    /// Starts an action in the simulation: an administrator's command, or a fault.
     pub fn order(&mut self, action: &Action) -> Result<(), Refusal> {
         Ok(self.simulate(|simulation| simulation.order(action))?)
     }
 
     /// Sets a key, with the same checks and side effects as the script verb `set`.
     fn set_key(&mut self, name: &str, key: Key, value: Json) -> Result<(), Refusal> {
-        let kind = Kind::of(key);
-        self.require(kind, name)?;
-        if let Some(why) = value.as_str().and_then(|text| key.row().form.malformed(text)) {
+        let kind = Kind::from_key(key);
+        self.require_object(kind, name)?;
+        if let Some(why) = value.as_str().and_then(|text| key.row().value_type.address_syntax_error(text)) {
             return Err(Refusal(why));
         }
         let mut next = self.snapshot();
-        next.state(name, key, value);
+        next.set_known_value(name, key, value);
         self.commit(next)?;
-        let (of, resource_type) = match kind {
+        let (target, resource_type) = match kind {
             Kind::Resource => (Settable::Resource(self.resource(name)?), self.description.type_of(name)),
             Kind::Role => (Settable::Group(self.role(name)?), ""),
             Kind::Node => (Settable::Node(self.node(name)?), ""),
             _ => (Settable::Cluster, ""),
         };
-        let consequence = key.consequence(ResourceType::named(resource_type));
-        self.simulate(|simulation| simulation.apply_consequence(of, consequence));
+        let consequence = key.change_consequence(ResourceType::named(resource_type));
+        self.simulate(|simulation| simulation.apply_consequence(target, consequence));
         Ok(())
     }
 
     fn set_property(&mut self, name: &str, property: &'static Property, to: &Value) -> Result<(), Refusal> {
         // A key that the estate omitted is omitted again when it gets its old value back.
-        let key = property.id();
-        let default = match self.description.states(name, key) {
-            true => self.description.notes(property.of, name).defaults.get(&key).cloned().unwrap_or_default(),
-            false => json_of(&self.read(&Setting::Property(name.to_owned(), property))),
+        let key = property.estate_key();
+        let default = match self.description.has_explicit_value(name, key) {
+            true => {
+                self.description.metadata(property.of, name).defaults.get(&key).cloned().unwrap_or_default()
+            }
+            false => value_to_json(&self.read(&Setting::Property(name.to_owned(), property))),
         };
-        let value = json_of(to);
+        let value = value_to_json(to);
         self.set_key(name, key, if value == default { Json::Null } else { value })?;
-        self.notes_mut(property.of, name).defaults.insert(key, default);
+        self.metadata_mut(property.of, name).defaults.insert(key, default);
         Ok(())
     }
 
@@ -110,16 +116,19 @@ impl LiveCluster {
         let resource = self.resource(name)?;
         let owners: NodeSet = to.names().iter().map(|node| self.node(node)).collect::<Result<_, _>>()?;
         self.simulation.may_change(resource, &self.estate().resources[resource].depends_on, owners)?;
-        let value = if owners == self.estate().cluster.all_nodes() { Json::Null } else { json_of(to) };
+        let value = if owners == self.estate().cluster.all_nodes() { Json::Null } else { value_to_json(to) };
         self.set_key(name, Key::PossibleOwners, value)
     }
 
     fn set_dependencies(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
         let resource = self.resource(name)?;
         let mut expression = DependencyExpression::default();
-        for any in if let Value::Dependencies(parts) = to { &parts[..] } else { &[] } {
+        for alternatives in if let Value::Dependencies(parts) = to { &parts[..] } else { &[] } {
             expression.parts.push(DependencyPart {
-                any_of: any.iter().map(|provider| self.resource(provider)).collect::<Result<_, _>>()?,
+                any_of: alternatives
+                    .iter()
+                    .map(|provider| self.resource(provider))
+                    .collect::<Result<_, _>>()?,
             });
         }
         self.simulation.may_change(
@@ -127,12 +136,12 @@ impl LiveCluster {
             &expression,
             self.estate().resources[resource].possible_owners,
         )?;
-        self.set_key(name, Key::DependsOn, json_of(to))
+        self.set_key(name, Key::DependsOn, value_to_json(to))
     }
 }
 
 /// Converts a value to its form in an estate. Null means that the key is omitted.
-pub(super) fn json_of(value: &Value) -> Json {
+pub(super) fn value_to_json(value: &Value) -> Json {
     let json = match value {
         Value::None | Value::Unknown => Json::Null,
         Value::Number(number) => json!(number),

@@ -7,24 +7,25 @@ use crate::document::estate::AcknowledgeDocument;
 use crate::finding::codes::SYN012;
 use crate::finding::{Finding, Severity};
 use crate::reader::Reader;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::rules::{RULES, by_code};
 use crate::source::Located;
 use crate::survey::Survey;
 
-/// Reports acknowledgments of unknown rules. Like any unknown name, this prevents a simulation.
-pub(crate) fn check_codes(survey: &Survey, reader: &mut Reader<'_>) {
+/// Reports `[[acknowledge]]` entries that name an unknown rule. Like any unknown name, this prevents a
+/// simulation.
+pub(crate) fn check_acknowledged_codes(survey: &Survey, reader: &mut Reader<'_>) {
     for acknowledge in &survey.document.acknowledge {
         let rule = acknowledge.value.rule.located();
         if let Some(rule) = rule.filter(|rule| by_code(rule.value).is_none()) {
-            unknown_name(reader, "rule", rule, RULES.iter().map(|rule| rule.code));
+            report_unknown_name(reader, "rule", rule, RULES.iter().map(|rule| rule.code));
         }
     }
 }
 
 /// Checks that acknowledgments have a rule, a reason and a valid date. Expiry is checked only if `today` is
 /// given.
-pub(crate) fn check(survey: &Survey, today: Option<Date>, reader: &mut Reader<'_>) {
+pub(crate) fn check_acknowledgments(survey: &Survey, today: Option<Date>, reader: &mut Reader<'_>) {
     for acknowledge in &survey.document.acknowledge {
         let Some(rule) = acknowledge.value.rule.text() else {
             let help = "name the rule: `rule = \"SSIS001\"`";
@@ -39,11 +40,11 @@ pub(crate) fn check(survey: &Survey, today: Option<Date>, reader: &mut Reader<'_
                 .report("SYN012", rule, acknowledge.place, message)
                 .help("add `reason = \"...\"` to tell the next reader why");
         }
-        check_date(acknowledge, rule, today, reader);
+        check_expiry_date(acknowledge, rule, today, reader);
     }
 }
 
-fn check_date(
+fn check_expiry_date(
     acknowledge: &Located<AcknowledgeDocument>,
     rule: &str,
     today: Option<Date>,
@@ -70,14 +71,15 @@ fn expiry_date(acknowledge: &AcknowledgeDocument) -> Option<Date> {
 }
 
 /// Downgrades an acknowledged warning to information. Errors cannot be acknowledged.
-pub(crate) fn apply(survey: &Survey, today: Option<Date>, finding: &mut Finding) {
-    let holds = |acknowledge: &&Located<AcknowledgeDocument>| {
-        let names_it =
+pub(crate) fn apply_acknowledgment(survey: &Survey, today: Option<Date>, finding: &mut Finding) {
+    let applies = |acknowledge: &&Located<AcknowledgeDocument>| {
+        let names_rule =
             acknowledge.value.rule.text().is_some_and(|rule| rule.trim().eq_ignore_ascii_case(finding.code));
-        let is_over = expiry_date(&acknowledge.value).zip(today).is_some_and(|(until, today)| today > until);
-        names_it && !is_over
+        let is_expired =
+            expiry_date(&acknowledge.value).zip(today).is_some_and(|(until, today)| today > until);
+        names_rule && !is_expired
     };
-    let Some(acknowledge) = survey.document.acknowledge.iter().find(holds) else { return };
+    let Some(acknowledge) = survey.document.acknowledge.iter().find(applies) else { return };
     if finding.severity != Severity::Warning {
         return;
     }
@@ -89,7 +91,7 @@ pub(crate) fn apply(survey: &Survey, today: Option<Date>, finding: &mut Finding)
 }
 
 /// Adds a note for each acknowledgment that matches no finding, or matches an error.
-pub(crate) fn report_unused(survey: &Survey, reader_findings: &mut Vec<Finding>) {
+pub(crate) fn report_unused_acknowledgments(survey: &Survey, reader_findings: &mut Vec<Finding>) {
     let mut unused = Vec::new();
     for acknowledge in &survey.document.acknowledge {
         let Some(code) = acknowledge.value.rule.located() else { continue };
@@ -115,7 +117,7 @@ pub(crate) fn report_unused(survey: &Survey, reader_findings: &mut Vec<Finding>)
             }
             Some(_) => continue,
         };
-        let mut finding = Finding::under(SYN012, code.value.clone(), Some(code.place), message);
+        let mut finding = Finding::with_defaults(SYN012, code.value.clone(), Some(code.place), message);
         finding.severity(Severity::Info).help(help);
         unused.push(finding);
     }

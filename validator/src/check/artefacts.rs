@@ -9,7 +9,7 @@ use crate::rules::RULES;
 use crate::rules::rule::{Artefacts, Check};
 use crate::source::input::FileFormat;
 
-pub(super) fn check_configuration(name: &str, reader: &mut Reader<'_>) {
+pub(super) fn check_configuration_file(name: &str, reader: &mut Reader<'_>) {
     if let Some(file) = reader.configuration(name, None) {
         for rule in RULES {
             for check in rule.checks {
@@ -29,7 +29,7 @@ pub(super) fn check_configuration(name: &str, reader: &mut Reader<'_>) {
     skip_rules_that_need_an_estate(reader, name, Check::NeedsEstateForConfiguration);
 }
 
-pub(super) fn check_registry(name: &str, reader: &mut Reader<'_>) {
+pub(super) fn check_registry_export(name: &str, reader: &mut Reader<'_>) {
     if let Some(export) = reader.registry(name, None) {
         for rule in RULES {
             for check in rule.checks {
@@ -52,9 +52,9 @@ pub(super) fn check_registry(name: &str, reader: &mut Reader<'_>) {
 /// Records as skipped the rules that need an estate to check this kind of file.
 fn skip_rules_that_need_an_estate(reader: &mut Reader<'_>, name: &str, kind: Check) {
     for rule in RULES {
-        let judges =
+        let applies =
             rule.checks.iter().any(|check| std::mem::discriminant(check) == std::mem::discriminant(&kind));
-        if judges {
+        if applies {
             let mut findings =
                 Findings::new(rule.finding_defaults(), &mut reader.findings, &mut reader.not_checked);
             findings.not_checked(name, SkipReason::NeedsAnEstate, rule.summary);
@@ -62,7 +62,7 @@ fn skip_rules_that_need_an_estate(reader: &mut Reader<'_>, name: &str, kind: Che
     }
 }
 
-pub(super) fn check_together(names: &[String], reader: &mut Reader<'_>) {
+pub(super) fn cross_check_files(names: &[String], reader: &mut Reader<'_>) {
     let mut configurations: Vec<ConfigurationFile> = Vec::new();
     let mut exports: Vec<(String, RegistryExport)> = Vec::new();
     for name in names {

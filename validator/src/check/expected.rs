@@ -22,9 +22,9 @@ impl Rehearsal {
     }
 }
 
-/// Errors that a scenario need not list, because its run shows them as failing resources. Existing scenarios
-/// simulate such estates on purpose.
-const SHOWN_BY_THE_RUN: [&str; 5] = ["CLU028", "CLU031", "CLU032", "CLU033", "CLU034"];
+/// The codes of the errors that a scenario need not list as expected, because its simulation shows them as
+/// failing resources. Existing scenarios simulate such estates on purpose.
+const ERRORS_VISIBLE_IN_SIMULATION: [&str; 5] = ["CLU028", "CLU031", "CLU032", "CLU033", "CLU034"];
 
 /// Checks that every expected finding occurred, and that no other finding is at or above `fail_on`.
 pub fn judge_findings(
@@ -49,7 +49,7 @@ pub fn judge_findings(
         })
         .collect();
     for finding in report.findings.iter().filter(|finding| finding.severity >= fail_on) {
-        let is_excused = fail_on == Severity::Error && SHOWN_BY_THE_RUN.contains(&finding.code);
+        let is_excused = fail_on == Severity::Error && ERRORS_VISIBLE_IN_SIMULATION.contains(&finding.code);
         if !is_excused && !expected.iter().any(|expected| matches(expected, finding)) {
             judgements.push(JudgedFinding {
                 text: format!("validate: no {} that is not expected", finding.severity.name()),

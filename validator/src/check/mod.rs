@@ -30,7 +30,7 @@ use crate::source::text;
 use crate::source::{Place, SourceId, Sources};
 use crate::survey::Survey;
 use crate::survey::script::{self, Script};
-use crate::syntax::overlay::lay_over;
+use crate::syntax::overlay::merge_overrides;
 use crate::syntax::tree::{self, Node, Tree};
 
 /// A loaded scenario that is ready to simulate, with the findings that it expects from validation.
@@ -71,76 +71,88 @@ pub use RejectedScenario as Refusal;
 
 /// The result of loading a scenario file.
 #[derive(Debug, Clone)]
-pub enum Stage {
-    /// The scenario can be simulated.
+pub enum ScenarioLoadResult {
+    /// The scenario is valid and can be simulated.
     Ready(Box<Rehearsal>),
-    /// The file is well-formed, but Windows clustering would reject its estate.
+    /// The scenario file is well-formed, but Windows clustering would reject its estate.
     Refused(RejectedScenario),
-    /// The file has errors, which the report lists.
+    /// The scenario file has errors, which the report lists.
     Unreadable,
 }
+
+/// Former name of [`ScenarioLoadResult`].
+#[deprecated(note = "renamed: `ScenarioLoadResult`")]
+#[doc(hidden)]
+pub use self::ScenarioLoadResult as Stage;
 
 /// A finding that a scenario expects, written as `CODE:severity` in `[expect] validate`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExpectedFinding {
     /// The code of the rule, such as `SSIS006`.
     pub code: String,
-    /// The expected severity. `None` accepts any.
+    /// The severity that the finding is expected to have. `None` accepts any.
     pub severity: Option<Severity>,
 }
 
 /// Validates the file `name`: an estate, a scenario, an SSIS configuration file or a registry export.
 pub fn check(files: &dyn Files, name: &str) -> Report {
-    check_on(files, name, None)
+    check_as_of(files, name, None)
 }
 
-/// Like [`check`], but acknowledgments that expired before `today` no longer apply.
-pub fn check_on(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
+/// Validates the file `name` as [`check`] does, except that acknowledgments that expired before `today` no
+/// longer apply.
+pub fn check_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
     let mut reader = Reader::new(files);
     reader.today = today;
-    let Some(source) = reader.text(name, None) else { return report(reader, None, None) };
+    let Some(source) = reader.text(name, None) else { return build_report(reader, None, None) };
     match FileFormat::of(name, &reader.sources.get(source).text) {
         FileFormat::Xml => {
-            artefacts::check_configuration(name, &mut reader);
-            report(reader, None, None)
+            artefacts::check_configuration_file(name, &mut reader);
+            build_report(reader, None, None)
         }
         FileFormat::Registry => {
-            artefacts::check_registry(name, &mut reader);
-            report(reader, None, None)
+            artefacts::check_registry_export(name, &mut reader);
+            build_report(reader, None, None)
         }
         FileFormat::Toml | FileFormat::Json => match reader.toml(name, None) {
             Some(tree) if lesson::is_lesson(&tree) => {
-                reader.complain(lesson::complaints(name, Place::new(source, 0..0), tree));
-                report(reader, None, None)
+                reader.report_complaints(lesson::find_lesson_errors(name, Place::new(source, 0..0), tree));
+                build_report(reader, None, None)
             }
             Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree).0,
             Some(tree) => validate_estate(reader, source, tree),
-            None => report(reader, None, None),
+            None => build_report(reader, None, None),
         },
     }
 }
+
+/// Former name of [`check_as_of`].
+#[deprecated(note = "renamed: `check_as_of`")]
+#[doc(hidden)]
+pub use self::check_as_of as check_on;
 
 /// Compares the configuration files and registry exports among `names`, as if they came from the nodes of one
 /// cluster. Problems within a single file are not reported.
 pub fn check_together(files: &dyn Files, names: &[String]) -> Report {
     let mut reader = Reader::new(files);
-    artefacts::check_together(names, &mut reader);
-    report(reader, None, None)
+    artefacts::cross_check_files(names, &mut reader);
+    build_report(reader, None, None)
 }
 
 /// Validates and loads a scenario. The second result is `None` if it cannot be simulated.
 pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<Rehearsal>) {
-    match stage(files, name) {
-        (report, Stage::Ready(rehearsal)) => (report, Some(*rehearsal)),
-        (report, Stage::Refused(_) | Stage::Unreadable) => (report, None),
+    match try_load_scenario(files, name) {
+        (report, ScenarioLoadResult::Ready(rehearsal)) => (report, Some(*rehearsal)),
+        (report, ScenarioLoadResult::Refused(_) | ScenarioLoadResult::Unreadable) => (report, None),
     }
 }
 
-/// Like [`scenario`], but distinguishes a rejected estate from an unreadable file.
-pub fn stage(files: &dyn Files, name: &str) -> (Report, Stage) {
+/// Validates and loads a scenario, and tells a scenario whose estate Windows would reject from an unreadable
+/// file.
+pub fn try_load_scenario(files: &dyn Files, name: &str) -> (Report, ScenarioLoadResult) {
     let mut reader = Reader::new(files);
     let Some(source) = reader.text(name, None) else {
-        return (report(reader, None, None), Stage::Unreadable);
+        return (build_report(reader, None, None), ScenarioLoadResult::Unreadable);
     };
     match reader.toml(name, None) {
         Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree),
@@ -151,16 +163,21 @@ pub fn stage(files: &dyn Files, name: &str) -> (Report, Stage) {
                 .report("SYN005", name, place, message)
                 .help("to check an estate, use `callboard validate`");
             drop(tree);
-            (report(reader, None, None), Stage::Unreadable)
+            (build_report(reader, None, None), ScenarioLoadResult::Unreadable)
         }
-        None => (report(reader, None, None), Stage::Unreadable),
+        None => (build_report(reader, None, None), ScenarioLoadResult::Unreadable),
     }
 }
+
+/// Former name of [`try_load_scenario`].
+#[deprecated(note = "renamed: `try_load_scenario`")]
+#[doc(hidden)]
+pub use self::try_load_scenario as stage;
 
 /// Validates a file that must be an estate. The report includes the model if it can be simulated.
 pub fn estate(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
-    let Some(source) = reader.text(name, None) else { return report(reader, None, None) };
+    let Some(source) = reader.text(name, None) else { return build_report(reader, None, None) };
     match reader.toml(name, None) {
         Some(tree) if is_scenario(&tree) => {
             let place = Place::new(source, 0..0);
@@ -168,10 +185,10 @@ pub fn estate(files: &dyn Files, name: &str) -> Report {
             reader
                 .report("SYN005", name, place, message)
                 .help("use the estate file that this scenario refers to");
-            report(reader, None, None)
+            build_report(reader, None, None)
         }
         Some(tree) => validate_estate(reader, source, tree),
-        None => report(reader, None, None),
+        None => build_report(reader, None, None),
     }
 }
 
@@ -179,11 +196,11 @@ pub fn estate(files: &dyn Files, name: &str) -> Report {
 pub fn check_patched(files: &dyn Files, base: &str, patch: &str) -> Report {
     let mut reader = Reader::new(files);
     let (Some(mut tree), Some(change)) = (reader.toml(base, None), reader.toml(patch, None)) else {
-        return report(reader, None, None);
+        return build_report(reader, None, None);
     };
     let source = reader.text(base, None).expect("it has just been read");
-    let complaints = lay_over(&mut tree, change);
-    reader.complain(complaints);
+    let complaints = merge_overrides(&mut tree, change);
+    reader.report_complaints(complaints);
     validate_estate(reader, source, tree)
 }
 
@@ -202,7 +219,7 @@ pub fn is_scenario_text(text: &str) -> bool {
 
 /// Whether a file found in a folder is an input for callboard, and not a `Cargo.toml` or `pom.xml`. Damaged
 /// files count as inputs, so that their errors are reported.
-pub fn is_ours(name: &str, bytes: Vec<u8>) -> bool {
+pub fn is_input_file(name: &str, bytes: Vec<u8>) -> bool {
     let mentions = |text: &str, words: &[&str]| {
         let text = text.to_lowercase();
         words.iter().any(|word| text.contains(word))
@@ -215,7 +232,7 @@ pub fn is_ours(name: &str, bytes: Vec<u8>) -> bool {
             && (is_named_like_configuration || FileFormat::of(name, "") != FileFormat::Xml);
     };
     match FileFormat::of(name, &text) {
-        FileFormat::Xml => is_named_like_configuration || recognition::is_configuration(&text),
+        FileFormat::Xml => is_named_like_configuration || recognition::looks_like_ssis_configuration(&text),
         FileFormat::Registry => {
             [file, &text].iter().any(|text| mentions(text, &["microsoft sql server", "ssis", "msdts"]))
         }
@@ -230,9 +247,14 @@ pub fn is_ours(name: &str, bytes: Vec<u8>) -> bool {
     }
 }
 
+/// Former name of [`is_input_file`].
+#[deprecated(note = "renamed: `is_input_file`")]
+#[doc(hidden)]
+pub use self::is_input_file as is_ours;
+
 /// Whether a file is an estate, scenario, SSIS configuration or registry export, and not a saved result.
 pub fn describes_cluster(name: &str, bytes: Vec<u8>) -> bool {
-    let start = text::start(&bytes);
+    let start = text::decode_header(&bytes);
     match FileFormat::of("", &start) {
         FileFormat::Registry => true,
         FileFormat::Json => false,
@@ -242,68 +264,71 @@ pub fn describes_cluster(name: &str, bytes: Vec<u8>) -> bool {
                 complaints.is_empty() && (is_scenario(&tree) || recognition::has_estate_key(&tree))
             })
         }
-        FileFormat::Toml | FileFormat::Xml => is_ours(name, bytes),
+        FileFormat::Toml | FileFormat::Xml => is_input_file(name, bytes),
     }
 }
 
 fn validate_estate(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Report {
-    if !size::is_within_limit(&tree, &mut reader) {
-        return report(reader, None, None);
+    if !size::check_estate_size(&tree, &mut reader) {
+        return build_report(reader, None, None);
     }
-    let document = reader.document::<EstateDocument>(tree);
+    let document = reader.deserialize_document::<EstateDocument>(tree);
     let survey = Survey::build(document, source, &mut reader);
-    acknowledge::check_codes(&survey, &mut reader);
+    acknowledge::check_acknowledged_codes(&survey, &mut reader);
     let script = Script::default();
-    check_estate(&survey, &mut reader);
-    check_state(&survey, &mut reader);
-    let lowered = lower::estate(&survey, &script, &mut reader);
-    let scenario = lowered.map(|(estate, _)| Scenario::of_nothing(estate));
-    rehearsal::check(&survey, &script, scenario.as_ref(), &mut reader);
-    let without_cluster = lower::without_cluster(&survey, &mut reader).map(Box::new);
+    run_estate_rules(&survey, &mut reader);
+    run_initial_state_rules(&survey, &mut reader);
+    let lowered = lower::lower_estate(&survey, &script, &mut reader);
+    let scenario = lowered.map(|(estate, _)| Scenario::without_script(estate));
+    rehearsal::run_simulation_rules(&survey, &script, scenario.as_ref(), &mut reader);
+    let without_cluster = lower::lower_estate_without_cluster(&survey, &mut reader).map(Box::new);
     let model = scenario.as_ref().map(|scenario| &scenario.estate).or(without_cluster.as_deref());
-    rehearsal::check_calls(&survey, model, &mut reader);
-    Report { without_cluster, ..report(reader, Some(&survey), scenario.map(|scenario| scenario.estate)) }
+    rehearsal::run_call_rules(&survey, model, &mut reader);
+    Report {
+        without_cluster,
+        ..build_report(reader, Some(&survey), scenario.map(|scenario| scenario.estate))
+    }
 }
 
-fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Report, Stage) {
+fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Report, ScenarioLoadResult) {
     let change = tree.take("change");
-    let document = reader.document::<ScenarioDocument>(tree);
-    let estate_tree = estate_tree(&document, source, change, &mut reader);
-    let Some(estate_tree) = estate_tree.filter(|tree| size::is_within_limit(tree, &mut reader)) else {
-        return (report(reader, None, None), Stage::Unreadable);
+    let document = reader.deserialize_document::<ScenarioDocument>(tree);
+    let estate_tree = load_scenario_estate(&document, source, change, &mut reader);
+    let Some(estate_tree) = estate_tree.filter(|tree| size::check_estate_size(tree, &mut reader)) else {
+        return (build_report(reader, None, None), ScenarioLoadResult::Unreadable);
     };
-    let estate_document = reader.document::<EstateDocument>(estate_tree.clone());
+    let estate_document = reader.deserialize_document::<EstateDocument>(estate_tree.clone());
     let survey = Survey::build(estate_document, source, &mut reader);
-    acknowledge::check_codes(&survey, &mut reader);
+    acknowledge::check_acknowledged_codes(&survey, &mut reader);
     if !survey.has_cluster() {
         let (place, message) = (document.estate.place().unwrap_or(survey.place), "the estate has no node");
         let help = "a scenario needs a cluster; `callboard hop` follows the calls of an estate without one";
         reader.report("SYN005", "node", place, message).help(help);
     }
     let script = script::read(&document.script, &survey, &mut reader);
-    let lowered = lower::estate(&survey, &script, &mut reader);
+    let lowered = lower::lower_estate(&survey, &script, &mut reader);
     let first = lowered.as_ref().map(|(estate, _)| estate);
-    let settings = settings::reconfigurations(&estate_tree, source, &script, first, &mut reader);
-    let after = settings.last.as_ref().unwrap_or(&survey).after(&script);
-    check_estate(&after, &mut reader);
-    check_steps(&survey, &script, &mut reader);
-    let expected = expected_findings(&document, &mut reader);
+    let settings = settings::lower_reconfigurations(&estate_tree, source, &script, first, &mut reader);
+    let after = settings.final_survey.as_ref().unwrap_or(&survey).with_script_applied(&script);
+    run_estate_rules(&after, &mut reader);
+    run_script_rules(&survey, &script, &mut reader);
+    let expected = parse_expected_findings(&document, &mut reader);
     require_title(&document, survey.place, &mut reader);
     let scenario = lowered.and_then(|(estate, lowered)| {
-        lower::scenario::scenario(&document, &survey, &script, estate, settings, &lowered, &mut reader)
+        lower::scenario::lower_scenario(&document, &survey, &script, estate, settings, &lowered, &mut reader)
     });
-    rehearsal::check(&survey, &script, scenario.as_ref(), &mut reader);
+    rehearsal::run_simulation_rules(&survey, &script, scenario.as_ref(), &mut reader);
     let estate = scenario.as_ref().map(|scenario| scenario.estate.clone());
     let mut stage = match scenario {
-        Some(scenario) => Stage::Ready(Box::new(Rehearsal {
+        Some(scenario) => ScenarioLoadResult::Ready(Box::new(Rehearsal {
             id: document.id.text().map(str::to_owned),
             scenario,
             expected,
-            places: document.expect.places(),
+            places: document.expect.expectation_places(),
             lesson: document.lesson.text.text().map(str::to_owned),
         })),
-        None if lower::is_blocked(&reader) || survey.is_sound() => Stage::Unreadable,
-        None => Stage::Refused(RejectedScenario {
+        None if lower::has_blocking_error(&reader) || survey.is_sound() => ScenarioLoadResult::Unreadable,
+        None => ScenarioLoadResult::Refused(RejectedScenario {
             id: document.id.text().map(str::to_owned),
             title: document.title.text().unwrap_or_default().trim().to_owned(),
             expected,
@@ -311,10 +336,10 @@ fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (R
             lesson: document.lesson.text.text().map(str::to_owned),
         }),
     };
-    let mut report = report(reader, Some(&after), estate);
+    let mut report = build_report(reader, Some(&after), estate);
     // Suggested edits address tables by their index in the estate file, which `[change]` may have shifted.
     report.findings.iter_mut().for_each(|finding| finding.suggestion.clear());
-    if let Stage::Ready(rehearsal) = &mut stage {
+    if let ScenarioLoadResult::Ready(rehearsal) = &mut stage {
         let judged = judge_findings(&report, &rehearsal.expected, Severity::default());
         rehearsal.scenario.expect.findings = judged;
     }
@@ -329,7 +354,7 @@ fn require_title(document: &ScenarioDocument, place: Place, reader: &mut Reader<
 }
 
 /// Loads a scenario's estate file, and merges its `[change]` into it.
-fn estate_tree(
+fn load_scenario_estate(
     document: &ScenarioDocument,
     source: SourceId,
     change: Option<Tree>,
@@ -345,8 +370,8 @@ fn estate_tree(
     let mut tree = reader.toml(&name, Some(written.place))?;
     match change {
         Some(change) if matches!(change.node, Node::Table(_)) => {
-            let complaints = lay_over(&mut tree, change);
-            reader.complain(complaints);
+            let complaints = merge_overrides(&mut tree, change);
+            reader.report_complaints(complaints);
         }
         Some(change) => {
             let message = format!("`change` must be a table of estate keys, found {}", change.node.kind());
@@ -357,7 +382,7 @@ fn estate_tree(
     Some(tree)
 }
 
-fn expected_findings(document: &ScenarioDocument, reader: &mut Reader<'_>) -> Vec<ExpectedFinding> {
+fn parse_expected_findings(document: &ScenarioDocument, reader: &mut Reader<'_>) -> Vec<ExpectedFinding> {
     let mut expected = Vec::new();
     for written in &document.expect.validate {
         let (code, severity) = match written.value.split_once(':') {
@@ -384,8 +409,8 @@ fn expected_findings(document: &ScenarioDocument, reader: &mut Reader<'_>) -> Ve
     expected
 }
 
-fn check_estate(survey: &Survey, reader: &mut Reader<'_>) {
-    acknowledge::check(survey, reader.today, reader);
+fn run_estate_rules(survey: &Survey, reader: &mut Reader<'_>) {
+    acknowledge::check_acknowledgments(survey, reader.today, reader);
     for rule in RULES {
         for check in rule.checks {
             let mut findings =
@@ -403,7 +428,7 @@ fn check_estate(survey: &Survey, reader: &mut Reader<'_>) {
     }
 }
 
-fn check_state(survey: &Survey, reader: &mut Reader<'_>) {
+fn run_initial_state_rules(survey: &Survey, reader: &mut Reader<'_>) {
     for rule in RULES {
         for check in rule.checks {
             if let Check::State(check) = check {
@@ -429,7 +454,7 @@ fn configuration_files(survey: &Survey) -> Vec<&ConfigurationFile> {
     files
 }
 
-fn check_steps(survey: &Survey, script: &Script, reader: &mut Reader<'_>) {
+fn run_script_rules(survey: &Survey, script: &Script, reader: &mut Reader<'_>) {
     for rule in RULES {
         for check in rule.checks {
             if let Check::Steps(check) = check {
@@ -448,7 +473,7 @@ fn check_steps(survey: &Survey, script: &Script, reader: &mut Reader<'_>) {
 }
 
 /// Builds the final report: applies acknowledgments, sorts the findings and removes duplicates.
-fn report(
+fn build_report(
     mut reader: Reader<'_>,
     survey: Option<&Survey>,
     estate: Option<callboard_sim::model::estate::Estate>,
@@ -459,9 +484,9 @@ fn report(
     if let Some(survey) = survey {
         unknown::skip_findings_on_unread_keys(survey, &mut findings, &mut not_checked);
         for finding in &mut findings {
-            acknowledge::apply(survey, today, finding);
+            acknowledge::apply_acknowledgment(survey, today, finding);
         }
-        acknowledge::report_unused(survey, &mut findings);
+        acknowledge::report_unused_acknowledgments(survey, &mut findings);
     }
     // No fixes are suggested while there are syntax or naming errors, because they could edit the wrong
     // entry.
@@ -489,21 +514,21 @@ fn report(
         profile: profile.map(|profile| profile.name),
         estate: estate.map(Box::new),
         without_cluster: None,
-        shared_volumes: survey.map(Survey::shared_volumes).unwrap_or_default(),
+        shared_volumes: survey.map(Survey::shared_volume_names).unwrap_or_default(),
     }
 }
 
 /// Converts an estate to the model without running the rules. If that fails, returns the full report of
 /// [`estate`].
-pub(crate) fn model(files: &dyn Files, name: &str) -> Report {
+pub(crate) fn build_model_only(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
     let lowered = reader.text(name, None).zip(reader.toml(name, None)).and_then(|(source, tree)| {
-        let document =
-            size::is_within_limit(&tree, &mut reader).then(|| reader.document::<EstateDocument>(tree))?;
-        lower::estate(&Survey::build(document, source, &mut reader), &Script::default(), &mut reader)
+        let document = size::check_estate_size(&tree, &mut reader)
+            .then(|| reader.deserialize_document::<EstateDocument>(tree))?;
+        lower::lower_estate(&Survey::build(document, source, &mut reader), &Script::default(), &mut reader)
     });
     match lowered {
-        Some((model, _)) => report(reader, None, Some(model)),
+        Some((model, _)) => build_report(reader, None, Some(model)),
         None => estate(files, name),
     }
 }

@@ -3,7 +3,7 @@
 
 use callboard_sim::chain::{self, Chain};
 use callboard_sim::choices::Nominal;
-use callboard_sim::model::effect::Effect;
+use callboard_sim::model::effect::SettingEffect;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::states::ResourceState;
 use callboard_sim::model::verb::Verb;
@@ -20,18 +20,21 @@ pub(super) fn resources_needing_restart(script: &Script, estate: &Tree) -> Vec<u
         Step::Set(setting) => Some(setting),
         _ => None,
     });
-    let stored =
-        last.filter(|one| one.consequence.effect == Effect::NextStart && !one.keeps_value_of(estate));
-    let mut resources: Vec<usize> = stored
-        .filter_map(|one| if let Settable::Resource(resource) = one.of { Some(resource) } else { None })
+    let deferred = last.filter(|setting| {
+        setting.consequence.effect == SettingEffect::NextStart && !setting.is_no_op_in(estate)
+    });
+    let mut resources: Vec<usize> = deferred
+        .filter_map(
+            |setting| if let Settable::Resource(resource) = setting.of { Some(resource) } else { None },
+        )
         .collect();
     resources.sort_unstable();
     resources.dedup();
     resources
 }
 
-/// Returns an action that restarts those `resources` that are online at the end of the chain.
-pub(super) fn restart(chain: &Chain, resources: &[ResourceId]) -> Option<RequestedAction> {
+/// Returns an action that restarts those of `resources` that are online after the what-if's steps.
+pub(super) fn restart_action(chain: &Chain, resources: &[ResourceId]) -> Option<RequestedAction> {
     if resources.is_empty() {
         return None;
     }

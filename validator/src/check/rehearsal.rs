@@ -13,7 +13,12 @@ use crate::rules::rule::{Check, Rehearsed, VotesAtStart};
 use crate::survey::Survey;
 use crate::survey::script::Script;
 
-pub(super) fn check(survey: &Survey, script: &Script, scenario: Option<&Scenario>, reader: &mut Reader<'_>) {
+pub(super) fn run_simulation_rules(
+    survey: &Survey,
+    script: &Script,
+    scenario: Option<&Scenario>,
+    reader: &mut Reader<'_>,
+) {
     let Some(scenario) = scenario else { return };
     let world = World::new(scenario);
     let start = VotesAtStart::of(scenario, &world);
@@ -36,8 +41,8 @@ pub(super) fn check(survey: &Survey, script: &Script, scenario: Option<&Scenario
 }
 
 /// Runs the rules about services and calls.
-pub(super) fn check_calls(survey: &Survey, estate: Option<&Estate>, reader: &mut Reader<'_>) {
-    let Some(estate) = estate.filter(|estate| !estate.calls.services.is_empty()) else { return };
+pub(super) fn run_call_rules(survey: &Survey, estate: Option<&Estate>, reader: &mut Reader<'_>) {
+    let Some(estate) = estate.filter(|estate| !estate.call_graph.services.is_empty()) else { return };
     for rule in RULES {
         for check in rule.checks {
             if let Check::Calls(check) = check {

@@ -16,7 +16,7 @@ use crate::document::values::parse_time;
 use crate::finding::{Finding, Report, Severity};
 use crate::lower::scenario::MAX_HORIZON;
 use crate::lower::settings::{self, Reconfigurations};
-use crate::lower::{self, Lowered};
+use crate::lower::{self, LoweredIds};
 use crate::reader::Reader;
 use crate::reader::size;
 use crate::source::SourceId;
@@ -27,12 +27,12 @@ use crate::survey::script::{self, Line, Script};
 use crate::syntax::tree::Tree;
 use crate::words::keywords::same_word;
 
-/// The maximum number of steps.
+/// The maximum number of steps in a what-if simulation.
 const MAX_STEPS: usize = 1_000;
 /// How long the simulation waits for the cluster to become stable, if no end time is given.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
-/// The reason why a what-if cannot be simulated.
+/// The reason why a `what-if` command cannot be simulated.
 #[derive(Debug)]
 pub enum WhatIfError {
     /// The command-line arguments are invalid.
@@ -84,10 +84,10 @@ pub fn read(
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
 ) -> Result<Chain, WhatIfError> {
-    read_question(files, name, asked, until, false).map(|question| question.chain)
+    load_question(files, name, asked, until, false).map(|question| question.chain)
 }
 
-/// A what-if that is ready to simulate, with the findings for its estate.
+/// A `what-if` command that is ready to simulate, with the validation findings for its estate.
 #[derive(Debug)]
 pub struct Question {
     /// The estate and the steps to simulate.
@@ -96,21 +96,21 @@ pub struct Question {
     pub asked: Vec<RequestedAction>,
     /// The findings for the estate, with the configuration changes of all steps applied.
     pub report: Report,
-    /// The errors and warnings in `report` that the `set` steps introduced.
+    /// The validation errors and warnings that the `set` steps introduced.
     pub new_findings: Vec<Finding>,
 }
 
-/// Like [`read`], but also runs the rules, so that the answer can mention their findings.
+/// Loads an estate and parses the actions to simulate, as [`read`] does, and also runs the validation rules.
 pub fn question(
     files: &dyn Files,
     name: &str,
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
 ) -> Result<Question, WhatIfError> {
-    read_question(files, name, asked, until, true)
+    load_question(files, name, asked, until, true)
 }
 
-fn read_question(
+fn load_question(
     files: &dyn Files,
     name: &str,
     asked: &[RequestedAction],
@@ -118,51 +118,54 @@ fn read_question(
     applies_rules: bool,
 ) -> Result<Question, WhatIfError> {
     let mut reader = Reader::new(files);
-    let Some((source, tree)) = estate_tree(&mut reader, name) else {
+    let Some((source, tree)) = load_estate_tree(&mut reader, name) else {
         return Err(WhatIfError::Estate(Box::new(check::estate(files, name))));
     };
-    let sets = asked.iter().any(|one| one.words.iter().any(|word| same_word(word, "set")));
-    let kept = sets.then(|| tree.clone());
-    let document = reader.document::<EstateDocument>(tree);
+    let sets = asked.iter().any(|action| action.words.iter().any(|word| same_word(word, "set")));
+    let tree_for_set = sets.then(|| tree.clone());
+    let document = reader.deserialize_document::<EstateDocument>(tree);
     let survey = Survey::build(document, source, &mut reader);
-    acknowledge::check_codes(&survey, &mut reader);
+    acknowledge::check_acknowledged_codes(&survey, &mut reader);
     let refused = |reader: &Reader<'_>| match command_line_errors(reader) {
         errors if errors.is_empty() => WhatIfError::Estate(Box::new(check::estate(files, name))),
         errors => WhatIfError::Words(errors),
     };
-    if !survey.is_sound() || !survey.has_cluster() || lower::is_blocked(&reader) {
+    if !survey.is_sound() || !survey.has_cluster() || lower::has_blocking_error(&reader) {
         return Err(refused(&reader));
     }
-    let asked = script::aliases::expand(asked, &survey, &|earlier| state_after(files, name, earlier));
-    let parsed = ParsedActions::read(&asked, &survey, &mut reader);
-    if lower::is_blocked(&reader) {
+    let asked =
+        script::aliases::expand_aliases(asked, &survey, &|earlier| simulate_actions(files, name, earlier));
+    let parsed = ParsedActions::parse(&asked, &survey, &mut reader);
+    if lower::has_blocking_error(&reader) {
         return Err(refused(&reader));
     }
-    let Some((estate, lowered)) = lower::estate(&survey, &parsed.script, &mut reader) else {
+    let Some((estate, lowered)) = lower::lower_estate(&survey, &parsed.script, &mut reader) else {
         return Err(refused(&reader));
     };
-    let settings = kept
-        .as_ref()
-        .map(|tree| settings::reconfigurations(tree, source, &parsed.script, Some(&estate), &mut reader));
-    if lower::is_blocked(&reader) {
+    let settings = tree_for_set.as_ref().map(|tree| {
+        settings::lower_reconfigurations(tree, source, &parsed.script, Some(&estate), &mut reader)
+    });
+    if lower::has_blocking_error(&reader) {
         return Err(refused(&reader));
     }
     let mut settings = settings.unwrap_or_default();
-    let mut survey = settings.last.take().unwrap_or(survey);
+    let mut survey = settings.final_survey.take().unwrap_or(survey);
     if applies_rules {
         parsed.script.lines.iter().for_each(|line| survey.apply(&line.step));
-        check::check_estate(&survey, &mut reader);
+        check::run_estate_rules(&survey, &mut reader);
     }
-    let stored = kept
+    let needing_restart = tree_for_set
         .map(|tree| pending_restarts::resources_needing_restart(&parsed.script, &tree))
         .unwrap_or_default();
-    let stored: Vec<_> = stored.into_iter().map(|resource| lowered.resource(resource)).collect();
-    let chain =
-        parsed.chain(estate, settings, &lowered, until).map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
-    if let Some(restart) = pending_restarts::restart(&chain, &stored) {
-        return read_question(files, name, &[asked, vec![restart]].concat(), until, applies_rules);
+    let needing_restart: Vec<_> =
+        needing_restart.into_iter().map(|resource| lowered.resource_id(resource)).collect();
+    let chain = parsed
+        .into_chain(estate, settings, &lowered, until)
+        .map_err(|error| WhatIfError::Words(vec![error]))?;
+    if let Some(restart) = pending_restarts::restart_action(&chain, &needing_restart) {
+        return load_question(files, name, &[asked, vec![restart]].concat(), until, applies_rules);
     }
-    let report = check::report(reader, Some(&survey), None);
+    let report = check::build_report(reader, Some(&survey), None);
     let is_changed = applies_rules && !chain.scenario.later.is_empty();
     let new_findings =
         if is_changed { report.findings_since(&check::estate(files, name)) } else { Vec::new() };
@@ -171,28 +174,28 @@ fn read_question(
 
 /// Simulates some actions, and returns the resulting configuration and state. `None` if they cannot be
 /// simulated.
-fn state_after(files: &dyn Files, name: &str, asked: &[RequestedAction]) -> Option<(Estate, World)> {
+fn simulate_actions(files: &dyn Files, name: &str, asked: &[RequestedAction]) -> Option<(Estate, World)> {
     let chain = read(files, name, asked, None).ok()?;
     let world = chain::simulate(&chain, &mut Nominal).ok()?.run.last;
-    Some((chain.scenario.in_force(world.estate).clone(), world))
+    Some((chain.scenario.estate_version(world.estate).clone(), world))
 }
 
-fn estate_tree(reader: &mut Reader<'_>, name: &str) -> Option<(SourceId, Tree)> {
+fn load_estate_tree(reader: &mut Reader<'_>, name: &str) -> Option<(SourceId, Tree)> {
     let source = reader.text(name, None)?;
     let tree = reader.toml(name, None)?;
-    (!check::is_scenario(&tree) && size::is_within_limit(&tree, reader)).then_some((source, tree))
+    (!check::is_scenario(&tree) && size::check_estate_size(&tree, reader)).then_some((source, tree))
 }
 
 /// Collects the errors that are located in the command line.
 fn command_line_errors(reader: &Reader<'_>) -> Vec<InvalidArgument> {
-    let is_about_the_line = |finding: &&Finding| {
+    let is_in_command_line = |finding: &&Finding| {
         finding.severity == Severity::Error
             && finding.place.is_some_and(|place| reader.sources.get(place.source).name == COMMAND_LINE)
     };
     let found = reader
         .findings
-        .kept()
-        .filter(is_about_the_line)
+        .iter_kept()
+        .filter(is_in_command_line)
         .filter(|finding| !reader.is_about_rejected_key(finding));
     let mut errors: Vec<InvalidArgument> = found
         .map(|finding| InvalidArgument { message: finding.message.clone(), help: finding.help.clone() })
@@ -205,14 +208,15 @@ fn command_line_errors(reader: &Reader<'_>) -> Vec<InvalidArgument> {
 struct ParsedActions {
     script: Script,
     /// For each action, its start time and its number of script steps.
-    turns: Vec<(Start, usize)>,
+    action_starts: Vec<(Start, usize)>,
 }
 
 impl ParsedActions {
-    fn read(asked: &[RequestedAction], survey: &Survey, reader: &mut Reader<'_>) -> ParsedActions {
-        let mut parsed = ParsedActions { script: Script::default(), turns: Vec::new() };
-        for lines in asked::lines(asked, survey, reader) {
-            let mut start = if parsed.turns.is_empty() { Start::At(SimTime::START) } else { Start::Settled };
+    fn parse(asked: &[RequestedAction], survey: &Survey, reader: &mut Reader<'_>) -> ParsedActions {
+        let mut parsed = ParsedActions { script: Script::default(), action_starts: Vec::new() };
+        for lines in asked::parse_actions(asked, survey, reader) {
+            let mut start =
+                if parsed.action_starts.is_empty() { Start::At(SimTime::START) } else { Start::Settled };
             let before = parsed.script.lines.len();
             for line in &lines {
                 let Some((at, step)) = script::read_from_command_line(line, survey, reader) else { continue };
@@ -220,19 +224,19 @@ impl ParsedActions {
                 let at = if let Start::At(at) = start { at } else { SimTime::START };
                 parsed.script.lines.push(Line { at, place: line.place, step });
             }
-            parsed.turns.push((start, parsed.script.lines.len() - before));
+            parsed.action_starts.push((start, parsed.script.lines.len() - before));
         }
-        parsed.check(reader);
+        parsed.check_count_and_order(reader);
         parsed
     }
 
-    fn check(&self, reader: &mut Reader<'_>) {
+    fn check_count_and_order(&self, reader: &mut Reader<'_>) {
         let lines = &self.script.lines;
         if let Some(line) = lines.get(MAX_STEPS) {
             let message = format!("too many verbs and targets ({}); the limit is {MAX_STEPS}", lines.len());
             reader.report("SYN008", "verbs", line.place, message).help("use fewer");
         }
-        let stated = self.turns.iter().filter_map(|(start, _)| match start {
+        let stated = self.action_starts.iter().filter_map(|(start, _)| match start {
             Start::At(at) => Some(*at),
             Start::Settled => None,
         });
@@ -240,45 +244,50 @@ impl ParsedActions {
         if let Some(pair) = stated.windows(2).find(|pair| pair[1] < pair[0])
             && let Some(line) = lines.first()
         {
-            let message =
-                format!("the step at {} is listed after the step at {}", pair[1].spoken(), pair[0].spoken());
+            let message = format!(
+                "the step at {} is listed after the step at {}",
+                pair[1].human_readable(),
+                pair[0].human_readable()
+            );
             reader.report("SYN003", "at", line.place, message).help("list the steps in order of time");
         }
     }
 
-    fn chain(
+    fn into_chain(
         self,
         estate: Estate,
         settings: Reconfigurations,
-        lowered: &Lowered,
+        lowered: &LoweredIds,
         until: Option<Until<'_>>,
     ) -> Result<Chain, InvalidArgument> {
-        let mut steps = lower::scenario::steps(&self.script, &estate, &settings, lowered);
-        let turns = self.group_into_turns(&mut steps);
+        let mut steps = lower::scenario::lower_steps(&self.script, &estate, &settings, lowered);
+        let turns = self.group_steps_by_action(&mut steps);
         let stated = turns.iter().filter(|turn| turn.start != Start::Settled).flat_map(|turn| &turn.lines);
         let last = stated.map(|line| steps[usize::from(*line)].at).max().unwrap_or(SimTime::START);
         let (horizon, ends) = end_time(until, last)?;
-        let later = settings.later.into_iter().collect::<Option<Vec<_>>>();
+        let later = settings.later_estates.into_iter().collect::<Option<Vec<_>>>();
         let later = later.expect("a setting that no cluster can have was reported");
         let scenario = Scenario {
             later,
             script: steps,
             horizon,
             expect: Expectations::default(),
-            ..Scenario::of_nothing(estate)
+            ..Scenario::without_script(estate)
         };
         Ok(Chain { scenario, turns, ends })
     }
 
     /// Groups the step indexes by action, and appends the steps that end temporary faults.
-    fn group_into_turns(&self, steps: &mut Vec<ScriptStep>) -> Vec<Turn> {
+    fn group_steps_by_action(&self, steps: &mut Vec<ScriptStep>) -> Vec<Turn> {
         let number = |line: usize| u16::try_from(line).expect("there are at most `MAX_STEPS`");
         let mut next = 0;
         let mut turns = Vec::new();
-        for (start, count) in &self.turns {
+        for (start, count) in &self.action_starts {
             let mut lines: Vec<u16> = (next..next + count).map(number).collect();
             for line in next..next + count {
-                if let Some(end) = lower::scenario::end(&self.script.lines[line].step, &steps[line]) {
+                if let Some(end) =
+                    lower::scenario::fault_end_step(&self.script.lines[line].step, &steps[line])
+                {
                     lines.push(number(steps.len()));
                     steps.push(end);
                 }
@@ -306,7 +315,7 @@ fn end_time(until: Option<Until<'_>>, last: SimTime) -> Result<(SimTime, Ends), 
             "use a shorter time; a few hours are usually enough",
         )),
         Some(time) if SimTime(time.0) < last => Err(InvalidArgument::new(
-            format!("`{option} {text}` ends before the step at {}", last.spoken()),
+            format!("`{option} {text}` ends before the step at {}", last.human_readable()),
             "use a time after the last step",
         )),
         Some(time) => Ok((SimTime(time.0), Ends::AtHorizon)),

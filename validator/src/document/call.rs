@@ -1,4 +1,5 @@
-//! `[[service]]` and `[[call]]` of an estate. The comments are the descriptions of the JSON Schema.
+//! The keys of `[[service]]` and `[[call]]` in an estate file. The doc comments become the descriptions in
+//! the JSON Schema.
 
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -10,28 +11,30 @@ use crate::syntax::field::Field;
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct CalledServiceDocument {
-    /// A name for the service.
+    /// A name for the service, by which calls refer to it.
     pub name: Field<String>,
-    /// "iis", "aspnet-core", "winrm", "sql-server", "file-share", "report-server", "analysis-services",
-    /// "reverse-proxy", "ldap" or "other".
+    /// The kind of service: "iis", "aspnet-core", "winrm", "sql-server", "file-share", "report-server",
+    /// "analysis-services", "reverse-proxy", "ldap" or "other".
     pub kind: Field<String>,
-    /// The computer that runs it. Give either this or `resource`.
+    /// The computer that runs the service. Give either this or `resource`.
     pub computer: Field<String>,
-    /// The cluster resource that runs it. It is reached by the network name of the role; for an availability
-    /// group, by the listener.
+    /// The cluster resource that runs the service. Callers reach it by the network name of its role, or by
+    /// the listener of an availability group.
     pub resource: Field<String>,
-    /// The account that it runs as. Default: the computer's own identity; for a `resource`, the account of
-    /// its service or replica.
+    /// The account that the service runs as. Default: the computer's own identity; for a `resource`, the
+    /// account of its service or replica.
     pub account: Field<String>,
-    /// The protocols that it accepts: "negotiate", "kerberos", "ntlm", or "none" for a form, a certificate or
-    /// a token. Default "negotiate"; "none" for a reverse proxy; "ntlm" for a report server under a domain
-    /// account.
+    /// The authentication protocols that the service accepts: "negotiate", "kerberos", "ntlm", or "none" for
+    /// a form, a certificate or a token. Default "negotiate"; "none" for a reverse proxy; "ntlm" for a report
+    /// server under a domain account.
     pub authentication: Field<String>,
-    /// Its TCP port. Default 1433 for SQL Server without `instance`, 5985 for WinRM, 80 for a web server.
+    /// The TCP port of the service. Default 1433 for SQL Server without `instance`, 5985 for WinRM, 80 for a
+    /// web server.
     pub port: Field<u16>,
-    /// The name of its instance of SQL Server or Analysis Services. Default: the default instance.
+    /// The instance name, if the service is SQL Server or Analysis Services. Default: the default instance.
     pub instance: Field<String>,
-    /// The class of its SPN. Required for the kind "other".
+    /// The service class, which is the part of the service principal name (SPN) before the slash. Required
+    /// for the kind "other".
     pub service_class: Field<String>,
     /// useKernelMode of IIS: whether the computer's key decrypts tickets. Default 1.
     pub use_kernel_mode: Field<Flag>,
@@ -44,24 +47,24 @@ pub struct CalledServiceDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct CallDocument {
-    /// The client or service that connects.
+    /// The client or service that makes the call.
     pub from: Field<String>,
-    /// The service that it connects to.
+    /// The service that the call connects to.
     pub to: Field<String>,
-    /// The name as it is typed, short or full, or an IP address. Default: the full name of the service's
-    /// computer or network name.
+    /// The host name that the caller uses, short or full, or an IP address. Default: the full name of the
+    /// service's computer or network name.
     pub host: Field<String>,
-    /// The name that `host` points to, if it is a CNAME. Default: `host` is an A record.
+    /// The DNS name that `host` points to, if `host` is a CNAME. Default: `host` is an A record.
     pub cname_of: Field<String>,
-    /// The account that connects: "caller", "service", or "stored-login" with `login`. Default "caller";
-    /// "service" from ASP.NET Core.
+    /// The identity under which the call is made: "caller", "service", or "stored-login" with `login`.
+    /// Default "caller"; "service" from ASP.NET Core.
     #[serde(rename = "as")]
     pub acts_as: Field<String>,
-    /// The stored login: a SQL login, or `DOMAIN\user`.
+    /// The stored login with which the call connects: a SQL login, or `DOMAIN\user`.
     pub login: Field<String>,
-    /// The protocol that is offered: "negotiate", "kerberos", "ntlm" or "credssp". Default: that of the
-    /// client; "negotiate" from a service.
+    /// The authentication protocol that the caller offers: "negotiate", "kerberos", "ntlm" or "credssp".
+    /// Default: that of the client; "negotiate" from a service.
     pub authentication: Field<String>,
-    /// Whether the port is part of an HTTP SPN. Default 0.
+    /// Whether the caller includes the port in the service principal name (SPN) of a web service. Default 0.
     pub include_port_in_spn: Field<Flag>,
 }

@@ -29,7 +29,7 @@ pub struct LessonDocument {
 pub struct TermDocument {
     /// The term that is defined.
     pub name: Field<String>,
-    /// The definition of the term.
+    /// The definition of the glossary term.
     pub says: Field<String>,
 }
 
@@ -37,11 +37,11 @@ pub struct TermDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct StepDocument {
-    /// The heading of the step.
+    /// The heading of the lesson step.
     pub heading: Field<String>,
     /// The explanation that is shown before the question.
     pub text: Field<String>,
-    /// The question of this step, if it has one.
+    /// The multiple-choice question of this lesson step, if it has one.
     pub question: Field<QuestionDocument>,
 }
 
@@ -51,27 +51,29 @@ pub struct StepDocument {
 pub struct QuestionDocument {
     /// The wording of the question.
     pub text: Field<String>,
-    /// The scenario that is simulated, relative to this file.
+    /// The path of the scenario that is simulated to find the answer, relative to the lesson file.
     pub scenario: Field<String>,
-    /// A table of delegation cases to simulate instead of a scenario, relative to this file.
+    /// The path of a file of recorded delegation cases to use instead of a scenario, relative to the lesson
+    /// file.
     pub table: Field<String>,
-    /// The id of the case in `table`.
+    /// The id of the recorded delegation case that the question is about.
     pub case: Field<String>,
-    /// An estate with one chain of calls to simulate instead, relative to this file.
+    /// The path of an estate with one chain of service calls to use instead of a scenario, relative to the
+    /// lesson file.
     pub estate: Field<String>,
-    /// TOML text that is laid over `estate`.
+    /// TOML text whose keys override those of the question's estate.
     pub change: Field<String>,
-    /// Asks for the result of this client's last request.
+    /// The client whose last request the question asks about.
     pub client: Field<String>,
-    /// Asks for the state of this node, group or resource.
+    /// The node, role or resource whose state the question asks about.
     pub state_of: Field<String>,
-    /// The time at which `state-of` is read. Default: the end.
+    /// The simulated time at which the state in `state-of` is read. Default: the end.
     pub at: Field<Quantity>,
-    /// The nodes, roles and resources that the timeline shows.
+    /// The names of the nodes, roles and resources that the timeline shows with the answer.
     pub watch: Vec<Located<String>>,
     /// The ids of the documented rules that the explanation is based on.
     pub rules: Vec<Located<String>>,
-    /// The answers to choose from.
+    /// The answers from which the learner chooses.
     pub choice: Vec<Located<ChoiceDocument>>,
 }
 
@@ -81,7 +83,7 @@ pub struct QuestionDocument {
 pub struct ChoiceDocument {
     /// The answer as the learner sees it.
     pub text: Field<String>,
-    /// The simulation result that makes this answer right, as a run names it.
+    /// The simulation result that makes this answer right, in the words that a simulation reports.
     pub means: Field<String>,
     /// The explanation that is shown if this answer is right.
     pub because: Field<String>,

@@ -11,9 +11,10 @@ use crate::syntax::field::{Entries, Field};
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct RecordedDocument {
-    /// Descriptions of the KDCs that were tested. Ignored.
+    /// Descriptions of the Kerberos key distribution centers (KDCs) that were tested. They are accepted but
+    /// not used.
     pub environments: Field<AnyValue>,
-    /// The recorded test cases.
+    /// The recorded Kerberos delegation test cases.
     pub cases: Vec<Located<CaseDocument>>,
 }
 
@@ -21,17 +22,17 @@ pub struct RecordedDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct CaseDocument {
-    /// The unique name of the case.
+    /// The unique name of the delegation test case.
     pub id: Field<String>,
-    /// A one-line description of the case.
+    /// A one-line description of the delegation test case.
     pub title: Field<String>,
-    /// The category of the case. Ignored.
+    /// The category of the delegation test case. It is accepted but not used.
     pub group: Field<AnyValue>,
     /// The accounts whose settings differ from the test domain's defaults.
     pub accounts: Entries<AccountDocument>,
     /// The settings of the KDC, if they are not the defaults.
     pub kdc: Field<KdcDocument>,
-    /// The double hop that is attempted.
+    /// The Kerberos double hop that the test case attempts.
     pub hop: Field<HopDocument>,
     /// The observed results, by the name of the KDC.
     pub observed: Entries<ObservedDocument>,
@@ -39,13 +40,13 @@ pub struct CaseDocument {
     pub windows: Field<WindowsDocument>,
 }
 
-/// The settings of the KDC in a case.
+/// The settings of the Kerberos key distribution center (KDC) in a test case.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct KdcDocument {
-    /// The update that a Windows KDC has, as year and month.
+    /// The Windows update level of the domain controller, as year and month.
     pub windows_update: Field<String>,
-    /// The encryption types of accounts that have none of their own.
+    /// The Kerberos encryption types of accounts that specify none of their own.
     pub default_enctypes: Field<u32>,
     /// The encryption types that the KDC allows.
     pub supported_enctypes: Field<u32>,
@@ -59,15 +60,15 @@ pub struct AccountDocument {
     pub flags: Field<Vec<Located<String>>>,
     /// The service principal names (SPNs) registered on the account.
     pub spns: Vec<Located<String>>,
-    /// SPNs that another account has too.
+    /// The account's service principal names (SPNs) that another account has too.
     pub duplicate_spns: Vec<Located<String>>,
     /// msDS-AllowedToDelegateTo: the SPNs allowed for constrained delegation.
     pub allowed_to_delegate_to: Vec<Located<String>>,
-    /// msDS-AllowedToActOnBehalfOfOtherIdentity, as account names.
+    /// The accounts that may delegate to this one (msDS-AllowedToActOnBehalfOfOtherIdentity).
     pub allowed_to_act: Vec<Located<String>>,
-    /// Membership in Protected Users.
+    /// Whether the account is in the group Protected Users.
     pub protected: Field<bool>,
-    /// msDS-SupportedEncryptionTypes; 0 removes the attribute.
+    /// The account's Kerberos encryption types (msDS-SupportedEncryptionTypes). 0 removes the attribute.
     pub enctypes: Field<u32>,
     /// Whether the account has AES keys.
     pub aes_keys: Field<bool>,
@@ -79,13 +80,13 @@ pub struct AccountDocument {
 pub struct HopDocument {
     /// The user who connects to the front service.
     pub user: Field<String>,
-    /// The account the front process runs as.
+    /// The account of the front service, which is the first server in the double hop.
     pub front_account: Field<String>,
-    /// The SPN the client asks for.
+    /// The service principal name (SPN) for which the client requests a ticket.
     pub front_spn: Field<String>,
-    /// The account the back process runs as.
+    /// The account of the back service, which is the second server in the double hop.
     pub back_account: Field<String>,
-    /// The SPN the front service asks for.
+    /// The service principal name (SPN) for which the front service requests a ticket to the back service.
     pub back_spn: Field<String>,
     /// The protocol of the first hop: `kerberos` or `ntlm`.
     pub client_auth: Field<String>,
@@ -95,11 +96,12 @@ pub struct HopDocument {
     pub evidence_forwardable: Field<bool>,
     /// The delegation method that the front service uses.
     pub method: Field<String>,
-    /// The accounts whose keys the front process can decrypt with.
+    /// The accounts with whose keys the front service can decrypt Kerberos tickets.
     pub front_keys: Field<Vec<Located<String>>>,
-    /// The account whose TGT is used for S4U.
+    /// The account whose ticket-granting ticket the front service uses for delegation requests (S4U).
     pub s4u_account: Field<String>,
-    /// The name in the S4U2Self request.
+    /// The service name in the Kerberos S4U2Self request, by which a service gets a ticket to itself for a
+    /// user.
     pub s4u2self_spn: Field<String>,
     /// Whether the request sets the flag for resource-based constrained delegation.
     pub rbcd_bit: Field<bool>,
@@ -119,27 +121,27 @@ pub struct ObservedDocument {
     pub error: Field<ErrorDocument>,
     /// The user name that the back service found in its ticket.
     pub sql_sees: Field<String>,
-    /// The flags of the last ticket. Ignored, because `steps` has them too.
+    /// The flags of the last Kerberos ticket. They are not used, because `steps` has them too.
     pub final_flags: Field<AnyValue>,
     /// The Kerberos exchanges, in order.
     pub steps: Vec<Located<StepDocument>>,
-    /// Messages of the directory server while the case was set up. Ignored.
+    /// The messages of the directory server while the test case was set up. They are accepted but not used.
     pub directory_notes: Field<AnyValue>,
 }
 
-/// An error of a KDC or a service.
+/// A recorded Kerberos error, from a key distribution center or a service.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct ErrorDocument {
-    /// The numeric Kerberos error code. Ignored, because `name` is equivalent.
+    /// The numeric Kerberos error code. It is not used, because `name` is equivalent.
     pub code: Field<AnyValue>,
     /// The name of the Kerberos error, such as `KDC_ERR_BADOPTION`.
     pub name: Field<String>,
-    /// The numeric NTSTATUS code. Ignored.
+    /// The numeric NTSTATUS code. It is accepted but not used.
     pub ntstatus: Field<AnyValue>,
-    /// The name of the NTSTATUS code. Ignored, because Samba rarely sends one.
+    /// The name of the NTSTATUS code. It is not used, because Samba rarely sends one.
     pub ntstatus_name: Field<AnyValue>,
-    /// The error message. Ignored.
+    /// The error message. It is accepted but not used.
     pub text: Field<AnyValue>,
 }
 
@@ -147,19 +149,19 @@ pub struct ErrorDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct StepDocument {
-    /// The name of the exchange.
+    /// The name of the Kerberos exchange.
     pub step: Field<String>,
-    /// Whether the exchange worked: `ok` or `error`.
+    /// Whether the Kerberos exchange worked: `ok` or `error`.
     pub result: Field<String>,
-    /// The ticket that was issued.
+    /// The Kerberos ticket that was issued in this exchange.
     pub ticket: Field<TicketDocument>,
-    /// The error of the exchange. Ignored, because the case has it too.
+    /// The error of the exchange. It is not used, because the case has it too.
     pub error: Field<AnyValue>,
-    /// The account whose key decrypted the ticket. Ignored.
+    /// The account whose key decrypted the ticket. It is accepted but not used.
     pub opened_with: Field<AnyValue>,
-    /// The user that the ticket was issued for. Ignored.
+    /// The user that the ticket was issued for. It is accepted but not used.
     pub client: Field<AnyValue>,
-    /// The flags of the decrypted ticket. Ignored, because the exchange that issued it has them.
+    /// The flags of the decrypted ticket. They are not used, because the exchange that issued it has them.
     pub flags: Field<AnyValue>,
 }
 
@@ -167,10 +169,10 @@ pub struct StepDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct TicketDocument {
-    /// The service that the ticket is for. Ignored.
+    /// The service that the ticket is for. It is accepted but not used.
     #[serde(rename = "for")]
     pub service: Field<AnyValue>,
-    /// The user that the ticket was issued for. Ignored.
+    /// The user that the ticket was issued for. It is accepted but not used.
     pub client: Field<AnyValue>,
     /// The ticket flags, such as forwardable.
     pub flags: Vec<Located<String>>,
@@ -198,10 +200,10 @@ pub struct WindowsDocument {
     pub s4u2self_forwardable: Field<bool>,
     /// The encryption type of the last ticket.
     pub enctype: Field<String>,
-    /// The specification sections that the result is based on. Ignored.
+    /// The specification sections that the result is based on. They are accepted but not used.
     pub basis: Field<AnyValue>,
-    /// The reason why the result is unknown. Ignored.
+    /// The reason why the result on Windows is unknown. It is accepted but not used.
     pub why: Field<AnyValue>,
-    /// Whether the observed results agree with this one. Ignored.
+    /// Whether the observed results agree with the specified one. It is accepted but not used.
     pub agrees: Field<AnyValue>,
 }

@@ -7,7 +7,8 @@ use super::values::Quantity;
 use crate::source::Located;
 use crate::syntax::field::Field;
 
-/// A replica of an availability group. List replicas in the order in which they were added. The one on the owner node of the role is the primary.
+/// A replica of an availability group. List replicas in the order in which they were added. The one on the
+/// owner node of the role is the primary.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ReplicaDocument {
@@ -25,14 +26,14 @@ pub struct ReplicaDocument {
     /// SESSION_TIMEOUT in s, from 5: if the replica is silent for this long, the primary goes on without it.
     /// Default 10.
     pub session_timeout: Field<Quantity>,
-    /// The initial state: "SYNCHRONIZED", "SYNCHRONIZING" (a synchronous replica then stays behind) or
-    /// "NOT SYNCHRONIZING" (suspended until it is resumed). Default "SYNCHRONIZED"; if asynchronous,
-    /// "SYNCHRONIZING".
+    /// The initial state of the replica: "SYNCHRONIZED", "SYNCHRONIZING" (a synchronous replica then stays
+    /// behind) or "NOT SYNCHRONIZING" (suspended until it is resumed). Default "SYNCHRONIZED"; if
+    /// asynchronous, "SYNCHRONIZING".
     pub synchronization_state: Field<String>,
     /// How long the replica needs to catch up after its instance has started or data movement was resumed, in
     /// s. Default 0 (assumed).
     pub catch_up_time: Field<Quantity>,
-    /// How far the replica was behind the primary when that was measured, in s. Default: unknown.
+    /// The measured lag of the replica behind the primary, in s. Default: unknown.
     pub estimated_data_loss: Field<Quantity>,
     /// The service account of the replica's instance. Default: the one that its service or its failover
     /// cluster instance states. If both are stated, they must agree.
@@ -40,7 +41,7 @@ pub struct ReplicaDocument {
     /// The permissions of `NT AUTHORITY\SYSTEM` on the instance: any of "ALTER ANY AVAILABILITY GROUP",
     /// "CONNECT SQL" and "VIEW SERVER STATE". The cluster needs all three. Default: all three (assumed).
     pub granted_to_system: Field<Vec<Located<String>>>,
-    /// Keys of this table that were not read from the real cluster: only "synchronization-state". Answers
-    /// that need it say so.
+    /// The keys of this table whose values were not read from the real cluster: only "synchronization-state".
+    /// A result that depends on it says so.
     pub unknown: Vec<Located<String>>,
 }

@@ -16,7 +16,7 @@ use crate::syntax::field::{Entries, Field};
 #[schemars(transform = add_change_property)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ScenarioDocument {
-    /// A short name, such as "S01".
+    /// A short name for the scenario, such as "S01".
     pub id: Field<String>,
     /// The claim that the scenario tests, as a sentence that can be true or false. Required.
     pub title: Field<String>,
@@ -35,8 +35,8 @@ pub struct ScenarioDocument {
     pub change: EstateOverrides,
     /// The faults, commands and client requests to simulate.
     pub script: Vec<Located<ScriptDocument>>,
-    /// Fixed outcomes of random choices. All others are typical, or random with `--seed`. A sweep writes them
-    /// into a counterexample.
+    /// Fixed outcomes for the simulation's random choices. All other choices take a typical value, or a
+    /// random one with `--seed`. `callboard sweep` writes them into a counterexample.
     pub choice: Vec<Located<ChoiceDocument>>,
     /// The results that the scenario expects.
     pub expect: ExpectDocument,
@@ -57,21 +57,21 @@ fn add_change_property(schema: &mut Schema) {
 
 impl ExpectDocument {
     /// Returns the source location of each expectation, in the order in which they are evaluated.
-    pub(crate) fn places(&self) -> Vec<Place> {
-        fn of<T>(list: &[Located<T>]) -> impl Iterator<Item = Place> {
-            list.iter().map(|one| one.place)
+    pub(crate) fn expectation_places(&self) -> Vec<Place> {
+        fn item_places<T>(list: &[Located<T>]) -> impl Iterator<Item = Place> {
+            list.iter().map(|item| item.place)
         }
         self.last
             .0
             .iter()
             .map(|(name, _)| name.place)
-            .chain(of(&self.by))
-            .chain(of(&self.never))
-            .chain(of(&self.client))
-            .chain(of(&self.outage))
-            .chain(of(&self.event))
+            .chain(item_places(&self.by))
+            .chain(item_places(&self.never))
+            .chain(item_places(&self.client))
+            .chain(item_places(&self.outage))
+            .chain(item_places(&self.event))
             .chain(self.votes.first().map(|first| first.place))
-            .chain(of(&self.replica))
+            .chain(item_places(&self.replica))
             .chain(self.data_loss.place().or(self.estimated_data_loss.place()))
             .chain(self.promises.place())
             .collect()
@@ -153,11 +153,12 @@ pub struct ScriptDocument {
     /// `file-edit` of a local file, `disk-path-loss`, `service-start`), or the node of a replica (`resume`,
     /// `set`).
     pub node: Field<String>,
-    /// A registry key relative to HKEY_LOCAL_MACHINE (`registry-edit`, `checkpoint-add`, `checkpoint-remove`).
+    /// A registry key relative to HKEY_LOCAL_MACHINE (`registry-edit`, `checkpoint-add`,
+    /// `checkpoint-remove`).
     pub key: Field<String>,
     /// The name of a registry value (`registry-edit`). Default: the key's default value.
     pub value_name: Field<String>,
-    /// Registry data; without it the value is deleted (`registry-edit`).
+    /// The new data of a registry value; without it the value is deleted (`registry-edit`).
     pub data: Field<String>,
     /// A file with the new content, relative to this file; without it the target is deleted (`file-edit`).
     pub from: Field<String>,
@@ -190,14 +191,14 @@ pub struct ScriptDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ChoiceDocument {
-    /// The position of the choice among all choices of the run, from 0.
+    /// The position of this random choice among all random choices of the simulation, from 0.
     pub number: Field<u32>,
     /// The kind of choice: "placement", "tie-breaker-vote", "online-time", "offline-time", "node-boot",
     /// "heartbeat-phase", "failover", "restart" or "manual-restart". The entry is ignored if the run makes
     /// another kind of choice at that number.
     pub what: Field<String>,
-    /// The outcome. For a placement or vote, the option, from 0. For a time, milliseconds. For an exponential
-    /// time, its quantile in millionths.
+    /// The outcome of the random choice. For a placement or vote, the option, from 0. For a time,
+    /// milliseconds. For an exponential time, its quantile in millionths.
     pub takes: Field<u32>,
 }
 
@@ -208,12 +209,13 @@ pub struct ExpectDocument {
     /// The expected findings of validation, as "CODE:severity" or "CODE". Any other finding at or above
     /// `--fail-on` fails the scenario.
     pub validate: Vec<Located<String>>,
-    /// States at the end, by name: "Online", "Online@N2", "Failed", "Online (wrong configuration)", "Online (wrong-file)".
+    /// The expected final states of nodes, roles and resources, by name: "Online", "Online@N2", "Failed",
+    /// "Online (wrong configuration)", "Online (wrong-file)".
     #[serde(rename = "final")]
     pub last: Entries<String>,
-    /// States that must begin at, or hold at, a given time.
+    /// The expected states of nodes, roles and resources that must begin at, or hold at, a given time.
     pub by: Vec<Located<ByDocument>>,
-    /// States that must never last longer than an instant.
+    /// The states that nodes, roles and resources must never have for longer than an instant.
     pub never: Vec<Located<NeverDocument>>,
     /// The expected answers to client requests of the script.
     pub client: Vec<Located<ClientExpectDocument>>,
@@ -224,14 +226,14 @@ pub struct ExpectDocument {
     pub promises: Field<String>,
     /// Windows events or SQL Server messages that a node must log.
     pub event: Vec<Located<EventDocument>>,
-    /// Exactly the nodes that have a vote at the end, and `witness` if it has one.
+    /// The nodes that must have a quorum vote at the end, and `witness` if it must have one. No others may.
     pub votes: Vec<Located<String>>,
     /// The expected states of availability group replicas.
     pub replica: Vec<Located<ReplicaExpectDocument>>,
     /// The worst data loss of any failover that happens, or that an availability group waits for at the end:
     /// "none", "possible" or "unknown".
     pub data_loss: Field<String>,
-    /// The exact estimate of the possible data loss, in s.
+    /// The expected estimate of the data that a failover may lose, in s. It must match exactly.
     pub estimated_data_loss: Field<Quantity>,
 }
 
@@ -251,7 +253,8 @@ pub struct ReplicaExpectDocument {
     pub at: Field<Quantity>,
 }
 
-/// A state that must begin at a given time (`at`), or hold at it (`within`).
+/// An expected state of a node, role or resource that must begin at a given time (`at`), or hold at it
+/// (`within`).
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ByDocument {
@@ -263,11 +266,11 @@ pub struct ByDocument {
     pub at: Field<Quantity>,
     /// The time at which the state must hold.
     pub within: Field<Quantity>,
-    /// By how much the state may begin before or after `at`.
+    /// The time by which the expected state may begin before or after `at`.
     pub tolerance: Field<Quantity>,
 }
 
-/// A state that must never last longer than an instant.
+/// A state that a node, role or resource must never have for longer than an instant.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct NeverDocument {
@@ -281,12 +284,12 @@ pub struct NeverDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ClientExpectDocument {
-    /// The time of the request.
+    /// The time of the client's request.
     pub at: Field<Quantity>,
     /// The client that makes the request.
     pub client: Field<String>,
-    /// The package store, "msdb" or "file-system", to select among requests made at the same time. Of
-    /// several, the first counts.
+    /// The package store, "msdb" or "file-system", which selects among requests made at the same time. If
+    /// several match, the first counts.
     pub store: Field<String>,
     /// The expected answer: "allowed", "denied-double-hop", "denied-dcom", "denied-permission",
     /// "unavailable", "wrong-store" or "missing-package".
@@ -328,6 +331,6 @@ pub struct EventDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct LessonDocument {
-    /// The takeaway, in one sentence.
+    /// The takeaway of the scenario, in one sentence.
     pub text: Field<String>,
 }

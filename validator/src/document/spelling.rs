@@ -4,10 +4,10 @@
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::model::verb::VERBS;
 
-use super::keys::{Form, Key, Meaning, NOT_SET, Row, TableKind, header_in};
+use super::keys::{Key, KeyInfo, NOT_SET, StringKind, TableKind, ValueType, table_header};
 use crate::source::Located;
 use crate::syntax::tree::{Node, Tree};
-use crate::words::keywords::{self, Synonyms, one_of};
+use crate::words::keywords::{self, Synonyms, find_keyword};
 use crate::words::{accounts, lists, names, releases, resource_types, times};
 
 const START_AND_STOP_MODES: Synonyms = &[
@@ -21,14 +21,14 @@ const START_AND_STOP_MODES: Synonyms = &[
 
 /// Recursively normalizes the values in the table `name`. Control and invisible characters are collected in
 /// `invisible`.
-pub(crate) fn normalize(name: &str, table: &mut Tree, invisible: &mut Vec<Located<char>>) {
+pub(crate) fn normalize_table(name: &str, table: &mut Tree, invisible: &mut Vec<Located<char>>) {
     let entries = match &mut table.node {
         Node::Table(entries) => entries,
         Node::Array(items) => {
             return items
                 .iter_mut()
                 .filter(|item| !is_printable_scalar(item))
-                .for_each(|item| normalize(name, item, invisible));
+                .for_each(|item| normalize_table(name, item, invisible));
         }
         Node::String(text) if !matches!(name, "title" | "text" | "reason") => {
             // Zero-width joiners are legitimate in emoji and in Persian and Indic scripts.
@@ -41,10 +41,10 @@ pub(crate) fn normalize(name: &str, table: &mut Tree, invisible: &mut Vec<Locate
     };
     let (keys_are_types, keys_are_names) =
         (matches!(name, "online" | "offline"), matches!(name, "final" | "assumptions"));
-    let kind = TableKind::of_header(name);
+    let kind = TableKind::from_header(name);
     for (key, value) in entries {
         if !is_printable_scalar(value) {
-            normalize(header_in(name, &key.value), value, invisible);
+            normalize_table(table_header(name, &key.value), value, invisible);
         }
         if keys_are_types {
             if let Some(kind) = resource_types::display_name(&key.value) {
@@ -80,100 +80,104 @@ fn normalize_scenario_value(key: &str, value: &mut Tree) {
         "failback" => {
             normalize_keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]]);
         }
-        "property" => normalize_string(value, &keywords::key),
-        "validate" => map_items(value, &split_list),
+        "property" => normalize_string(value, &keywords::property_to_key),
+        "validate" => flat_map_items(value, &split_list),
         _ => {}
     }
 }
 
 /// Normalizes the value of an estate key, according to its row in the key table.
-pub(crate) fn normalize_value(row: &Row, value: &mut Tree) {
-    match row.form {
-        _ if value.text().is_some_and(|text| one_of(text, row.as_written).is_some()) => {}
-        Form::Text(meaning) => normalize_text(meaning, value),
-        Form::Set(meaning) | Form::Sequence(meaning) => normalize_list(meaning, value),
-        Form::Word(synonyms) => normalize_keyword(value, synonyms),
-        Form::Coded(codes) => {
+pub(crate) fn normalize_value(row: &KeyInfo, value: &mut Tree) {
+    match row.value_type {
+        _ if value.text().is_some_and(|text| find_keyword(text, row.unnormalized_keywords).is_some()) => {}
+        ValueType::Text(meaning) => normalize_text(meaning, value),
+        ValueType::Set(meaning) | ValueType::Sequence(meaning) => normalize_list(meaning, value),
+        ValueType::NamedEnum(synonyms) => normalize_keyword(value, synonyms),
+        ValueType::NumericEnum(codes) => {
             normalize_word(value, &|written| {
-                codes.iter().find_map(|(_, words)| one_of(written, words).map(|_| words[0]))
+                codes.iter().find_map(|(_, words)| find_keyword(written, words).map(|_| words[0]))
             });
             if codes.iter().all(|(_, words)| words[0].parse::<u32>().is_ok()) {
                 normalize_number(value);
             }
         }
-        Form::Hour => normalize_hour(value),
-        _ if row.not_set.is_some() && value.node == Node::Integer(-1) => {
+        ValueType::HourOfDay => normalize_hour(value),
+        _ if row.not_set_meaning.is_some() && value.node == Node::Integer(-1) => {
             value.node = Node::Integer(NOT_SET.into());
         }
-        Form::Time(..) if value.text().is_some_and(|text| text.starts_with(|c: char| c.is_ascii_digit())) => {
+        ValueType::Time(..)
+            if value.text().is_some_and(|text| text.starts_with(|c: char| c.is_ascii_digit())) =>
+        {
             normalize_number(value);
         }
         _ => {}
     }
 }
 
-fn normalize_text(meaning: Meaning, value: &mut Tree) {
+fn normalize_text(meaning: StringKind, value: &mut Tree) {
     match meaning {
-        Meaning::ResourceType => normalize_word(value, &resource_types::display_name),
-        Meaning::WindowsRelease => normalize_word(value, &|written| Some(releases::windows(written)?.name())),
-        Meaning::SqlRelease => {
+        StringKind::ResourceType => normalize_word(value, &resource_types::display_name),
+        StringKind::WindowsRelease => {
+            normalize_word(value, &|written| Some(releases::windows(written)?.name()))
+        }
+        StringKind::SqlRelease => {
             normalize_word(value, &|written| Some(releases::sql_server(written)?.literals().name));
         }
-        Meaning::Verb => normalize_word(value, &|written| {
+        StringKind::Verb => normalize_word(value, &|written| {
             VERBS.iter().map(|verb| verb.name).find(|verb| keywords::same_word(verb, written))
         }),
-        Meaning::Account => normalize_string(value, &accounts::plain_spelling),
-        Meaning::Instance => normalize_string(value, &|written| names::instance(written).to_owned()),
-        Meaning::NetworkName => normalize_string(value, &|written| names::computer(written).to_owned()),
-        Meaning::Package => normalize_string(value, &|written| names::package(written).to_owned()),
-        Meaning::Path | Meaning::RegistryFile | Meaning::ConfigurationFile => {
+        StringKind::Account => normalize_string(value, &accounts::normalize_account),
+        StringKind::Instance => normalize_string(value, &|written| names::instance(written).to_owned()),
+        StringKind::NetworkName => normalize_string(value, &|written| names::computer(written).to_owned()),
+        StringKind::Package => normalize_string(value, &|written| names::package(written).to_owned()),
+        StringKind::Path | StringKind::RegistryFile | StringKind::ConfigurationFile => {
             normalize_string(value, &|written| names::path(written).to_owned());
         }
-        Meaning::Service => normalize_string(value, &|written| written.trim().to_owned()),
+        StringKind::Service => normalize_string(value, &|written| written.trim().to_owned()),
         _ => {}
     }
 }
 
-fn normalize_list(meaning: Meaning, value: &mut Tree) {
+fn normalize_list(meaning: StringKind, value: &mut Tree) {
     match meaning {
-        Meaning::Account => map_items(value, &|written| {
-            accounts::several(written).into_iter().map(accounts::plain_spelling).collect()
+        StringKind::Account => flat_map_items(value, &|written| {
+            accounts::split_accounts(written).into_iter().map(accounts::normalize_account).collect()
         }),
-        Meaning::Package => {
+        StringKind::Package => {
             normalize_to_list(value);
-            map_items(value, &|written| vec![names::package(written).to_owned()]);
+            flat_map_items(value, &|written| vec![names::package(written).to_owned()]);
         }
-        Meaning::Right => map_items(value, &split_rights),
-        Meaning::AccountFlag => map_items(value, &parse_account_flags),
-        Meaning::Volume | Meaning::Endpoint => map_items(value, &split_list),
+        StringKind::FolderRight => flat_map_items(value, &split_rights),
+        StringKind::AccountFlag => flat_map_items(value, &parse_account_flags),
+        StringKind::Volume | StringKind::Endpoint => flat_map_items(value, &split_list),
         // The name of a registry key may hold a comma.
-        Meaning::RegistryKey => {}
+        StringKind::RegistryKey => {}
         _ => normalize_to_list(value),
     }
 }
 
-fn normalize_string(value: &mut Tree, plain: &dyn Fn(&str) -> String) {
+fn normalize_string(value: &mut Tree, normalize: &dyn Fn(&str) -> String) {
     if let Node::String(written) = &mut value.node {
-        *written = plain(written);
+        *written = normalize(written);
     }
 }
 
 /// Normalizes a keyword, which may have been written without quotes: `2012`, `13.0`, `true`.
-fn normalize_word(value: &mut Tree, plain: &dyn Fn(&str) -> Option<&'static str>) {
-    let meant = match &value.node {
-        Node::String(written) => plain(written).filter(|meant| meant != written),
-        Node::Integer(number) => plain(&number.to_string()),
-        Node::Float(number) => plain(&format!("{number:?}")),
-        Node::Boolean(yes) => plain(&yes.to_string()),
+fn normalize_word(value: &mut Tree, normalize: &dyn Fn(&str) -> Option<&'static str>) {
+    let normalized = match &value.node {
+        Node::String(written) => normalize(written).filter(|normalized| normalized != written),
+        Node::Integer(number) => normalize(&number.to_string()),
+        Node::Float(number) => normalize(&format!("{number:?}")),
+        Node::Boolean(yes) => normalize(&yes.to_string()),
         Node::Array(_) | Node::Table(_) => None,
     };
-    if let Some(meant) = meant {
-        value.node = Node::String(meant.to_owned());
+    if let Some(normalized) = normalized {
+        value.node = Node::String(normalized.to_owned());
     }
 }
 
 fn normalize_keyword(value: &mut Tree, synonyms: Synonyms) {
-    normalize_word(value, &|written| keywords::plain(written, synonyms));
+    normalize_word(value, &|written| keywords::canonical_keyword(written, synonyms));
 }
 
 fn normalize_number(value: &mut Tree) {
@@ -196,7 +200,7 @@ fn normalize_hour(value: &mut Tree) {
 /// Splits a single string into a list. Items that are already in a list keep their commas.
 fn normalize_to_list(value: &mut Tree) {
     if value.text().is_some() {
-        map_items(value, &split_list);
+        flat_map_items(value, &split_list);
     }
 }
 
@@ -204,34 +208,35 @@ fn split_list(written: &str) -> Vec<String> {
     lists::items(written).into_iter().map(str::to_owned).collect()
 }
 
-/// Replaces each item of a list by the items that `plain` returns for it. A scalar counts as a list of one.
-fn map_items(value: &mut Tree, plain: &dyn Fn(&str) -> Vec<String>) {
+/// Replaces each item of a list by the items that `normalize` returns for it. A scalar counts as a list of
+/// one.
+fn flat_map_items(value: &mut Tree, normalize: &dyn Fn(&str) -> Vec<String>) {
     let written = match &mut value.node {
         Node::Array(items) => std::mem::take(items),
         Node::String(_) | Node::Integer(_) => vec![value.clone()],
         _ => return,
     };
-    let mut meant = Vec::with_capacity(written.len());
+    let mut normalized = Vec::with_capacity(written.len());
     for item in written {
         let texts = match &item.node {
-            Node::String(text) => plain(text),
-            Node::Integer(number) => plain(&number.to_string()),
+            Node::String(text) => normalize(text),
+            Node::Integer(number) => normalize(&number.to_string()),
             _ => {
-                meant.push(item);
+                normalized.push(item);
                 continue;
             }
         };
-        meant.extend(texts.into_iter().map(|text| Tree { place: item.place, node: Node::String(text) }));
+        normalized.extend(texts.into_iter().map(|text| Tree { place: item.place, node: Node::String(text) }));
     }
-    value.node = Node::Array(meant);
+    value.node = Node::Array(normalized);
 }
 
 /// Splits folder rights as `Get-Acl` (`Modify, Synchronize`) or `icacls` (`(OI)(CI)(M)`) print them. Flags
 /// that do not affect access to packages are dropped.
 fn split_rights(written: &str) -> Vec<String> {
-    let mut split_rights = split_list(&written.replace(['(', ')'], ","));
-    split_rights.retain(|right| one_of(right, &["Synchronize", "OI", "CI", "I"]).is_none());
-    split_rights
+    let mut rights = split_list(&written.replace(['(', ')'], ","));
+    rights.retain(|right| find_keyword(right, &["Synchronize", "OI", "CI", "I"]).is_none());
+    rights
 }
 
 /// Parses userAccountControl flags, given by name or as a number, into their standard names.
@@ -246,13 +251,13 @@ fn parse_account_flags(written: &str) -> Vec<String> {
             .collect();
     }
     /// The property names under which `Get-ADUser` shows these flags.
-    const PROPERTIES: Synonyms =
+    const AD_USER_PROPERTIES: Synonyms =
         &[&["NOT_DELEGATED", "AccountNotDelegated"], &["DONT_EXPIRE_PASSWORD", "PasswordNeverExpires"]];
-    let plain = |flag: &str| {
-        one_of(flag, &named.map(|(name, _)| name))
-            .or_else(|| keywords::plain(flag, PROPERTIES))
+    let standard_name = |flag: &str| {
+        find_keyword(flag, &named.map(|(name, _)| name))
+            .or_else(|| keywords::canonical_keyword(flag, AD_USER_PROPERTIES))
             .unwrap_or(flag)
             .to_owned()
     };
-    lists::items(&written.replace('|', ",")).into_iter().map(plain).collect()
+    lists::items(&written.replace('|', ",")).into_iter().map(standard_name).collect()
 }

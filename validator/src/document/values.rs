@@ -8,7 +8,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 
 use crate::source::Located;
-use crate::words::keywords::yes_or_no;
+use crate::words::keywords::parse_bool;
 
 pub use crate::words::times::parse_time;
 
@@ -40,7 +40,7 @@ impl Unit {
         }
     }
 
-    /// Returns the unit's name in the plural, for messages.
+    /// Returns the time unit's name in the plural, for messages.
     pub fn name(self) -> &'static str {
         match self {
             Unit::Milliseconds => "milliseconds",
@@ -79,72 +79,83 @@ pub struct Flag(pub bool);
 /// A duration, or a probability distribution of durations.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are the keys of the format")]
-pub enum Spread {
+pub enum TimeDistribution {
     Plain(Quantity),
     Fixed(Quantity),
     Uniform(Quantity, Quantity),
     Exponential(Quantity),
 }
 
-impl Spread {
-    /// Interprets the value as a timing: a plain duration is fixed, and a bare number is milliseconds.
+/// Former name of [`TimeDistribution`].
+#[deprecated(note = "renamed: `TimeDistribution`")]
+#[doc(hidden)]
+pub use self::TimeDistribution as Spread;
+
+impl TimeDistribution {
+    /// Converts the value to a start or stop time: a plain duration is fixed, and a bare number is
+    /// milliseconds.
     pub fn timing(&self) -> Option<Timing> {
-        self.timing_in(Unit::Milliseconds)
+        self.to_timing_with_unit(Unit::Milliseconds)
     }
 
     /// Interprets the value as a failure or repair time: a plain duration is the mean of an exponential
     /// distribution, and a bare number is hours.
     pub fn rate(&self) -> Option<Timing> {
         match self {
-            Spread::Plain(mean) => mean.time(Unit::Hours).map(Timing::Exponential),
-            _ => self.timing_in(Unit::Hours),
+            TimeDistribution::Plain(mean) => mean.time(Unit::Hours).map(Timing::Exponential),
+            _ => self.to_timing_with_unit(Unit::Hours),
         }
     }
 
     /// Interprets the value as a schedule: a plain duration is fixed, and a bare number is hours.
     pub fn schedule(&self) -> Option<Timing> {
-        self.timing_in(Unit::Hours)
+        self.to_timing_with_unit(Unit::Hours)
     }
 
-    fn timing_in(&self, unit: Unit) -> Option<Timing> {
+    fn to_timing_with_unit(&self, unit: Unit) -> Option<Timing> {
         let time = |quantity: &Quantity| quantity.time(unit);
         Some(match self {
-            Spread::Plain(value) | Spread::Fixed(value) => Timing::Fixed(time(value)?),
-            Spread::Exponential(mean) => Timing::Exponential(time(mean)?),
-            Spread::Uniform(low, high) if time(low)? <= time(high)? => {
+            TimeDistribution::Plain(value) | TimeDistribution::Fixed(value) => Timing::Fixed(time(value)?),
+            TimeDistribution::Exponential(mean) => Timing::Exponential(time(mean)?),
+            TimeDistribution::Uniform(low, high) if time(low)? <= time(high)? => {
                 Timing::Uniform(time(low)?, time(high)?)
             }
-            Spread::Uniform(..) => return None,
+            TimeDistribution::Uniform(..) => return None,
         })
     }
 }
 
 /// A probability, written as 0.99 or "99%", and stored in millionths.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Share(pub u32);
+pub struct Probability(pub u32);
 
-impl<'de> Deserialize<'de> for Share {
+/// Former name of [`Probability`].
+#[deprecated(note = "renamed: `Probability`")]
+#[doc(hidden)]
+pub use self::Probability as Share;
+
+impl<'de> Deserialize<'de> for Probability {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct ShareVisitor;
-        impl Visitor<'_> for ShareVisitor {
-            type Value = Share;
+        struct ProbabilityVisitor;
+        impl Visitor<'_> for ProbabilityVisitor {
+            type Value = Probability;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str("a number from 0 to 1, or a percentage such as \"99.5%\"")
             }
 
-            fn visit_f64<E: de::Error>(self, number: f64) -> Result<Share, E> {
+            fn visit_f64<E: de::Error>(self, number: f64) -> Result<Probability, E> {
                 match (0.0..=1.0).contains(&number) {
-                    true => Ok(Share((number * 1e6).round() as u32)),
+                    true => Ok(Probability((number * 1e6).round() as u32)),
                     false => Err(E::invalid_value(de::Unexpected::Float(number), &self)),
                 }
             }
 
-            fn visit_i64<E: de::Error>(self, number: i64) -> Result<Share, E> {
+            fn visit_i64<E: de::Error>(self, number: i64) -> Result<Probability, E> {
                 self.visit_f64(number as f64)
             }
 
-            fn visit_str<E: de::Error>(self, text: &str) -> Result<Share, E> {
+            fn visit_str<E: de::Error>(self, text: &str) -> Result<Probability, E> {
                 let percent = text
                     .trim()
                     .strip_suffix('%')
@@ -155,11 +166,11 @@ impl<'de> Deserialize<'de> for Share {
                 }
             }
         }
-        deserializer.deserialize_any(ShareVisitor)
+        deserializer.deserialize_any(ProbabilityVisitor)
     }
 }
 
-impl JsonSchema for Share {
+impl JsonSchema for Probability {
     fn inline_schema() -> bool {
         true
     }
@@ -272,7 +283,7 @@ impl<'de> Deserialize<'de> for Flag {
             }
 
             fn visit_str<E: de::Error>(self, text: &str) -> Result<Flag, E> {
-                yes_or_no(text).map(Flag).ok_or_else(|| E::invalid_value(de::Unexpected::Str(text), &self))
+                parse_bool(text).map(Flag).ok_or_else(|| E::invalid_value(de::Unexpected::Str(text), &self))
             }
             fn visit_bool<E: de::Error>(self, value: bool) -> Result<Flag, E> {
                 Ok(Flag(value))
@@ -301,11 +312,11 @@ impl JsonSchema for Flag {
     }
 }
 
-impl<'de> Deserialize<'de> for Spread {
+impl<'de> Deserialize<'de> for TimeDistribution {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct SpreadVisitor;
-        impl<'de> Visitor<'de> for SpreadVisitor {
-            type Value = Spread;
+        struct TimeDistributionVisitor;
+        impl<'de> Visitor<'de> for TimeDistributionVisitor {
+            type Value = TimeDistribution;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str(
@@ -313,22 +324,22 @@ impl<'de> Deserialize<'de> for Spread {
                 )
             }
 
-            fn visit_i64<E: de::Error>(self, number: i64) -> Result<Spread, E> {
-                QuantityVisitor.visit_i64(number).map(Spread::Plain)
+            fn visit_i64<E: de::Error>(self, number: i64) -> Result<TimeDistribution, E> {
+                QuantityVisitor.visit_i64(number).map(TimeDistribution::Plain)
             }
 
-            fn visit_str<E: de::Error>(self, text: &str) -> Result<Spread, E> {
-                Ok(Spread::Plain(Quantity::Text(text.to_owned())))
+            fn visit_str<E: de::Error>(self, text: &str) -> Result<TimeDistribution, E> {
+                Ok(TimeDistribution::Plain(Quantity::Text(text.to_owned())))
             }
 
-            fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Spread, A::Error> {
+            fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<TimeDistribution, A::Error> {
                 let key: String = map.next_key()?.ok_or_else(|| de::Error::invalid_length(0, &self))?;
                 let spread = match key.as_str() {
-                    "fixed" => Spread::Fixed(map.next_value()?),
-                    "exponential" => Spread::Exponential(map.next_value()?),
+                    "fixed" => TimeDistribution::Fixed(map.next_value()?),
+                    "exponential" => TimeDistribution::Exponential(map.next_value()?),
                     "uniform" => {
                         let (low, high) = map.next_value()?;
-                        Spread::Uniform(low, high)
+                        TimeDistribution::Uniform(low, high)
                     }
                     other => {
                         return Err(de::Error::unknown_field(other, &["fixed", "uniform", "exponential"]));
@@ -340,11 +351,11 @@ impl<'de> Deserialize<'de> for Spread {
                 }
             }
         }
-        deserializer.deserialize_any(SpreadVisitor)
+        deserializer.deserialize_any(TimeDistributionVisitor)
     }
 }
 
-impl JsonSchema for Spread {
+impl JsonSchema for TimeDistribution {
     fn inline_schema() -> bool {
         true
     }

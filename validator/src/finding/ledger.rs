@@ -26,21 +26,21 @@ type RuleAndFile = (&'static str, Option<SourceId>);
 /// Collects the findings of one validation, without duplicates and with a limit per rule and file.
 #[derive(Debug, Default)]
 pub struct Ledger {
-    kept: Vec<Finding>,
-    seen: HashSet<u64>,
+    kept_findings: Vec<Finding>,
+    seen_hashes: HashSet<u64>,
     counts: BTreeMap<RuleAndFile, FindingCounts>,
     /// The most recent finding that will be dropped. It is stored because the caller may still modify it.
     last_dropped: Option<(RuleAndFile, Finding)>,
-    compared: usize,
+    name_comparisons: usize,
 }
 
 /// The numbers of kept and dropped findings for one rule and file.
 #[derive(Debug, Default)]
 struct FindingCounts {
-    kept: usize,
-    more: usize,
+    kept_count: usize,
+    dropped_count: usize,
     /// The first dropped finding, with the highest severity among the dropped ones.
-    first: Option<Finding>,
+    first_dropped: Option<Finding>,
 }
 
 impl Ledger {
@@ -51,14 +51,14 @@ impl Ledger {
         truncate_message(&mut finding.message);
         truncate_message(&mut finding.object);
         let key = (finding.code, finding.place.map(|place| place.source));
-        let known = !self.seen.insert(identity(&finding));
+        let known = !self.seen_hashes.insert(finding_hash(&finding));
         let count = self.counts.entry(key).or_default();
-        if !known && count.kept < MAX_FINDINGS {
-            count.kept += 1;
-            self.kept.push(finding);
-            return self.kept.last_mut().expect("one was just pushed");
+        if !known && count.kept_count < MAX_FINDINGS {
+            count.kept_count += 1;
+            self.kept_findings.push(finding);
+            return self.kept_findings.last_mut().expect("one was just pushed");
         }
-        count.more += usize::from(!known);
+        count.dropped_count += usize::from(!known);
         let (_, last_dropped) = self.last_dropped.insert((key, finding));
         last_dropped
     }
@@ -68,71 +68,72 @@ impl Ledger {
         let key = (like.code, like.place.map(|place| place.source));
         self.flush_last_dropped();
         let count = self.counts.entry(key).or_default();
-        count.more = count.more.max(times);
+        count.dropped_count = count.dropped_count.max(times);
         self.last_dropped = Some((key, like));
     }
 
     /// Finds the most similar known name. Skips the search if the finding will be dropped or the comparison
     /// limit is reached.
-    pub(crate) fn nearest<'n>(
+    pub(crate) fn suggest_name<'n>(
         &mut self,
         code: &'static str,
         name: Located<&String>,
         known: impl Iterator<Item = &'n str> + Clone,
     ) -> Option<&'n str> {
-        let is_full = |count: &FindingCounts| count.kept >= MAX_FINDINGS;
+        let is_full = |count: &FindingCounts| count.kept_count >= MAX_FINDINGS;
         if self.counts.get(&(code, Some(name.place.source))).is_some_and(is_full) {
             return None;
         }
-        let compared = self.compared + known.clone().count();
+        let compared = self.name_comparisons + known.clone().count();
         if compared > MAX_NAME_COMPARISONS {
             return None;
         }
-        self.compared = compared;
+        self.name_comparisons = compared;
         nearest(name.value, known)
     }
 
     /// Whether any finding satisfies `test`. The first dropped finding of each rule and file is included.
-    pub(crate) fn any(&self, test: impl Fn(&Finding) -> bool) -> bool {
+    pub(crate) fn any_finding(&self, test: impl Fn(&Finding) -> bool) -> bool {
         let last_dropped = self.last_dropped.iter().map(|(_, finding)| finding);
-        let counted = self.counts.values().filter_map(|count| count.first.as_ref());
-        self.kept.iter().chain(last_dropped).chain(counted).any(test)
+        let counted = self.counts.values().filter_map(|count| count.first_dropped.as_ref());
+        self.kept_findings.iter().chain(last_dropped).chain(counted).any(test)
     }
 
     /// Iterates over the kept findings and the most recent dropped one.
-    pub(crate) fn kept(&self) -> impl Iterator<Item = &Finding> {
-        self.kept.iter().chain(self.last_dropped.iter().map(|(_, finding)| finding))
+    pub(crate) fn iter_kept(&self) -> impl Iterator<Item = &Finding> {
+        self.kept_findings.iter().chain(self.last_dropped.iter().map(|(_, finding)| finding))
     }
 
     /// Returns the kept findings, plus a summary for each rule and file that exceeded the limit.
     pub(crate) fn into_findings(mut self) -> Vec<Finding> {
         self.flush_last_dropped();
-        let more = self.counts.into_values().filter(|count| count.more > 0).filter_map(|count| {
-            let first = count.first?;
-            let message = match count.more {
+        let more = self.counts.into_values().filter(|count| count.dropped_count > 0).filter_map(|count| {
+            let first = count.first_dropped?;
+            let message = match count.dropped_count {
                 1 => "1 more finding of this rule in this file is not listed".to_owned(),
                 more => format!("{more} more findings of this rule in this file are not listed"),
             };
             Some(Finding { message, help: None, related: Vec::new(), ..first })
         });
-        self.kept.extend(more);
-        self.kept.iter_mut().filter_map(|finding| finding.help.as_mut()).for_each(truncate_message);
-        self.kept
+        self.kept_findings.extend(more);
+        self.kept_findings.iter_mut().filter_map(|finding| finding.help.as_mut()).for_each(truncate_message);
+        self.kept_findings
     }
 
     /// Folds the most recent dropped finding into the counts, now that the caller can no longer modify it.
     fn flush_last_dropped(&mut self) {
         let Some((key, finding)) = self.last_dropped.take() else { return };
         let count = self.counts.entry(key).or_default();
-        if count.more == 0 {
+        if count.dropped_count == 0 {
             return;
         }
-        let worst = count.first.as_ref().map_or(Severity::Info, |first| first.severity).max(finding.severity);
-        count.first.get_or_insert(finding).severity = worst;
+        let worst =
+            count.first_dropped.as_ref().map_or(Severity::Info, |first| first.severity).max(finding.severity);
+        count.first_dropped.get_or_insert(finding).severity = worst;
     }
 }
 
-fn identity(finding: &Finding) -> u64 {
+fn finding_hash(finding: &Finding) -> u64 {
     let mut hasher = DefaultHasher::new();
     (finding.code, &finding.object, finding.place, &finding.message).hash(&mut hasher);
     hasher.finish()
@@ -150,8 +151,13 @@ mod tests {
     use crate::finding::codes;
     use crate::source::{Place, Sources};
 
-    fn finding(place: Place, message: &str) -> Finding {
-        Finding::under(codes::of("SYN006"), "x".to_owned(), Some(place), message.to_owned())
+    fn test_finding(place: Place, message: &str) -> Finding {
+        Finding::with_defaults(
+            codes::syntax_rule_defaults("SYN006"),
+            "x".to_owned(),
+            Some(place),
+            message.to_owned(),
+        )
     }
 
     #[test]
@@ -161,12 +167,12 @@ mod tests {
         for round in 0..3 {
             for number in 0..1_000 {
                 let place = Place::new(source, number..number);
-                let pushed = ledger.push(finding(place, &format!("{number}")));
+                let pushed = ledger.push(test_finding(place, &format!("{number}")));
                 pushed.severity(if number == 999 { Severity::Error } else { Severity::Warning });
                 assert!(round > 0 || pushed.message == format!("{number}"));
             }
         }
-        assert!(ledger.any(|finding| finding.severity == Severity::Error));
+        assert!(ledger.any_finding(|finding| finding.severity == Severity::Error));
         let findings = ledger.into_findings();
         assert_eq!(findings.len(), MAX_FINDINGS + 1);
         let last = findings.last().unwrap();
@@ -180,8 +186,8 @@ mod tests {
         let (a, b) = (sources.add("a", ""), sources.add("b", ""));
         let mut ledger = Ledger::default();
         for number in 0..150 {
-            ledger.push(finding(Place::new(a, number..number), "m"));
-            ledger.push(finding(Place::new(b, number..number), &"ä".repeat(10_000)));
+            ledger.push(test_finding(Place::new(a, number..number), "m"));
+            ledger.push(test_finding(Place::new(b, number..number), &"ä".repeat(10_000)));
         }
         let findings = ledger.into_findings();
         assert_eq!(findings.len(), 300);

@@ -8,14 +8,14 @@ pub mod suggestion;
 use callboard_sim::model::estate::Estate;
 
 use crate::source::{Located, Place, Sources};
-use codes::Code;
+use codes::FindingDefaults;
 use ledger::Ledger;
 use suggestion::edit::Edit;
 
 /// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum Severity {
-    /// Information that needs no action.
+    /// The finding is information that needs no action.
     Info,
     /// The setup works now, but can break at a failover or is not recommended.
     Warning,
@@ -25,7 +25,7 @@ pub enum Severity {
 }
 
 impl Severity {
-    /// Returns the lowercase name that all output formats use.
+    /// Returns the severity's lowercase name, which all output formats use.
     pub fn name(self) -> &'static str {
         match self {
             Severity::Info => "info",
@@ -57,7 +57,7 @@ pub enum Grade {
 }
 
 impl Grade {
-    /// Returns the lowercase name that all output formats use.
+    /// Returns the evidence grade's lowercase name, which all output formats use.
     pub fn name(self) -> &'static str {
         match self {
             Grade::Documented => "documented",
@@ -74,7 +74,7 @@ impl Grade {
 pub struct Finding {
     /// The code of the violated rule, such as `CLU001`.
     pub code: &'static str,
-    /// The severity, which may differ from the rule's default.
+    /// The severity of the finding, which may differ from its rule's default.
     pub severity: Severity,
     /// The message that describes the problem.
     pub message: String,
@@ -98,7 +98,12 @@ pub struct Finding {
 
 impl Finding {
     /// Creates a finding with the default severity, grade and sources of a rule.
-    pub(crate) fn under(code: Code, object: String, place: Option<Place>, message: String) -> Self {
+    pub(crate) fn with_defaults(
+        code: FindingDefaults,
+        object: String,
+        place: Option<Place>,
+        message: String,
+    ) -> Self {
         Finding {
             code: code.code,
             severity: code.severity,
@@ -121,12 +126,19 @@ impl Finding {
     }
 
     /// Adds a related source location with a label. Locations past a fixed limit are dropped.
-    pub fn also(&mut self, place: impl Into<Option<Place>>, label: impl Into<String>) -> &mut Self {
+    pub fn add_related(&mut self, place: impl Into<Option<Place>>, label: impl Into<String>) -> &mut Self {
         const MAX_RELATED: usize = 32;
         if let Some(place) = place.into().filter(|_| self.related.len() < MAX_RELATED) {
             self.related.push((place, label.into()));
         }
         self
+    }
+
+    /// Former name of [`Self::add_related`].
+    #[deprecated(note = "renamed: `add_related`")]
+    #[doc(hidden)]
+    pub fn also(&mut self, place: impl Into<Option<Place>>, label: impl Into<String>) -> &mut Self {
+        self.add_related(place, label)
     }
 
     /// Adds a file edit to the automatic fix. All edits of a finding are applied together.
@@ -148,7 +160,7 @@ impl Finding {
     }
 }
 
-/// Why a rule was not checked.
+/// The reason why a validation rule was not checked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SkipReason {
     /// The rule does not apply to this object.
@@ -165,7 +177,7 @@ pub enum SkipReason {
 pub use SkipReason as Why;
 
 impl SkipReason {
-    /// Returns the lowercase name that all output formats use.
+    /// Returns the skip reason's lowercase name, which all output formats use.
     pub fn name(self) -> &'static str {
         match self {
             SkipReason::NotApplicable => "not-applicable",
@@ -182,23 +194,27 @@ pub struct NotChecked {
     pub code: &'static str,
     /// The name of the object that was not checked.
     pub object: String,
-    /// The category of the reason.
+    /// The kind of reason why the rule was skipped.
     pub why: SkipReason,
-    /// The reason as a message for the user.
+    /// The reason why the rule was skipped, as a message for the user.
     pub detail: String,
 }
 
 /// The sink into which one rule reports its findings.
 #[derive(Debug)]
 pub struct Findings<'a> {
-    rule: Code,
-    found: &'a mut Ledger,
+    rule: FindingDefaults,
+    ledger: &'a mut Ledger,
     not_checked: &'a mut Vec<NotChecked>,
 }
 
 impl<'a> Findings<'a> {
-    pub(crate) fn new(rule: Code, found: &'a mut Ledger, not_checked: &'a mut Vec<NotChecked>) -> Self {
-        Findings { rule, found, not_checked }
+    pub(crate) fn new(
+        rule: FindingDefaults,
+        found: &'a mut Ledger,
+        not_checked: &'a mut Vec<NotChecked>,
+    ) -> Self {
+        Findings { rule, ledger: found, not_checked }
     }
 
     /// Reports a finding about `object`, and returns it so that help and labels can be added.
@@ -208,16 +224,16 @@ impl<'a> Findings<'a> {
         place: impl Into<Option<Place>>,
         message: impl Into<String>,
     ) -> &mut Finding {
-        self.found.push(Finding::under(self.rule, object.into(), place.into(), message.into()))
+        self.ledger.push(Finding::with_defaults(self.rule, object.into(), place.into(), message.into()))
     }
 
     /// Returns the known name that is most similar to an unknown one, for a "did you mean" hint.
-    pub(crate) fn nearest<'n>(
+    pub(crate) fn suggest_name<'n>(
         &mut self,
         name: &Located<String>,
         known: impl Iterator<Item = &'n str> + Clone,
     ) -> Option<&'n str> {
-        self.found.nearest(self.rule.code, name.as_ref(), known)
+        self.ledger.suggest_name(self.rule.code, name.as_ref(), known)
     }
 
     /// Records that the rule was skipped for `object`, and why.
@@ -240,33 +256,35 @@ pub struct Report {
     pub not_checked: Vec<NotChecked>,
     /// The files that were read.
     pub sources: Sources,
-    /// The name of the naming profile that rules used, if it is not the default for the SQL Server release.
+    /// The name of the profile of expected SSIS names that the rules used, if it is not the default for the
+    /// SQL Server release.
     pub profile: Option<&'static str>,
     /// The simulator's model of the cluster, if the input could be converted to one.
     pub estate: Option<Box<Estate>>,
-    /// In place of `estate`, one that has only a directory, clients, services and calls. It has no nodes: its chains
-    /// can be followed, but it cannot be run.
+    /// The model of an estate that has no cluster, only accounts, clients, services and calls. It is set
+    /// instead of `estate`. Its chains of calls can be analyzed, but it cannot be simulated.
     pub without_cluster: Option<Box<Estate>>,
     /// The names of the disks that are Cluster Shared Volumes. The simulation treats them as plain disks.
     pub shared_volumes: Vec<String>,
 }
 
 impl Report {
-    /// The estate whose chains of calls can be followed, with or without a cluster.
-    pub fn any_estate(&self) -> Option<&Estate> {
+    /// Returns the model in which chains of service calls can be analyzed, whether or not the estate has a
+    /// cluster.
+    pub fn estate_for_calls(&self) -> Option<&Estate> {
         self.estate.as_deref().or(self.without_cluster.as_deref())
     }
 
     /// Returns the errors and warnings that are new compared with an earlier report on the same cluster.
     pub(crate) fn findings_since(&self, earlier: &Report) -> Vec<Finding> {
-        fn identity(finding: &Finding) -> (&str, &str, Severity) {
+        fn comparison_key(finding: &Finding) -> (&str, &str, Severity) {
             (finding.code, &finding.object, finding.severity)
         }
-        let known: Vec<_> = earlier.findings.iter().map(identity).collect();
+        let known: Vec<_> = earlier.findings.iter().map(comparison_key).collect();
         let new = self
             .findings
             .iter()
-            .filter(|one| one.severity > Severity::Info && !known.contains(&identity(one)));
+            .filter(|finding| finding.severity > Severity::Info && !known.contains(&comparison_key(finding)));
         new.cloned().collect()
     }
 

@@ -6,23 +6,25 @@ use zip::ZipArchive;
 
 use crate::source::files::{Files, OpenFile, Origin};
 
-/// The extensions of the files that are read from a folder or an archive.
-pub const EXTENSIONS: [&str; 11] =
+/// The extensions of the files that an import reads from a folder or a ZIP archive.
+pub const EXPORT_EXTENSIONS: [&str; 11] =
     ["json", "txt", "csv", "tsv", "xml", "clixml", "reg", "log", "ldf", "ldif", "zip"];
 
 const MIB: u64 = 1 << 20;
 const MAX_ARCHIVE_SIZE: u64 = 1024 * MIB;
 const MAX_ENTRY_SIZE: u64 = 512 * MIB;
-/// This limit and the next count nested archives too.
+/// The limit on the total unpacked size of a ZIP archive, including the archives nested in it.
 const MAX_UNPACKED_SIZE: u64 = 4096 * MIB;
+/// The limit on the number of files in a ZIP archive, including the archives nested in it.
 const MAX_ENTRIES: usize = 20_000;
-const MAX_DEPTH: usize = 3;
-const UNPACK: &str = "unpack the files that you need, and name their folder";
+const MAX_NESTING_DEPTH: usize = 3;
+const UNPACK_ADVICE: &str = "unpack the files that you need, and name their folder";
 
-/// Receives the name of each file, with the means to read it or the reason why it can't be read.
-pub(super) type Visitor<'a> = &'a mut dyn FnMut(&str, Result<&dyn Files, String>);
+/// A callback that receives the name of each archived file, with either its contents or the reason why it
+/// can't be read.
+pub(super) type EntryVisitor<'a> = &'a mut dyn FnMut(&str, Result<&dyn Files, String>);
 
-fn has_signature(bytes: &[u8]) -> bool {
+fn has_zip_signature(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06")
 }
 
@@ -30,15 +32,16 @@ fn has_signature(bytes: &[u8]) -> bool {
 pub(super) fn is_archive(files: &dyn Files, name: &str, origin: Origin) -> bool {
     let mut start = [0; 4];
     files.open(name, origin).is_ok_and(|mut file| file.bytes.read_exact(&mut start).is_ok())
-        && has_signature(&start)
+        && has_zip_signature(&start)
 }
 
-/// Visits the files of an archive that could be exports, one at a time and in the order of their names.
-pub(super) fn visit(
+/// Calls `visitor` for each file in a ZIP archive that could be a cluster export, in the order of their
+/// names.
+pub(super) fn visit_entries(
     files: &dyn Files,
     name: &str,
     origin: Origin,
-    visitor: Visitor<'_>,
+    visitor: EntryVisitor<'_>,
 ) -> Result<(), String> {
     let (file, mut bytes) = (files.open(name, origin)?, Vec::new());
     let size = file.size.unwrap_or_default();
@@ -46,54 +49,59 @@ pub(super) fn visit(
         file.bytes.take(MAX_ARCHIVE_SIZE + 1).read_to_end(&mut bytes).map_err(|why| why.to_string())?;
     }
     if size.max(bytes.len() as u64) > MAX_ARCHIVE_SIZE {
-        return Err(format!("the ZIP archive is larger than {} MiB; {UNPACK}", MAX_ARCHIVE_SIZE / MIB));
+        return Err(format!(
+            "the ZIP archive is larger than {} MiB; {UNPACK_ADVICE}",
+            MAX_ARCHIVE_SIZE / MIB
+        ));
     }
-    let mut walk = Walk { visitor, entries: 0, size: 0, visited: 0 };
-    walk.archive(name, &bytes, 1).map_err(|(Failure::Unreadable(why) | Failure::OverLimit(why))| why)?;
-    if walk.visited == 0 {
-        return Err(format!("the ZIP archive has no file of these types: {}", EXTENSIONS.join(", ")));
+    let mut walk = ArchiveWalker { visitor, entry_count: 0, unpacked_size: 0, visited_count: 0 };
+    walk.visit_archive(name, &bytes, 1)
+        .map_err(|(ArchiveError::Unreadable(why) | ArchiveError::OverLimit(why))| why)?;
+    if walk.visited_count == 0 {
+        return Err(format!("the ZIP archive has no file of these types: {}", EXPORT_EXTENSIONS.join(", ")));
     }
     Ok(())
 }
 
-enum Failure {
-    /// Only this archive or entry is skipped.
+enum ArchiveError {
+    /// One archive or entry can't be read. It is skipped, and reading continues.
     Unreadable(String),
-    /// Reading stops, also in the enclosing archives.
+    /// A limit on size or file count is exceeded. Reading stops, also in the enclosing archives.
     OverLimit(String),
 }
 
-/// The progress through an archive and those nested in it.
-struct Walk<'a> {
-    visitor: Visitor<'a>,
-    entries: usize,
-    size: u64,
-    visited: usize,
+/// Visits the files of a ZIP archive and of those nested in it, and keeps the totals for the limits.
+struct ArchiveWalker<'a> {
+    visitor: EntryVisitor<'a>,
+    entry_count: usize,
+    unpacked_size: u64,
+    visited_count: usize,
 }
 
-impl Walk<'_> {
-    fn archive(&mut self, name: &str, bytes: &[u8], depth: usize) -> Result<(), Failure> {
-        if depth > MAX_DEPTH {
-            return Err(Failure::Unreadable(format!(
-                "ZIP archives are nested more than {MAX_DEPTH} deep; {UNPACK}"
+impl ArchiveWalker<'_> {
+    fn visit_archive(&mut self, name: &str, bytes: &[u8], depth: usize) -> Result<(), ArchiveError> {
+        if depth > MAX_NESTING_DEPTH {
+            return Err(ArchiveError::Unreadable(format!(
+                "ZIP archives are nested more than {MAX_NESTING_DEPTH} deep; {UNPACK_ADVICE}"
             )));
         }
         let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| {
-            Failure::Unreadable("the ZIP archive is damaged or cut off; copy it again".to_owned())
+            ArchiveError::Unreadable("the ZIP archive is damaged or cut off; copy it again".to_owned())
         })?;
-        for (path, index) in self.candidates(&archive)? {
+        for (path, index) in self.list_export_entries(&archive)? {
             let name = format!("{name}/{path}");
-            let result = unpack(&mut archive, index).map_err(Failure::Unreadable).and_then(|bytes| {
-                if has_signature(&bytes) {
-                    return self.archive(&name, &bytes, depth + 1);
-                }
-                self.visited += 1;
-                (self.visitor)(&name, Ok(&Entry(&bytes)));
-                Ok(())
-            });
+            let result =
+                unpack_entry(&mut archive, index).map_err(ArchiveError::Unreadable).and_then(|bytes| {
+                    if has_zip_signature(&bytes) {
+                        return self.visit_archive(&name, &bytes, depth + 1);
+                    }
+                    self.visited_count += 1;
+                    (self.visitor)(&name, Ok(&UnpackedFile(&bytes)));
+                    Ok(())
+                });
             match result {
-                Err(Failure::Unreadable(why)) => {
-                    self.visited += 1;
+                Err(ArchiveError::Unreadable(why)) => {
+                    self.visited_count += 1;
                     (self.visitor)(&name, Err(why));
                 }
                 other => other?,
@@ -102,12 +110,16 @@ impl Walk<'_> {
         Ok(())
     }
 
-    /// Lists the entries to read, with their indexes. The limits are checked before anything is unpacked.
-    fn candidates(&mut self, archive: &ZipArchive<Cursor<&[u8]>>) -> Result<Vec<(String, usize)>, Failure> {
-        self.entries += archive.len();
-        if self.entries > MAX_ENTRIES {
-            return Err(Failure::OverLimit(format!(
-                "the ZIP archive has more than {MAX_ENTRIES} files; {UNPACK}"
+    /// Lists the path and index of each archive entry that could be an export. Checks the size limits before
+    /// anything is unpacked.
+    fn list_export_entries(
+        &mut self,
+        archive: &ZipArchive<Cursor<&[u8]>>,
+    ) -> Result<Vec<(String, usize)>, ArchiveError> {
+        self.entry_count += archive.len();
+        if self.entry_count > MAX_ENTRIES {
+            return Err(ArchiveError::OverLimit(format!(
+                "the ZIP archive has more than {MAX_ENTRIES} files; {UNPACK_ADVICE}"
             )));
         }
         let mut candidates = Vec::new();
@@ -116,19 +128,19 @@ impl Walk<'_> {
             let path =
                 entry.name().unwrap_or_else(|_| String::from_utf8_lossy(entry.name_raw())).replace('\\', "/");
             if ["xl/workbook.xml", "word/document.xml"].contains(&path.as_str()) {
-                return Err(Failure::Unreadable(
+                return Err(ArchiveError::Unreadable(
                     "it is an Office document; save it as CSV or text".to_owned(),
                 ));
             }
             if could_be_export(&path) {
-                self.size += if entry.size() > MAX_ENTRY_SIZE { 0 } else { entry.size() };
+                self.unpacked_size += if entry.size() > MAX_ENTRY_SIZE { 0 } else { entry.size() };
                 candidates.push((path, index));
             }
         }
-        if self.size > MAX_UNPACKED_SIZE {
+        if self.unpacked_size > MAX_UNPACKED_SIZE {
             let limit = MAX_UNPACKED_SIZE / MIB;
-            return Err(Failure::OverLimit(format!(
-                "the ZIP archive unpacks to more than {limit} MiB; {UNPACK}"
+            return Err(ArchiveError::OverLimit(format!(
+                "the ZIP archive unpacks to more than {limit} MiB; {UNPACK_ADVICE}"
             )));
         }
         candidates.sort();
@@ -136,35 +148,36 @@ impl Walk<'_> {
     }
 }
 
-/// macOS adds a hidden file `._NAME` for each file.
+/// Whether a path has the extension of an export and is not hidden, like the `._NAME` files that macOS adds.
 fn could_be_export(path: &str) -> bool {
     let file = path.rsplit('/').next().unwrap_or(path);
     let extension = file.rsplit_once('.').map_or("", |(_, extension)| extension);
-    !file.starts_with('.') && EXTENSIONS.iter().any(|known| known.eq_ignore_ascii_case(extension))
+    !file.starts_with('.') && EXPORT_EXTENSIONS.iter().any(|known| known.eq_ignore_ascii_case(extension))
 }
 
-/// Decompresses an entry, and never more than its declared size.
-fn unpack(archive: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> Result<Vec<u8>, String> {
+/// Decompresses one ZIP entry, and fails if its size differs from the declared one.
+fn unpack_entry(archive: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> Result<Vec<u8>, String> {
     let damaged = || "it is damaged in the ZIP archive; copy the archive again".to_owned();
     let entry = archive.by_index_data(index).map_err(|_| damaged())?;
     let size = entry.size();
     if entry.encrypted() {
-        return Err(format!("it has a password; {UNPACK}"));
+        return Err(format!("it has a password; {UNPACK_ADVICE}"));
     }
     if size > MAX_ENTRY_SIZE {
-        return Err(format!("it unpacks to more than {} MiB; {UNPACK}", MAX_ENTRY_SIZE / MIB));
+        return Err(format!("it unpacks to more than {} MiB; {UNPACK_ADVICE}", MAX_ENTRY_SIZE / MIB));
     }
-    let file = archive.by_index(index).map_err(|why| format!("it can't be unpacked ({why}); {UNPACK}"))?;
+    let file =
+        archive.by_index(index).map_err(|why| format!("it can't be unpacked ({why}); {UNPACK_ADVICE}"))?;
     let mut bytes = Vec::new();
     // Reading past the end makes the library verify the checksum.
     file.take(size + 1).read_to_end(&mut bytes).map_err(|_| damaged())?;
     if bytes.len() as u64 == size { Ok(bytes) } else { Err(damaged()) }
 }
 
-/// One unpacked file, which answers to any name.
-struct Entry<'a>(&'a [u8]);
+/// One unpacked file. As a [`Files`] source it returns the same bytes for every name.
+struct UnpackedFile<'a>(&'a [u8]);
 
-impl Files for Entry<'_> {
+impl Files for UnpackedFile<'_> {
     fn read(&self, _: &str) -> Result<Vec<u8>, String> {
         Ok(self.0.to_vec())
     }

@@ -8,64 +8,69 @@ use callboard_sim::record::RecordKind;
 use callboard_sim::world::ResourceState;
 
 use super::estate::ESTATE;
-use super::inventory::{Fact, Inventory, Setting};
+use super::inventory::{Fact, FactValue, Inventory};
 use super::notes::Notes;
-use super::read::log::{Direction, History, Move};
-use super::record::Kind;
+use super::read::log::{LogHistory, RoleMove, TransitionDirection};
+use super::record::ObjectKind;
 use crate::check;
 use crate::finding::Severity;
 use crate::source::files::MemoryFiles;
-use crate::syntax::quoted;
+use crate::syntax::to_toml_string;
 use crate::words::names::same_name;
 
-/// The tolerance for comparing a simulated time with a recorded one: one second or 20 %, as in `docs/observed.md`.
-const LEAST_TOLERANCE_MS: u64 = 1_000;
+/// The tolerance for comparing a simulated time with a recorded one: one second or 20 %, as in
+/// `docs/observed.md`.
+const MIN_TOLERANCE_MS: u64 = 1_000;
 
-pub(super) fn add_times(history: &History, inventory: &mut Inventory, notes: &mut Notes) {
-    for ((name, direction), measured) in &history.times {
+pub(super) fn add_measured_times(history: &LogHistory, inventory: &mut Inventory, notes: &mut Notes) {
+    for ((name, direction), measured) in &history.durations {
         let (at, value) = (
             format!("{}:{}", measured.file, measured.line),
-            Setting::Times(measured.shortest, measured.longest),
+            FactValue::Times(measured.shortest, measured.longest),
         );
         let key = match direction {
-            Direction::Online => "online-time",
-            Direction::Offline => "offline-time",
+            TransitionDirection::Online => "online-time",
+            TransitionDirection::Offline => "offline-time",
         };
-        match inventory.get(Kind::Resource, &[name]) {
+        match inventory.get(ObjectKind::Resource, &[name]) {
             Some(_) => {
                 inventory
-                    .entry(Kind::Resource, &[name], &at)
+                    .get_or_insert(ObjectKind::Resource, &[name], &at)
                     .facts
                     .insert(key.to_owned(), Fact { value, at });
             }
             None => {
-                notes.skip(&at, format!("`{key} = {value}` of `{name}`, which no file lists as a resource"));
+                notes.push_skipped(
+                    &at,
+                    format!("`{key} = {value}` of `{name}`, which no file lists as a resource"),
+                );
             }
         }
     }
 }
 
-/// Adds the scenarios to the estate's files, and returns their names.
+/// Generates a scenario file for each role move in the cluster logs, and returns the file names.
 pub(super) fn add_scenarios(
-    history: &History,
+    history: &LogHistory,
     files: &mut MemoryFiles,
     notes: &mut Notes,
 ) -> BTreeSet<String> {
     let estate = history.moves.first().and_then(|_| check::estate(files, ESTATE).estate);
     let mut names = BTreeSet::new();
-    for one in &history.moves {
-        let role: String = one.role.chars().filter(|c| c.is_alphanumeric()).take(40).collect();
-        let name = format!("failover-{}-{role}.toml", one.at.strftime("%Y%m%d-%H%M%S")).to_lowercase();
-        match estate.as_ref().and_then(|estate| scenario(one, estate, &name, files)) {
+    for role_move in &history.moves {
+        let role: String = role_move.role.chars().filter(|c| c.is_alphanumeric()).take(40).collect();
+        let name =
+            format!("failover-{}-{role}.toml", role_move.time.strftime("%Y%m%d-%H%M%S")).to_lowercase();
+        match estate.as_ref().and_then(|estate| build_move_scenario(role_move, estate, &name, files)) {
             Some(text) => {
                 files.0.insert(name.clone(), text.into_bytes());
                 names.insert(name);
             }
-            None => notes.skip(
-                &format!("{}:{}", one.file, one.line),
+            None => notes.push_skipped(
+                &format!("{}:{}", role_move.file, role_move.line),
                 format!(
                     "the move of `{}` to {}; it needs that node's log, and an estate that has both",
-                    one.role, one.to
+                    role_move.role, role_move.to
                 ),
             ),
         }
@@ -73,29 +78,36 @@ pub(super) fn add_scenarios(
     names
 }
 
-/// Builds the scenario of one move. Recorded and simulated times both count from the first resource start on the new node.
-fn scenario(one: &Move, estate: &Estate, name: &str, files: &MemoryFiles) -> Option<String> {
-    let role = estate.groups.find(|role| same_name(&role.name, &one.role))?;
+/// Builds the text of a scenario that replays one logged role move. Logged and simulated times both count
+/// from the first resource start on the new node.
+fn build_move_scenario(
+    role_move: &RoleMove,
+    estate: &Estate,
+    name: &str,
+    files: &MemoryFiles,
+) -> Option<String> {
+    let role = estate.groups.find(|role| same_name(&role.name, &role_move.role))?;
     let members = || estate.groups[role].resources.iter().map(|member| &estate.resources[*member]);
     let mut seen = BTreeSet::new();
-    let starts: Vec<_> = one
-        .starts
+    let starts: Vec<_> = role_move
+        .resource_starts
         .iter()
         .filter(|(name, ..)| members().any(|member| member.name == *name) && seen.insert(name))
         .collect();
     let first = starts.iter().map(|(_, start, _)| *start).min()?;
     let title = format!(
         "{} goes from {} to {} as on {}",
-        one.role,
-        one.from,
-        one.to,
-        one.at.strftime("%Y-%m-%d %H:%M")
+        role_move.role,
+        role_move.from,
+        role_move.to,
+        role_move.time.strftime("%Y-%m-%d %H:%M")
     );
     let [title, group, from, to, source] =
-        [&title, &one.role, &one.from, &one.to, &one.file].map(|text| quoted(text));
+        [&title, &role_move.role, &role_move.from, &role_move.to, &role_move.file]
+            .map(|text| to_toml_string(text));
     let mut text = format!(
         "# Recorded in {source}, line {}.\ntitle = {title}\nestate = \"{ESTATE}\"\n\n[[change.group]]\nname = {group}\nowner-node = {from}\n",
-        one.line
+        role_move.line
     );
     // The address of the other subnet was the one in use.
     for member in members().filter(|member| {
@@ -105,10 +117,10 @@ fn scenario(one: &Move, estate: &Estate, name: &str, files: &MemoryFiles) -> Opt
     }) {
         text += &format!(
             "\n[[change.resource]]\nname = {}\nstate = \"Online\"\npersistent-state = 1\n",
-            quoted(&member.name)
+            to_toml_string(&member.name)
         );
     }
-    let step = if one.is_node_down {
+    let step = if role_move.is_node_down {
         format!("\"node-power-off\"\ntarget = {from}")
     } else {
         format!("\"move\"\ntarget = {group}\nto = {to}")
@@ -138,15 +150,15 @@ fn scenario(one: &Move, estate: &Estate, name: &str, files: &MemoryFiles) -> Opt
         .collect();
     text += &format!(
         "\n# In the order of the log: the first that is not met is where the record and the simulation part.\n[expect]\nvalidate = {}\nby = [\n",
-        Setting::List(errors.into_iter().collect())
+        FactValue::List(errors.into_iter().collect())
     );
     for (resource, _, end) in starts {
-        let (after, state) = (end.abs_diff(first), quoted(&format!("Online@{}", one.to)));
+        let (after, state) = (end.abs_diff(first), to_toml_string(&format!("Online@{}", role_move.to)));
         text += &format!(
             "    {{ object = {}, state = {state}, at = \"{}ms\", tolerance = \"{}ms\" }},\n",
-            quoted(resource),
+            to_toml_string(resource),
             arrival + after,
-            LEAST_TOLERANCE_MS.max(after / 5)
+            MIN_TOLERANCE_MS.max(after / 5)
         );
     }
     Some(text + "]\n")

@@ -1,61 +1,66 @@
-//! Reports the states that were unhealthy at export time. An estate can't record most of them, so simulations start healthier.
+//! Reports the states that were unhealthy at export time. An estate can't record most of them, so simulations
+//! start healthier.
 
-use super::inventory::{Inventory, Thing};
+use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
-use super::record::Kind;
+use super::record::ObjectKind;
 use super::states::DOWN_REASON;
 use crate::words::names::same_name;
 
-/// For each checked state: the kind, its name in messages, the fact, and the healthy values.
-const HEALTHY: [(Kind, &str, &str, &[&str]); 6] = [
-    (Kind::Node, "node", "State", &["Up"]),
-    (Kind::Node, "node", "StatusInformation", &["Normal"]),
-    (Kind::Network, "network", "State", &["Up"]),
-    (Kind::Interface, "the adapter of", "State", &["Up"]),
-    (Kind::Resource, "resource", "State", &["Online", "Offline"]),
-    (Kind::Group, "role", "State", &["Online", "Offline", "PartialOnline"]),
+/// The states that an import checks, as (object kind, its noun in messages, property, healthy values).
+const HEALTHY_STATES: [(ObjectKind, &str, &str, &[&str]); 6] = [
+    (ObjectKind::Node, "node", "State", &["Up"]),
+    (ObjectKind::Node, "node", "StatusInformation", &["Normal"]),
+    (ObjectKind::Network, "network", "State", &["Up"]),
+    (ObjectKind::Interface, "the adapter of", "State", &["Up"]),
+    (ObjectKind::Resource, "resource", "State", &["Online", "Offline"]),
+    (ObjectKind::Group, "role", "State", &["Online", "Offline", "PartialOnline"]),
 ];
 
-/// Whether the estate records this state, or a failed resource that explains it.
-fn is_stated(inventory: &Inventory, thing: &Thing, key: &str, state: &str) -> bool {
-    let explains = |resource: &&Thing| {
-        resource.text("State") == Some("Failed")
-            && resource.text("group").is_some_and(|role| same_name(role, thing.name()))
+/// Whether the generated estate records an object's unhealthy state, or a failed resource that explains it.
+fn is_recorded_in_estate(inventory: &Inventory, object: &InventoryObject, key: &str, state: &str) -> bool {
+    let explains = |resource: &&InventoryObject| {
+        resource.text_fact("State") == Some("Failed")
+            && resource.text_fact("group").is_some_and(|role| same_name(role, object.name()))
     };
-    match (thing.kind, key, state) {
-        (Kind::Node, "State", "Down" | "Paused") => true,
-        (Kind::Resource, _, "Failed") => thing.has("group") || thing.is_shared_volume(),
-        (Kind::Group, _, "Failed") => inventory.all(Kind::Resource).iter().any(explains),
+    match (object.kind, key, state) {
+        (ObjectKind::Node, "State", "Down" | "Paused") => true,
+        (ObjectKind::Resource, _, "Failed") => object.has_fact("group") || object.is_shared_volume(),
+        (ObjectKind::Group, _, "Failed") => {
+            inventory.objects_of_kind(ObjectKind::Resource).iter().any(explains)
+        }
         _ => false,
     }
 }
 
 /// Adds a finding for each unhealthy state, ahead of all other findings.
-pub(super) fn report(inventory: &Inventory, notes: &mut Notes) {
+pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) {
     let others = std::mem::take(&mut notes.findings);
-    for (kind, word, key, healthy) in HEALTHY {
-        for thing in inventory.all(kind) {
-            if let Some(state) = thing.text(key).filter(|state| !healthy.contains(state)) {
-                let reason = thing.text(DOWN_REASON).filter(|_| state == "Down");
-                let said = reason
+    for (kind, noun, key, healthy) in HEALTHY_STATES {
+        for object in inventory.objects_of_kind(kind) {
+            if let Some(state) = object.text_fact(key).filter(|state| !healthy.contains(state)) {
+                let reason = object.text_fact(DOWN_REASON).filter(|_| state == "Down");
+                let state_text = reason
                     .map_or_else(|| state.to_owned(), |reason| format!("{reason} (Down in the estate)"));
-                notes
-                    .find(&thing.facts[key].at, format!("{word} `{}` is {said}", thing.names.join("` in `")));
-                if reason.is_none() && is_stated(inventory, thing, key, state) {
-                    notes.stated.extend(notes.findings.last().cloned());
+                notes.push_finding(
+                    &object.facts[key].at,
+                    format!("{noun} `{}` is {state_text}", object.names.join("` in `")),
+                );
+                if reason.is_none() && is_recorded_in_estate(inventory, object, key, state) {
+                    notes.recorded_in_estate.extend(notes.findings.last().cloned());
                 }
             }
         }
     }
-    for node in inventory.all(Kind::Node) {
-        if node.list("RestartPending").is_some_and(|reasons| !reasons.is_empty()) {
+    for node in inventory.objects_of_kind(ObjectKind::Node) {
+        if node.list_fact("RestartPending").is_some_and(|reasons| !reasons.is_empty()) {
             notes.pending_restarts.push(node.name().to_owned());
-            notes.find(
+            notes.push_finding(
                 &node.facts["RestartPending"].at,
                 format!("node `{}` waits for a restart", node.name()),
             );
         }
-        if (node.number("node-weight"), node.number("DynamicWeight"), node.text("State"))
+        if (node.number_fact("node-weight"), node.number_fact("DynamicWeight"), node.text_fact("State"))
             == (Some(1), Some(0), Some("Up"))
         {
             notes.remarks.push(format!(

@@ -5,126 +5,141 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::record::Kind;
-use crate::syntax::quoted;
+use super::record::ObjectKind;
+use crate::syntax::to_toml_string;
 use crate::words::names::{folded, same_name};
 
-/// The value of a fact.
+/// The value of one imported property of a cluster object.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) enum Setting {
+pub(super) enum FactValue {
     Number(i64),
     Text(String),
     List(Vec<String>),
     /// The shortest and the longest time that was measured, in milliseconds.
     Times(u64, u64),
-    /// The value is known, and equals the meaning of an omitted key.
+    /// A value that is known to be the default, so that the estate omits its key.
     LeftOut,
 }
 
-impl Setting {
-    pub(super) fn text(text: &str) -> Setting {
-        Setting::Text(text.to_owned())
+impl FactValue {
+    pub(super) fn from_text(text: &str) -> FactValue {
+        FactValue::Text(text.to_owned())
     }
 
     /// Compares two values ignoring case, as Windows does.
-    pub(super) fn agrees_with(&self, other: &Setting) -> bool {
+    pub(super) fn eq_ignore_case(&self, other: &FactValue) -> bool {
         same_name(&self.to_string(), &other.to_string())
     }
 }
 
 /// Formats the value as TOML on one line.
-impl fmt::Display for Setting {
+impl fmt::Display for FactValue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Setting::Number(number) => write!(f, "{number}"),
-            Setting::Text(text) => f.write_str(&quoted(text)),
-            Setting::List(items) => {
-                write!(f, "[{}]", items.iter().map(|item| quoted(item)).collect::<Vec<_>>().join(", "))
+            FactValue::Number(number) => write!(f, "{number}"),
+            FactValue::Text(text) => f.write_str(&to_toml_string(text)),
+            FactValue::List(items) => {
+                write!(
+                    f,
+                    "[{}]",
+                    items.iter().map(|item| to_toml_string(item)).collect::<Vec<_>>().join(", ")
+                )
             }
-            Setting::Times(shortest, longest) if shortest == longest => write!(f, "\"{shortest}ms\""),
-            Setting::Times(shortest, longest) => {
+            FactValue::Times(shortest, longest) if shortest == longest => write!(f, "\"{shortest}ms\""),
+            FactValue::Times(shortest, longest) => {
                 write!(f, "{{ uniform = [\"{shortest}ms\", \"{longest}ms\"] }}")
             }
-            Setting::LeftOut => f.write_str("not set"),
+            FactValue::LeftOut => f.write_str("not set"),
         }
     }
 }
 
+/// The value of one imported property, with the place that states it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Fact {
-    pub(super) value: Setting,
-    /// The source of the fact, as `file:line`.
+    pub(super) value: FactValue,
+    /// The place in the exports that states this value, as `file:line`.
     pub(super) at: String,
 }
 
-/// A node, a role or any other object, with its facts.
+/// A node, role, resource or other cluster object, with the property values ("facts") that the exports give
+/// for it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(super) struct Thing {
-    pub(super) kind: Kind,
-    /// The names of its parent and of itself, such as a node and a service, or a resource and a registry key.
+pub(super) struct InventoryObject {
+    pub(super) kind: ObjectKind,
+    /// The path that identifies the object: its parent's name, if any, then its own. For example a node and a
+    /// service.
     pub(super) names: Vec<String>,
+    /// The place in the exports that first mentions the object, as `file:line`.
     pub(super) at: String,
-    /// The facts by estate key. Facts that are only used to derive keys have their Windows property name, which is capitalized.
+    /// The object's property values by estate key. Values that only serve to derive keys are stored under
+    /// their capitalized Windows property name.
     pub(super) facts: BTreeMap<String, Fact>,
 }
 
-impl Thing {
+impl InventoryObject {
     pub(super) fn name(&self) -> &str {
         self.names.last().map_or("", String::as_str)
     }
 
-    /// Returns the name of its parent object.
-    pub(super) fn owner(&self) -> &str {
+    /// Returns the name of the object's parent, such as the node of a service.
+    pub(super) fn parent_name(&self) -> &str {
         self.names.first().map_or("", String::as_str)
     }
 
-    pub(super) fn has(&self, key: &str) -> bool {
+    pub(super) fn has_fact(&self, key: &str) -> bool {
         self.facts.contains_key(key)
     }
 
     pub(super) fn is_shared_volume(&self) -> bool {
-        self.number(IS_SHARED_VOLUME) == Some(1)
+        self.number_fact(IS_SHARED_VOLUME) == Some(1)
     }
 
-    pub(super) fn text(&self, key: &str) -> Option<&str> {
+    pub(super) fn text_fact(&self, key: &str) -> Option<&str> {
         match &self.facts.get(key)?.value {
-            Setting::Text(text) => Some(text),
+            FactValue::Text(text) => Some(text),
             _ => None,
         }
     }
 
-    pub(super) fn number(&self, key: &str) -> Option<i64> {
+    pub(super) fn number_fact(&self, key: &str) -> Option<i64> {
         match self.facts.get(key)?.value {
-            Setting::Number(number) => Some(number),
+            FactValue::Number(number) => Some(number),
             _ => None,
         }
     }
 
-    pub(super) fn list(&self, key: &str) -> Option<&[String]> {
+    pub(super) fn list_fact(&self, key: &str) -> Option<&[String]> {
         match &self.facts.get(key)?.value {
-            Setting::List(items) => Some(items),
+            FactValue::List(items) => Some(items),
             _ => None,
         }
     }
 }
 
-/// All objects, sorted by name so that the order of files and rows can't affect the result.
+/// All cluster objects from the exports, sorted by name so that the order of files and rows can't affect the
+/// result.
 #[derive(Debug, Default)]
 pub(super) struct Inventory {
-    things: BTreeMap<(Kind, Vec<String>), Thing>,
-    /// The kinds that some file lists, as opposed to only referring to them.
-    pub(super) listed: BTreeSet<Kind>,
-    /// The kinds for which some file is known to list every object.
-    pub(super) complete: BTreeSet<Kind>,
+    objects: BTreeMap<(ObjectKind, Vec<String>), InventoryObject>,
+    /// The kinds of object that some export lists, as opposed to only referring to them.
+    pub(super) listed_kinds: BTreeSet<ObjectKind>,
+    /// The kinds of object for which some export is known to list every one.
+    pub(super) complete_kinds: BTreeSet<ObjectKind>,
 }
 
-fn id(kind: Kind, names: &[&str]) -> (Kind, Vec<String>) {
+fn object_key(kind: ObjectKind, names: &[&str]) -> (ObjectKind, Vec<String>) {
     (kind, names.iter().map(|name| folded(name)).collect())
 }
 
 impl Inventory {
-    pub(super) fn entry(&mut self, kind: Kind, names: &[&str], at: &str) -> &mut Thing {
-        self.things.entry(id(kind, names)).or_insert_with(|| Thing {
+    pub(super) fn get_or_insert(
+        &mut self,
+        kind: ObjectKind,
+        names: &[&str],
+        at: &str,
+    ) -> &mut InventoryObject {
+        self.objects.entry(object_key(kind, names)).or_insert_with(|| InventoryObject {
             kind,
             names: names.iter().map(|name| (*name).to_owned()).collect(),
             at: at.to_owned(),
@@ -132,84 +147,92 @@ impl Inventory {
         })
     }
 
-    pub(super) fn get(&self, kind: Kind, names: &[&str]) -> Option<&Thing> {
-        self.things.get(&id(kind, names))
+    pub(super) fn get(&self, kind: ObjectKind, names: &[&str]) -> Option<&InventoryObject> {
+        self.objects.get(&object_key(kind, names))
     }
 
-    pub(super) fn cluster(&self) -> Option<&Thing> {
-        self.get(Kind::Cluster, &[])
+    pub(super) fn cluster(&self) -> Option<&InventoryObject> {
+        self.get(ObjectKind::Cluster, &[])
     }
 
     pub(super) fn cluster_name(&self) -> Option<&str> {
-        self.cluster()?.text("name")
+        self.cluster()?.text_fact("name")
     }
 
-    pub(super) fn all(&self, kind: Kind) -> Vec<&Thing> {
-        self.below(kind, &[])
+    pub(super) fn objects_of_kind(&self, kind: ObjectKind) -> Vec<&InventoryObject> {
+        self.children_of(kind, &[])
     }
 
     /// Returns the objects of a kind that belong to the given parent.
-    pub(super) fn below(&self, kind: Kind, names: &[&str]) -> Vec<&Thing> {
-        let first = id(kind, names);
-        self.things
+    pub(super) fn children_of(&self, kind: ObjectKind, names: &[&str]) -> Vec<&InventoryObject> {
+        let first = object_key(kind, names);
+        self.objects
             .range(&first..)
-            .take_while(|((of, names), _)| *of == kind && names.starts_with(&first.1))
-            .map(|(_, thing)| thing)
+            .take_while(|((object_kind, names), _)| *object_kind == kind && names.starts_with(&first.1))
+            .map(|(_, object)| object)
             .collect()
     }
 
-    /// Whether it has accounts, and nothing of a cluster but perhaps its release.
+    /// Whether the inventory has directory accounts, and nothing about a cluster except perhaps its Windows
+    /// version.
     pub(super) fn has_only_accounts(&self) -> bool {
-        let is_release =
-            |thing: &Thing| thing.kind == Kind::Cluster && thing.facts.keys().all(|key| key == "Release");
-        let is_account = |thing: &Thing| thing.kind == Kind::Account;
-        self.things.values().any(is_account)
-            && self.things.values().all(|thing| is_account(thing) || is_release(thing))
+        let is_release = |object: &InventoryObject| {
+            object.kind == ObjectKind::Cluster && object.facts.keys().all(|key| key == "Release")
+        };
+        let is_account = |object: &InventoryObject| object.kind == ObjectKind::Account;
+        self.objects.values().any(is_account)
+            && self.objects.values().all(|object| is_account(object) || is_release(object))
     }
 
-    pub(super) fn things(&self) -> Vec<Thing> {
-        self.things.values().cloned().collect()
+    pub(super) fn to_objects(&self) -> Vec<InventoryObject> {
+        self.objects.values().cloned().collect()
     }
 
     /// Returns the parts of the cluster for which the inventory is complete.
-    pub(super) fn coverage(&self) -> Coverage {
+    pub(super) fn coverage(&self) -> ExportCoverage {
         let nodes_with = |key| -> BTreeSet<String> {
-            self.all(Kind::Node)
+            self.objects_of_kind(ObjectKind::Node)
                 .into_iter()
-                .filter(|node| node.has(key))
+                .filter(|node| node.has_fact(key))
                 .map(|node| folded(node.name()))
                 .collect()
         };
-        Coverage {
-            complete: self.complete.clone(),
-            services: nodes_with(ALL_SERVICES),
-            registries: nodes_with(ALL_ENTRIES),
-            files: (self
-                .all(Kind::File)
+        ExportCoverage {
+            complete_kinds: self.complete_kinds.clone(),
+            nodes_with_all_services: nodes_with(HAS_ALL_SERVICES),
+            nodes_with_all_registry_entries: nodes_with(HAS_ALL_REGISTRY_ENTRIES),
+            nodes_with_all_files: (self
+                .objects_of_kind(ObjectKind::File)
                 .iter()
-                .filter(|file| file.has("Exists"))
-                .map(|file| folded(file.owner())))
+                .filter(|file| file.has_fact("Exists"))
+                .map(|file| folded(file.parent_name())))
             .collect(),
             availability_groups: self
-                .all(Kind::Replica)
+                .objects_of_kind(ObjectKind::Replica)
                 .iter()
-                .map(|replica| folded(replica.owner()))
+                .map(|replica| folded(replica.parent_name()))
                 .collect(),
-            disks: self.all(Kind::Volume).iter().map(|volume| folded(volume.owner())).collect(),
+            disks_with_all_volumes: self
+                .objects_of_kind(ObjectKind::Volume)
+                .iter()
+                .map(|volume| folded(volume.parent_name()))
+                .collect(),
         }
     }
 
     /// Adds the facts of the previous import, except those that the new files replace or show to be removed.
-    pub(super) fn fill_in(&mut self, earlier: &[Thing]) {
+    pub(super) fn merge_previous_objects(&mut self, earlier: &[InventoryObject]) {
         let coverage = self.coverage();
         for old in earlier {
             let names: Vec<&str> = old.names.iter().map(String::as_str).collect();
-            let is_given_copy = old.kind == Kind::File && !old.has("Exists");
+            let is_given_copy = old.kind == ObjectKind::File && !old.has_fact("Exists");
             // Get-ClusterResource does not list Cluster Shared Volumes.
-            let listed_as = if old.is_shared_volume() { Kind::SharedVolume } else { old.kind };
-            if is_given_copy || !coverage.includes(listed_as, &names) || self.get(old.kind, &names).is_some()
+            let listed_as = if old.is_shared_volume() { ObjectKind::SharedVolume } else { old.kind };
+            if is_given_copy
+                || !coverage.is_fully_listed(listed_as, &names)
+                || self.get(old.kind, &names).is_some()
             {
-                let facts = &mut self.entry(old.kind, &names, &old.at).facts;
+                let facts = &mut self.get_or_insert(old.kind, &names, &old.at).facts;
                 for (key, fact) in &old.facts {
                     facts.entry(key.clone()).or_insert_with(|| fact.clone());
                 }
@@ -218,47 +241,55 @@ impl Inventory {
     }
 }
 
-/// The parts of a cluster that are listed completely, so that a missing object there has been removed.
-pub(super) struct Coverage {
-    complete: BTreeSet<Kind>,
-    /// The folded names of the nodes whose services, registry entries and files, respectively, are all known.
-    services: BTreeSet<String>,
-    registries: BTreeSet<String>,
-    files: BTreeSet<String>,
-    /// Folded names of the disks whose volumes a node has seen.
-    disks: BTreeSet<String>,
-    /// Folded names of the groups whose replicas a file lists.
+/// The parts of a cluster that the exports list completely, so that an object missing from them has been
+/// removed.
+pub(super) struct ExportCoverage {
+    complete_kinds: BTreeSet<ObjectKind>,
+    /// The lowercase names of the nodes whose services are all known.
+    nodes_with_all_services: BTreeSet<String>,
+    nodes_with_all_registry_entries: BTreeSet<String>,
+    nodes_with_all_files: BTreeSet<String>,
+    /// The lowercase names of the disks whose volumes an export lists.
+    disks_with_all_volumes: BTreeSet<String>,
+    /// The lowercase names of the availability groups whose replicas an export lists.
     availability_groups: BTreeSet<String>,
 }
 
-impl Coverage {
-    pub(super) fn includes(&self, kind: Kind, names: &[&str]) -> bool {
-        let is_of =
+impl ExportCoverage {
+    pub(super) fn is_fully_listed(&self, kind: ObjectKind, names: &[&str]) -> bool {
+        let has_parent_in =
             |owners: &BTreeSet<String>| names.first().is_some_and(|owner| owners.contains(&folded(owner)));
         match kind {
-            Kind::Service => is_of(&self.services),
-            Kind::RegistryValue => {
-                is_of(&self.registries) && names.iter().any(|name| name.ends_with("ServiceConfigFile"))
+            ObjectKind::Service => has_parent_in(&self.nodes_with_all_services),
+            ObjectKind::RegistryValue => {
+                has_parent_in(&self.nodes_with_all_registry_entries)
+                    && names.iter().any(|name| name.ends_with("ServiceConfigFile"))
             }
-            Kind::File => self.complete.contains(&kind) && (is_of(&self.registries) || is_of(&self.files)),
-            Kind::Volume => self.complete.contains(&kind) && is_of(&self.disks),
-            Kind::Replica => is_of(&self.availability_groups),
+            ObjectKind::File => {
+                self.complete_kinds.contains(&kind)
+                    && (has_parent_in(&self.nodes_with_all_registry_entries)
+                        || has_parent_in(&self.nodes_with_all_files))
+            }
+            ObjectKind::Volume => {
+                self.complete_kinds.contains(&kind) && has_parent_in(&self.disks_with_all_volumes)
+            }
+            ObjectKind::Replica => has_parent_in(&self.availability_groups),
             // A node's file has only the accounts that its own services use.
-            Kind::Account => false,
-            _ => self.complete.contains(&kind),
+            ObjectKind::Account => false,
+            _ => self.complete_kinds.contains(&kind),
         }
     }
 }
 
-/// A node's fact: the time at which `collect.ps1` last ran on it, in Unix seconds.
-pub(super) const COLLECTED: &str = "Collected";
-/// A node's fact: all of its services are known.
-pub(super) const ALL_SERVICES: &str = "AllServices";
-/// A node's fact: all of its registry entries for SSIS are known.
-pub(super) const ALL_ENTRIES: &str = "AllEntries";
-/// The fact of an account that lists the SPNs which `setspn -X` found on another account too.
+/// The name of the node fact that holds the time at which `collect.ps1` last ran there, in Unix seconds.
+pub(super) const COLLECTION_TIME: &str = "Collected";
+/// The name of the fact that marks a node whose services are all known.
+pub(super) const HAS_ALL_SERVICES: &str = "AllServices";
+/// The name of the fact that marks a node whose SSIS registry entries are all known.
+pub(super) const HAS_ALL_REGISTRY_ENTRIES: &str = "AllEntries";
+/// The name of the account fact that lists the SPNs which `setspn -X` also found on another account.
 pub(super) const DUPLICATE_SPNS: &str = "DuplicateSpns";
-/// The fact that marks a resource as a Cluster Shared Volume.
+/// The name of the fact that marks a resource as a Cluster Shared Volume.
 pub(super) const IS_SHARED_VOLUME: &str = "IsClusterSharedVolume";
-/// A fact of any object: properties that no file states have their default values.
-pub(super) const DEFAULTS: &str = "Defaults";
+/// The name of the fact that marks an object whose unlisted properties have their default values.
+pub(super) const OMITS_DEFAULTS: &str = "Defaults";

@@ -3,103 +3,121 @@
 use std::collections::BTreeMap;
 
 use super::inventory::Inventory;
-use super::read::directory::{common_name, has_dollar, is_account};
-use super::record::{Export, Kind, Record, is_guid};
+use super::read::directory::{common_name, has_dollar_suffix, is_account};
+use super::record::{ExportRecord, ObjectKind, ParsedExport, is_guid};
 use crate::words::names::{computer, folded, same_name};
 
-/// The name of each object, by kind and by folded name or id.
+/// The name of each cluster object, by its kind and its lowercase name or id.
 #[derive(Default)]
-pub(super) struct Names(BTreeMap<(Kind, String), String>);
+pub(super) struct ObjectNameIndex(BTreeMap<(ObjectKind, String), String>);
 
-/// One entry of [`Names`].
-pub(super) type Alias = ((Kind, String), String);
+/// An entry of [`ObjectNameIndex`]: an object's kind and lowercase name or id, and its resolved name.
+pub(super) type NameIndexEntry = ((ObjectKind, String), String);
 
-impl Names {
-    pub(super) fn new(exports: &[Export], earlier: &[Alias]) -> Names {
-        let mut names = Names::default();
+impl ObjectNameIndex {
+    pub(super) fn new(exports: &[ParsedExport], earlier: &[NameIndexEntry]) -> ObjectNameIndex {
+        let mut names = ObjectNameIndex::default();
         for record in exports.iter().flat_map(|export| &export.records) {
-            let (kind, name) = match record.recognized() {
-                Some(Kind::Account) => (Kind::Account, record.text("samaccountname")),
-                Some(Kind::Node | Kind::Computer) => (Kind::Node, record.text("name").map(computer)),
-                Some(Kind::SharedVolume) => (Kind::Resource, record.text("name")),
-                Some(Kind::Dependency) => (Kind::Resource, record.text("resource")),
-                Some(kind @ (Kind::Group | Kind::Resource | Kind::Network | Kind::FaultDomain)) => {
-                    (kind, record.text("name"))
+            let (kind, name) = match record.infer_kind() {
+                Some(ObjectKind::Account) => (ObjectKind::Account, record.get_text("samaccountname")),
+                Some(ObjectKind::Node | ObjectKind::Computer) => {
+                    (ObjectKind::Node, record.get_text("name").map(computer))
                 }
+                Some(ObjectKind::SharedVolume) => (ObjectKind::Resource, record.get_text("name")),
+                Some(ObjectKind::Dependency) => (ObjectKind::Resource, record.get_text("resource")),
+                Some(
+                    kind @ (ObjectKind::Group
+                    | ObjectKind::Resource
+                    | ObjectKind::Network
+                    | ObjectKind::FaultDomain),
+                ) => (kind, record.get_text("name")),
                 _ => continue,
             };
-            names.add(kind, name, &["id", "sid", "distinguishedname"].map(|column| record.text(column)));
+            names.insert_object(
+                kind,
+                name,
+                &["id", "sid", "distinguishedname"].map(|column| record.get_text(column)),
+            );
         }
         for (id, name) in earlier {
             names.0.entry(id.clone()).or_insert_with(|| name.clone());
         }
-        // An account that is exported without its logon name is found by its distinguished name, and then by its SID.
+        // An account that is exported without its logon name is found by its distinguished name, and then by
+        // its SID.
         for column in ["distinguishedname", "sid"] {
             for record in exports.iter().flat_map(|export| &export.records) {
-                if record.recognized() == Some(Kind::Account) && record.text("samaccountname").is_none() {
-                    names.add(Kind::Account, names.account(record).as_deref(), &[record.text(column)]);
+                if record.infer_kind() == Some(ObjectKind::Account)
+                    && record.get_text("samaccountname").is_none()
+                {
+                    names.insert_object(
+                        ObjectKind::Account,
+                        names.derive_logon_name(record).as_deref(),
+                        &[record.get_text(column)],
+                    );
                 }
             }
         }
-        let is_owned = |record: &&Record| record.recognized().is_some_and(|kind| kind != Kind::Other);
+        let is_owned =
+            |record: &&ExportRecord| record.infer_kind().is_some_and(|kind| kind != ObjectKind::Other);
         for record in exports.iter().flat_map(|export| &export.records).filter(is_owned) {
-            names.add(Kind::Group, record.text("ownergroup"), &[]);
-            names.add(Kind::Node, record.text("ownernode").map(computer), &[]);
+            names.insert_object(ObjectKind::Group, record.get_text("ownergroup"), &[]);
+            names.insert_object(ObjectKind::Node, record.get_text("ownernode").map(computer), &[]);
         }
         names
     }
 
-    /// Returns the entries to save for the next import: those whose objects are in the inventory.
-    pub(super) fn still_in(self, inventory: &Inventory) -> Vec<Alias> {
+    /// Returns the id-to-name entries to save for the next import: those whose objects are in the inventory.
+    pub(super) fn into_entries_for(self, inventory: &Inventory) -> Vec<NameIndexEntry> {
         self.0.into_iter().filter(|((kind, _), name)| inventory.get(*kind, &[name]).is_some()).collect()
     }
 
-    fn add(&mut self, kind: Kind, name: Option<&str>, ids: &[Option<&str>]) {
+    fn insert_object(&mut self, kind: ObjectKind, name: Option<&str>, ids: &[Option<&str>]) {
         let Some(name) = name else { return };
         for id in ids.iter().flatten().chain([&name]) {
             self.0.entry((kind, folded(id))).or_insert_with(|| name.to_owned());
         }
     }
 
-    fn known(&self, kind: Kind, text: &str) -> Option<&str> {
+    fn lookup(&self, kind: ObjectKind, text: &str) -> Option<&str> {
         self.0.get(&(kind, folded(text))).map(String::as_str)
     }
 
-    /// Resolves a name or id to the object's name. An unknown one is only normalized.
-    pub(super) fn of(&self, kind: Kind, text: &str) -> String {
-        match (self.known(kind, text), kind) {
+    /// Resolves a name or id to the object's name. An unknown node or account name is only shortened.
+    pub(super) fn resolve_name(&self, kind: ObjectKind, text: &str) -> String {
+        match (self.lookup(kind, text), kind) {
             (Some(known), _) => known.to_owned(),
-            (None, Kind::Node) => computer(text).to_owned(),
-            (None, Kind::Account) => common_name(text).unwrap_or_else(|| text.to_owned()),
+            (None, ObjectKind::Node) => computer(text).to_owned(),
+            (None, ObjectKind::Account) => common_name(text).unwrap_or_else(|| text.to_owned()),
             (None, _) => text.to_owned(),
         }
     }
 
-    /// Whether a text is the id of a node or a network that no file lists, as in a registry export that is cut off.
-    pub(super) fn is_unresolved_id(&self, kind: Kind, text: &str) -> bool {
+    /// Whether a text is the id of a node or a network that no file lists, as in a registry export that is
+    /// cut off.
+    pub(super) fn is_unresolved_id(&self, kind: ObjectKind, text: &str) -> bool {
         let is_id = match kind {
-            Kind::Node => text.parse::<u8>().is_ok(),
-            Kind::Network => is_guid(text),
+            ObjectKind::Node => text.parse::<u8>().is_ok(),
+            ObjectKind::Network => is_guid(text),
             _ => false,
         };
-        is_id && self.known(kind, text).is_none()
+        is_id && self.lookup(kind, text).is_none()
     }
 
-    /// Returns the kind of a name that belongs to either a role or a resource, but not to both.
-    pub(super) fn only_kind(&self, name: &str) -> Option<Kind> {
-        match [Kind::Group, Kind::Resource].map(|kind| self.known(kind, name)) {
-            [Some(_), None] => Some(Kind::Group),
-            [None, Some(_)] => Some(Kind::Resource),
+    /// Returns whether a name belongs to a role or to a resource. `None` if it belongs to both or neither.
+    pub(super) fn role_or_resource_kind(&self, name: &str) -> Option<ObjectKind> {
+        match [ObjectKind::Group, ObjectKind::Resource].map(|kind| self.lookup(kind, name)) {
+            [Some(_), None] => Some(ObjectKind::Group),
+            [None, Some(_)] => Some(ObjectKind::Resource),
             _ => None,
         }
     }
 
     /// Derives the logon name of an account from its distinguished name.
-    pub(super) fn account(&self, record: &Record) -> Option<String> {
-        let written = record.text("distinguishedname")?;
+    pub(super) fn derive_logon_name(&self, record: &ExportRecord) -> Option<String> {
+        let written = record.get_text("distinguishedname")?;
         let name = common_name(written)?;
-        let dollar = if has_dollar(record, &name) { "$" } else { "" };
-        self.known(Kind::Account, written)
+        let dollar = if has_dollar_suffix(record, &name) { "$" } else { "" };
+        self.lookup(ObjectKind::Account, written)
             .map(str::to_owned)
             .or_else(|| is_account(record).then(|| name + dollar))
     }
@@ -109,6 +127,6 @@ impl Names {
         path.rsplit(['/', '\\'])
             .take(2)
             .flat_map(|part| part.split(['.', '_', ' ']))
-            .find_map(|word| self.known(Kind::Node, word).filter(|node| same_name(node, word)))
+            .find_map(|word| self.lookup(ObjectKind::Node, word).filter(|node| same_name(node, word)))
     }
 }

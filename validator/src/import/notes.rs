@@ -5,54 +5,55 @@ use std::collections::BTreeSet;
 /// A message about a place in an export.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note {
-    /// The place, as `file:line` or `file`.
+    /// The location in an export that the message is about, as `file:line` or `file`.
     pub place: String,
-    /// The message.
+    /// The message for the user.
     pub text: String,
 }
 
-/// All messages of one import.
+/// The findings, assumptions and skipped items of one import.
 #[derive(Debug, Clone, Default)]
 pub struct Notes {
     /// Unhealthy states of the cluster, and problems with the files.
     pub findings: Vec<Note>,
     /// The findings that make the estate unreliable: unread files or rows, and files that disagree.
     pub doubts: Vec<Note>,
-    /// The findings that the estate also records, so that its validation rules report them.
-    pub stated: Vec<Note>,
+    /// The findings about states that the estate also records, so that validating it reports them again.
+    pub recorded_in_estate: Vec<Note>,
     /// Decisions and assumptions that the import made.
     pub remarks: Vec<String>,
-    /// The remarks that replace a fact which no file states.
+    /// The assumptions that the import made where no export states a value.
     pub assumptions: Vec<String>,
-    /// Items that are in a file but not in the estate.
+    /// The lines and values of the exports that were not carried over into the estate.
     pub not_understood: Vec<Note>,
     /// The nodes that wait for a restart.
     pub pending_restarts: Vec<String>,
 }
 
 impl Notes {
-    pub(super) fn find(&mut self, place: &str, text: String) {
+    pub(super) fn push_finding(&mut self, place: &str, text: String) {
         self.findings.push(Note { place: place.to_owned(), text });
     }
 
-    pub(super) fn doubt(&mut self, place: &str, text: String) {
-        self.find(place, text);
+    /// Adds a finding that makes the imported estate unreliable.
+    pub(super) fn push_doubt(&mut self, place: &str, text: String) {
+        self.push_finding(place, text);
         self.doubts.extend(self.findings.last().cloned());
     }
 
-    pub(super) fn assume(&mut self, text: String) {
+    pub(super) fn push_assumption(&mut self, text: String) {
         self.remarks.push(format!("assumed: {text}"));
         self.assumptions.push(text);
     }
 
     /// Returns the findings that validating the estate would not reproduce.
-    pub fn beyond_estate(&self) -> Vec<Note> {
+    pub fn findings_not_in_estate(&self) -> Vec<Note> {
         let stated: BTreeSet<(&str, &str)> =
-            self.stated.iter().map(|note| (&*note.place, &*note.text)).collect();
+            self.recorded_in_estate.iter().map(|note| (&*note.place, &*note.text)).collect();
         self.findings.iter().filter(|note| !stated.contains(&(&*note.place, &*note.text))).cloned().collect()
     }
 
-    pub(super) fn skip(&mut self, place: &str, text: String) {
+    pub(super) fn push_skipped(&mut self, place: &str, text: String) {
         self.not_understood.push(Note { place: place.to_owned(), text });
     }
 }

@@ -1,8 +1,8 @@
 //! Infers the kind of a record from its properties and from the command that printed it.
 
 use super::keys;
-use super::record::{Kind, Record, plain};
-use super::states::is_state_of;
+use super::record::{ExportRecord, ObjectKind, lowercase_alphanumerics};
+use super::states::is_valid_state_for;
 use crate::words::names::computer;
 
 /// Properties that only the cluster's own object has.
@@ -22,128 +22,143 @@ const CLUSTER_COLUMNS: [&str; 9] = [
 const COMMON_COLUMNS: [&str; 7] =
     ["name", "id", "cluster", "description", "pscomputername", "psshowcomputername", "runspaceid"];
 
-/// Whether objects of this kind are known to have this property.
-pub(super) fn has_column(kind: Kind, column: &str) -> bool {
+/// Whether cluster objects of the given kind are known to have the given property.
+pub(super) fn kind_has_property(kind: ObjectKind, column: &str) -> bool {
     let without_key: &[&str] = match kind {
-        Kind::Node => &["type", "drainstatus", "majorversion", "minorversion"],
-        Kind::Network => &["metric", "autometric"],
-        Kind::Interface => &["node", "network", "adapter", "address"],
-        Kind::Resource => &["ownernode", "type"],
-        Kind::SharedVolume => &["state", "node", "ownernode", "sharedvolumeinfo", "friendlyvolumename"],
-        Kind::ResourceType => &["displayname"],
-        Kind::Service => &["state", "displayname", "node"],
-        Kind::PreferredOwners | Kind::PossibleOwners => &["object", "ownernodes"],
+        ObjectKind::Node => &["type", "drainstatus", "majorversion", "minorversion"],
+        ObjectKind::Network => &["metric", "autometric"],
+        ObjectKind::Interface => &["node", "network", "adapter", "address"],
+        ObjectKind::Resource => &["ownernode", "type"],
+        ObjectKind::SharedVolume => &["state", "node", "ownernode", "sharedvolumeinfo", "friendlyvolumename"],
+        ObjectKind::ResourceType => &["displayname"],
+        ObjectKind::Service => &["state", "displayname", "node"],
+        ObjectKind::PreferredOwners | ObjectKind::PossibleOwners => &["object", "ownernodes"],
         _ => &[],
     };
-    COMMON_COLUMNS.contains(&column) || without_key.contains(&column) || keys::of(kind, column).is_some()
+    COMMON_COLUMNS.contains(&column)
+        || without_key.contains(&column)
+        || keys::lookup_property(kind, column).is_some()
 }
 
-impl Record {
+impl ExportRecord {
     /// Returns the name of the cluster that the record describes or belongs to.
-    pub(super) fn cluster(&self) -> Option<&str> {
-        let kind = self.recognized().filter(|kind| *kind != Kind::Other)?;
-        self.text("cluster")
-            .or_else(|| self.text("name").filter(|_| kind == Kind::Cluster))
-            .or(self.asked_of.as_deref())
+    pub(super) fn cluster_name(&self) -> Option<&str> {
+        let kind = self.infer_kind().filter(|kind| *kind != ObjectKind::Other)?;
+        self.get_text("cluster")
+            .or_else(|| self.get_text("name").filter(|_| kind == ObjectKind::Cluster))
+            .or(self.cluster_argument.as_deref())
             .map(computer)
     }
 
-    /// Returns the kind that the export states, or else the one that the properties or the command show.
-    pub(super) fn recognized(&self) -> Option<Kind> {
-        self.kind.or_else(|| self.kind_by_columns()).or_else(|| match self.get("name") {
-            Some(_) => self.kind_of_named(),
-            None => self.hinted(&[Kind::Cluster]),
+    /// Returns the kind of object that a record describes: as the export states it, or else as its properties
+    /// or its command show.
+    pub(super) fn infer_kind(&self) -> Option<ObjectKind> {
+        self.kind.or_else(|| self.infer_kind_from_columns()).or_else(|| match self.get("name") {
+            Some(_) => self.infer_kind_of_named_object(),
+            None => self.hint_among(&[ObjectKind::Cluster]),
         })
     }
 
-    fn has_any(&self, columns: &[&str]) -> bool {
+    fn has_any_column(&self, columns: &[&str]) -> bool {
         columns.iter().any(|column| self.get(column).is_some())
     }
 
-    fn has_all(&self, columns: &[&str]) -> bool {
+    fn has_all_columns(&self, columns: &[&str]) -> bool {
         columns.iter().all(|column| self.get(column).is_some())
     }
 
-    fn hinted(&self, kinds: &[Kind]) -> Option<Kind> {
-        self.hint.filter(|hint| kinds.contains(hint))
+    fn hint_among(&self, kinds: &[ObjectKind]) -> Option<ObjectKind> {
+        self.kind_hint.filter(|hint| kinds.contains(hint))
     }
 
-    fn has_state_of(&self, kind: Kind) -> bool {
-        self.text("state").is_some_and(|state| is_state_of(kind, state))
+    fn has_valid_state_for(&self, kind: ObjectKind) -> bool {
+        self.get_text("state").is_some_and(|state| is_valid_state_for(kind, state))
     }
 
-    /// Recognizes the kinds that need no `Name` property.
-    fn kind_by_columns(&self) -> Option<Kind> {
+    /// Recognizes the kinds of object that can be identified without a `Name` property.
+    fn infer_kind_from_columns(&self) -> Option<ObjectKind> {
         Some(match () {
-            () if self.has_any(&["sharedvolumeinfo"]) => Kind::SharedVolume,
-            () if self.has_any(&["samaccountname", "distinguishedname"]) => Kind::Account,
-            () if self.has_any(&["replicaservername"])
-                || self.has_all(&["availabilitymode", "failovermode"]) =>
+            () if self.has_any_column(&["sharedvolumeinfo"]) => ObjectKind::SharedVolume,
+            () if self.has_any_column(&["samaccountname", "distinguishedname"]) => ObjectKind::Account,
+            () if self.has_any_column(&["replicaservername"])
+                || self.has_all_columns(&["availabilitymode", "failovermode"]) =>
             {
-                Kind::Replica
+                ObjectKind::Replica
             }
-            () if self.has_all(&["object", "ownernodes"]) => {
-                self.hinted(&[Kind::PreferredOwners, Kind::PossibleOwners]).unwrap_or(Kind::Owners)
-            }
-            () if self.has_all(&["resource", "dependencyexpression"]) => Kind::Dependency,
-            () if self.has_all(&["name", "value"]) => Kind::Parameter,
-            () if self.has_any(&CLUSTER_COLUMNS) => Kind::Cluster,
-            () if self.has_all(&["node", "network"]) => Kind::Interface,
-            () if self.has_all(&["resource", "path"]) => Kind::Volume,
+            () if self.has_all_columns(&["object", "ownernodes"]) => self
+                .hint_among(&[ObjectKind::PreferredOwners, ObjectKind::PossibleOwners])
+                .unwrap_or(ObjectKind::Owners),
+            () if self.has_all_columns(&["resource", "dependencyexpression"]) => ObjectKind::Dependency,
+            () if self.has_all_columns(&["name", "value"]) => ObjectKind::Parameter,
+            () if self.has_any_column(&CLUSTER_COLUMNS) => ObjectKind::Cluster,
+            () if self.has_all_columns(&["node", "network"]) => ObjectKind::Interface,
+            () if self.has_all_columns(&["resource", "path"]) => ObjectKind::Volume,
             () => return None,
         })
     }
 
-    fn kind_of_named(&self) -> Option<Kind> {
-        let is_numbered = self.text("id").is_some_and(|id| id.parse::<u8>().is_ok());
-        let has_only = |kind| self.properties.iter().all(|one| has_column(kind, &one.column));
+    fn infer_kind_of_named_object(&self) -> Option<ObjectKind> {
+        let is_numbered = self.get_text("id").is_some_and(|id| id.parse::<u8>().is_ok());
+        let has_only =
+            |kind| self.properties.iter().all(|property| kind_has_property(kind, &property.normalized_name));
         Some(match () {
-            () if self.hint == Some(Kind::SharedVolume) => Kind::SharedVolume,
-            () if self.is_resource() => Kind::Resource,
-            () if self.has_any(&["grouptype", "iscoregroup", "failoverthreshold", "autofailbacktype"]) => {
-                Kind::Group
-            }
-            () if self.has_any(&["ownernode"]) => {
-                self.hinted(&[Kind::Resource, Kind::Other]).unwrap_or(Kind::Group)
-            }
-            () if self.has_any(&["parentname"]) => Kind::FaultDomain,
-            () if self.has_any(&["nodeweight", "dynamicweight", "drainstatus"]) => Kind::Node,
-            () if self.has_state_of(Kind::Node)
-                && (self.text("type") == Some("Node") || is_numbered && self.hint != Some(Kind::Other)) =>
+            () if self.kind_hint == Some(ObjectKind::SharedVolume) => ObjectKind::SharedVolume,
+            () if self.is_resource() => ObjectKind::Resource,
+            () if self.has_any_column(&[
+                "grouptype",
+                "iscoregroup",
+                "failoverthreshold",
+                "autofailbacktype",
+            ]) =>
             {
-                Kind::Node
+                ObjectKind::Group
             }
-            () if self.has_any(&["addressmask", "autometric"]) || self.has_all(&["metric", "role"]) => {
-                Kind::Network
+            () if self.has_any_column(&["ownernode"]) => {
+                self.hint_among(&[ObjectKind::Resource, ObjectKind::Other]).unwrap_or(ObjectKind::Group)
             }
-            () if self.has_any(&["startmode"]) => Kind::Service,
-            () if self.has_any(&["groupnames"]) => Kind::GroupSet,
-            () if self.has_any(&["ruletype"]) => Kind::AffinityRule,
-            () if self.has_any(&["resource"]) => Kind::Checkpoint,
-            () if self.hint.is_none()
-                && self.has_any(&["node"])
-                && self.has_state_of(Kind::SharedVolume)
-                && has_only(Kind::SharedVolume) =>
+            () if self.has_any_column(&["parentname"]) => ObjectKind::FaultDomain,
+            () if self.has_any_column(&["nodeweight", "dynamicweight", "drainstatus"]) => ObjectKind::Node,
+            () if self.has_valid_state_for(ObjectKind::Node)
+                && (self.get_text("type") == Some("Node")
+                    || is_numbered && self.kind_hint != Some(ObjectKind::Other)) =>
             {
-                Kind::SharedVolume
+                ObjectKind::Node
             }
-            () => return self.hint,
+            () if self.has_any_column(&["addressmask", "autometric"])
+                || self.has_all_columns(&["metric", "role"]) =>
+            {
+                ObjectKind::Network
+            }
+            () if self.has_any_column(&["startmode"]) => ObjectKind::Service,
+            () if self.has_any_column(&["groupnames"]) => ObjectKind::GroupSet,
+            () if self.has_any_column(&["ruletype"]) => ObjectKind::AffinityRule,
+            () if self.has_any_column(&["resource"]) => ObjectKind::Checkpoint,
+            () if self.kind_hint.is_none()
+                && self.has_any_column(&["node"])
+                && self.has_valid_state_for(ObjectKind::SharedVolume)
+                && has_only(ObjectKind::SharedVolume) =>
+            {
+                ObjectKind::SharedVolume
+            }
+            () => return self.kind_hint,
         })
     }
 
-    /// `Group` and `ResourceType` alone are not enough: `Group-Object`, firewall rules and Azure have them too.
+    /// Whether a record describes a cluster resource. `Group` or `ResourceType` alone is not enough, because
+    /// `Group-Object`, firewall rules and Azure have them too.
     fn is_resource(&self) -> bool {
-        let has_owner_group =
-            self.properties.iter().any(|one| one.column == "ownergroup" && plain(&one.name) != "group");
-        let signs = [
-            self.has_any(&["ownergroup"]),
-            self.has_any(&["resourcetype"]),
-            self.has_any(&["ownernode"])
-                || self.has_state_of(Kind::Resource)
-                || self.hint == Some(Kind::Resource),
+        let has_owner_group = self.properties.iter().any(|property| {
+            property.normalized_name == "ownergroup" && lowercase_alphanumerics(&property.name) != "group"
+        });
+        let indications = [
+            self.has_any_column(&["ownergroup"]),
+            self.has_any_column(&["resourcetype"]),
+            self.has_any_column(&["ownernode"])
+                || self.has_valid_state_for(ObjectKind::Resource)
+                || self.kind_hint == Some(ObjectKind::Resource),
         ];
         has_owner_group
-            || self.has_any(&["restartaction", "restartthreshold", "iscoreresource"])
-            || signs.into_iter().filter(|sign| *sign).count() >= 2
+            || self.has_any_column(&["restartaction", "restartthreshold", "iscoreresource"])
+            || indications.into_iter().filter(|holds| *holds).count() >= 2
     }
 }

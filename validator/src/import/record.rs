@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::states::is_state;
+use super::states::is_state_name;
 
 /// The number of unread items listed for each file; further ones are only counted.
-const MAX_SKIPPED: usize = 50_000;
+const MAX_SKIPPED_ITEMS: usize = 50_000;
 
-/// The kind of object that a record describes.
+/// The kind of cluster object that a record of an export describes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) enum Kind {
+pub(super) enum ObjectKind {
     Cluster,
     Node,
     Network,
@@ -30,7 +30,7 @@ pub(super) enum Kind {
     Parameter,
     Checkpoint,
     Volume,
-    /// The facts that SQL Server has about an availability group.
+    /// An availability group, as SQL Server describes it.
     AvailabilityGroup,
     Replica,
     /// The node on which a file was collected.
@@ -39,16 +39,17 @@ pub(super) enum Kind {
     RegistryValue,
     File,
     Account,
-    /// An object that an estate can't represent.
+    /// An object of a kind that an estate can't represent, such as a virtual machine.
     Other,
     /// A Cluster Shared Volume. The inventory has it as a resource.
     SharedVolume,
 }
 
-impl Kind {
-    /// Derives the kind from the name of a cmdlet, .NET type, WMI class, part of the collected file or section of the log.
-    pub(super) fn named(name: &str) -> Option<Kind> {
-        let name = plain(name.rsplit('.').next().unwrap_or(name));
+impl ObjectKind {
+    /// Derives the kind of object from the name of a cmdlet, .NET type, WMI class, or section of the
+    /// `collect.ps1` output or of `cluster.log`.
+    pub(super) fn from_name(name: &str) -> Option<ObjectKind> {
+        let name = lowercase_alphanumerics(name.rsplit('.').next().unwrap_or(name));
         let noun = name.trim_start_matches("get").trim_start_matches("ms");
         Some(
             match noun
@@ -57,47 +58,47 @@ impl Kind {
                 .unwrap_or(noun)
                 .trim_end_matches('s')
             {
-                "cluster" | "quorum" | "quorumsetting" => Kind::Cluster,
-                "node" => Kind::Node,
-                "network" => Kind::Network,
-                "networkinterface" => Kind::Interface,
-                "group" | "resourcegroup" | "role" => Kind::Group,
-                "resource" => Kind::Resource,
-                "resourcetype" => Kind::ResourceType,
-                "groupset" => Kind::GroupSet,
-                "affinityrule" => Kind::AffinityRule,
-                "faultdomain" => Kind::FaultDomain,
-                "dependencie" | "resourcedependency" => Kind::Dependency,
-                "ownernodelist" => Kind::Owners,
-                "preferredowner" => Kind::PreferredOwners,
-                "possibleowner" | "sharedvolumeowner" => Kind::PossibleOwners,
-                "parameter" => Kind::Parameter,
-                "checkpoint" | "registrycheckpoint" => Kind::Checkpoint,
-                "volume" => Kind::Volume,
-                "computer" => Kind::Computer,
-                "service" => Kind::Service,
-                "ssisfile" => Kind::File,
-                "account" => Kind::Account,
-                "sharedvolume" => Kind::SharedVolume,
-                "cryptocheckpoint" | "vm" => Kind::Other,
+                "cluster" | "quorum" | "quorumsetting" => ObjectKind::Cluster,
+                "node" => ObjectKind::Node,
+                "network" => ObjectKind::Network,
+                "networkinterface" => ObjectKind::Interface,
+                "group" | "resourcegroup" | "role" => ObjectKind::Group,
+                "resource" => ObjectKind::Resource,
+                "resourcetype" => ObjectKind::ResourceType,
+                "groupset" => ObjectKind::GroupSet,
+                "affinityrule" => ObjectKind::AffinityRule,
+                "faultdomain" => ObjectKind::FaultDomain,
+                "dependencie" | "resourcedependency" => ObjectKind::Dependency,
+                "ownernodelist" => ObjectKind::Owners,
+                "preferredowner" => ObjectKind::PreferredOwners,
+                "possibleowner" | "sharedvolumeowner" => ObjectKind::PossibleOwners,
+                "parameter" => ObjectKind::Parameter,
+                "checkpoint" | "registrycheckpoint" => ObjectKind::Checkpoint,
+                "volume" => ObjectKind::Volume,
+                "computer" => ObjectKind::Computer,
+                "service" => ObjectKind::Service,
+                "ssisfile" => ObjectKind::File,
+                "account" => ObjectKind::Account,
+                "sharedvolume" => ObjectKind::SharedVolume,
+                "cryptocheckpoint" | "vm" => ObjectKind::Other,
                 _ => return None,
             },
         )
     }
 }
 
-/// The value of a property.
+/// The unparsed value of a property in an export.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Value {
+pub(super) enum PropertyValue {
     Text(String),
     List(Vec<String>),
-    /// The export has truncated the value, or has printed its .NET type name instead.
+    /// A value that the export has truncated, or replaced by its .NET type name.
     Lost,
 }
 
-impl Value {
+impl PropertyValue {
     /// Parses a value as PowerShell prints it.
-    pub(super) fn printed(text: &str) -> Value {
+    pub(super) fn from_printed_text(text: &str) -> PropertyValue {
         let text = text.trim();
         let is_cut = ["...", "\u{2026}"]
             .iter()
@@ -110,16 +111,16 @@ impl Value {
             })
         });
         if is_cut || is_type || text.starts_with('{') && !text.ends_with('}') {
-            Value::Lost
+            PropertyValue::Lost
         } else {
-            Value::Text(text.to_owned())
+            PropertyValue::Text(text.to_owned())
         }
     }
 
     /// Splits a list written as `{a, b}`, as `a;b`, or with one item on each line.
-    pub(super) fn items(&self) -> Option<Vec<String>> {
+    pub(super) fn to_list(&self) -> Option<Vec<String>> {
         match self {
-            Value::Text(text) => {
+            PropertyValue::Text(text) => {
                 let items = text
                     .trim_start_matches('{')
                     .trim_end_matches('}')
@@ -127,73 +128,82 @@ impl Value {
                     .flat_map(|part| part.split(", "));
                 Some(items.map(str::trim).filter(|item| !item.is_empty()).map(str::to_owned).collect())
             }
-            Value::List(items) => Some(items.clone()),
-            Value::Lost => None,
+            PropertyValue::List(items) => Some(items.clone()),
+            PropertyValue::Lost => None,
         }
     }
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Property {
-    /// The name as spelled in the export.
+pub(super) struct RecordProperty {
+    /// The property's name as spelled in the export.
     pub(super) name: String,
-    /// The name normalized by [`column`].
-    pub(super) column: String,
-    pub(super) value: Value,
+    /// The property's name after [`normalize_property_name`], for comparison across export formats.
+    pub(super) normalized_name: String,
+    pub(super) value: PropertyValue,
     pub(super) line: usize,
 }
 
-/// One object of an export.
+/// One object in an export, such as a table row or a JSON object, with its properties.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Record {
-    /// The kind, if the export states it.
-    pub(super) kind: Option<Kind>,
-    /// The kind that the command above the record prints.
-    pub(super) hint: Option<Kind>,
-    /// The `-Cluster` argument of that command.
-    pub(super) asked_of: Option<String>,
-    /// Whether it comes from a filtered listing or is nested in another object, so that others of its kind may be missing.
+pub(super) struct ExportRecord {
+    /// The kind of object, if the export states it explicitly.
+    pub(super) kind: Option<ObjectKind>,
+    /// The kind of object that the command above the record prints.
+    pub(super) kind_hint: Option<ObjectKind>,
+    /// The `-Cluster` argument of the command that printed the record.
+    pub(super) cluster_argument: Option<String>,
+    /// Whether the record comes from filtered output or is nested in another object, so that others of its
+    /// kind may be missing.
     pub(super) is_partial: bool,
-    /// The first line of its table or list in console output, and 0 in any other format.
-    pub(super) listing: usize,
+    /// The first line of the console table or list that contains the record. 0 in any other format.
+    pub(super) listing_line: usize,
     pub(super) line: usize,
-    pub(super) properties: Vec<Property>,
+    pub(super) properties: Vec<RecordProperty>,
 }
 
-impl Record {
-    pub(super) fn new(kind: Kind, line: usize) -> Record {
-        Record { kind: Some(kind), line, ..Record::default() }
+impl ExportRecord {
+    pub(super) fn new(kind: ObjectKind, line: usize) -> ExportRecord {
+        ExportRecord { kind: Some(kind), line, ..ExportRecord::default() }
     }
 
-    pub(super) fn put(&mut self, name: &str, value: Value, line: usize) {
-        self.properties.push(Property { name: name.to_owned(), column: column(name), value, line });
+    pub(super) fn push_property(&mut self, name: &str, value: PropertyValue, line: usize) {
+        self.properties.push(RecordProperty {
+            name: name.to_owned(),
+            normalized_name: normalize_property_name(name),
+            value,
+            line,
+        });
     }
 
-    pub(super) fn with(mut self, name: &str, text: &str) -> Record {
-        self.put(name, Value::Text(text.to_owned()), self.line);
+    pub(super) fn with_text(mut self, name: &str, text: &str) -> ExportRecord {
+        self.push_property(name, PropertyValue::Text(text.to_owned()), self.line);
         self
     }
 
-    pub(super) fn with_list(mut self, name: &str, items: Vec<String>) -> Record {
-        self.put(name, Value::List(items), self.line);
+    pub(super) fn with_list(mut self, name: &str, items: Vec<String>) -> ExportRecord {
+        self.push_property(name, PropertyValue::List(items), self.line);
         self
     }
 
-    pub(super) fn get(&self, column: &str) -> Option<&Value> {
-        self.properties.iter().find(|one| one.column == column).map(|one| &one.value)
+    pub(super) fn get(&self, column: &str) -> Option<&PropertyValue> {
+        self.properties
+            .iter()
+            .find(|property| property.normalized_name == column)
+            .map(|property| &property.value)
     }
 
     /// Returns the value of a property if it is non-empty text.
-    pub(super) fn text(&self, column: &str) -> Option<&str> {
+    pub(super) fn get_text(&self, column: &str) -> Option<&str> {
         match self.get(column)? {
-            Value::Text(text) if !text.trim().is_empty() => Some(text),
+            PropertyValue::Text(text) if !text.trim().is_empty() => Some(text),
             _ => None,
         }
     }
 }
 
 /// Keeps only the letters and digits of a text, in lower case.
-pub(super) fn plain(text: &str) -> String {
+pub(super) fn lowercase_alphanumerics(text: &str) -> String {
     text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
@@ -202,8 +212,8 @@ pub(super) fn is_guid(text: &str) -> bool {
 }
 
 /// Normalizes a property name, so that its spellings in different exports compare equal.
-pub(super) fn column(name: &str) -> String {
-    let name = plain(name);
+pub(super) fn normalize_property_name(name: &str) -> String {
+    let name = lowercase_alphanumerics(name);
     match name.as_str() {
         "objectname" | "nodename" | "faultdomainname" => "name",
         "objectid" | "nodeid" | "clusterinstanceid" => "id",
@@ -229,8 +239,8 @@ pub(super) fn column(name: &str) -> String {
 }
 
 /// Whether cells are the heading of a table that a cmdlet prints.
-pub(super) fn is_heading(cells: &[&str]) -> bool {
-    const COLUMNS: [&str; 29] = [
+pub(super) fn is_table_heading(cells: &[&str]) -> bool {
+    const HEADING_COLUMNS: [&str; 29] = [
         "name",
         "id",
         "state",
@@ -261,46 +271,50 @@ pub(super) fn is_heading(cells: &[&str]) -> bool {
         "samesubnetdelay",
         "samesubnetthreshold",
     ];
-    let known: BTreeSet<String> =
-        cells.iter().map(|cell| column(cell)).filter(|cell| COLUMNS.contains(&cell.as_str())).collect();
+    let known: BTreeSet<String> = cells
+        .iter()
+        .map(|cell| normalize_property_name(cell))
+        .filter(|cell| HEADING_COLUMNS.contains(&cell.as_str()))
+        .collect();
     let is_data = |cell: &&str| {
         cell.trim_matches(['"', ' ']).starts_with(|first: char| first.is_ascii_digit())
-            || is_state(cell)
-            || plain(cell) == "string"
+            || is_state_name(cell)
+            || lowercase_alphanumerics(cell) == "string"
     };
     let is_name = matches!(cells, ["Cluster", "Group" | "Name" | "Network"] | ["Network", "Name"]);
     known.len() >= 2 && !is_name && !cells.iter().any(is_data)
 }
 
-/// The parsed contents of one file.
+/// The records and problems that were found in one export file.
 #[derive(Debug, Default)]
-pub(super) struct Export {
+pub(super) struct ParsedExport {
     pub(super) name: String,
     /// The name of the file's format, for display.
     pub(super) format: &'static str,
     pub(super) is_recognized: bool,
-    pub(super) records: Vec<Record>,
-    /// The kinds for which the file lists every object of the cluster.
-    pub(super) complete: BTreeSet<Kind>,
-    /// Whether a missing property means that it has its default value.
+    pub(super) records: Vec<ExportRecord>,
+    /// The kinds of object for which the file lists every one in the cluster.
+    pub(super) complete_kinds: BTreeSet<ObjectKind>,
+    /// Whether a property that is missing from the file has its default value.
     pub(super) omits_defaults: bool,
     /// The time of the export, if the file states it.
     pub(super) time: Option<jiff::Timestamp>,
-    /// Findings about the file, each with its line.
-    pub(super) reports: Vec<(usize, String)>,
-    /// The items that were not understood, each with its line. The texts never quote a value, which could be a secret.
-    pub(super) skipped: Vec<(usize, String)>,
-    /// The number of further items, beyond the limit of `skipped`.
-    pub(super) more_skipped: usize,
-    /// The lines of rows that could not be read, which make their listings incomplete.
-    pub(super) lost_rows: Vec<usize>,
-    /// The line and the kind of a listing in which the file ends too early.
-    pub(super) cut_off: Option<(usize, Kind)>,
+    /// The findings about the export file, each with its line number.
+    pub(super) findings: Vec<(usize, String)>,
+    /// The items that were not understood, each with its line. The texts never quote a value, which could be
+    /// a secret.
+    pub(super) skipped_items: Vec<(usize, String)>,
+    /// The number of unreadable items that were only counted, because the list of them was full.
+    pub(super) unlisted_skipped_count: usize,
+    /// The line numbers of table rows that could not be read, which make their tables incomplete.
+    pub(super) unreadable_row_lines: Vec<usize>,
+    /// The line and the object kind of the table or list in which the file ends too early, if any.
+    pub(super) truncated_listing: Option<(usize, ObjectKind)>,
 }
 
-impl Export {
-    /// Adds what another reader found in the same file.
-    pub(super) fn append(&mut self, other: Export) {
+impl ParsedExport {
+    /// Adds the records and problems that another reader found in the same file.
+    pub(super) fn append(&mut self, other: ParsedExport) {
         let is_mixed = !self.records.is_empty() && !other.records.is_empty();
         self.records.extend(other.records);
         if is_mixed {
@@ -309,46 +323,47 @@ impl Export {
         if !other.format.is_empty() {
             self.format = other.format;
         }
-        self.complete.extend(other.complete);
-        self.reports.extend(other.reports);
-        other.skipped.into_iter().for_each(|(line, what)| self.skip(line, what));
-        self.more_skipped += other.more_skipped;
-        self.lost_rows.extend(other.lost_rows);
-        self.cut_off = other.cut_off;
+        self.complete_kinds.extend(other.complete_kinds);
+        self.findings.extend(other.findings);
+        other.skipped_items.into_iter().for_each(|(line, what)| self.push_skipped(line, what));
+        self.unlisted_skipped_count += other.unlisted_skipped_count;
+        self.unreadable_row_lines.extend(other.unreadable_row_lines);
+        self.truncated_listing = other.truncated_listing;
     }
 
-    pub(super) fn skip(&mut self, line: usize, what: impl Into<String>) {
-        if self.skipped.len() < MAX_SKIPPED {
-            self.skipped.push((line, what.into()));
+    pub(super) fn push_skipped(&mut self, line: usize, what: impl Into<String>) {
+        if self.skipped_items.len() < MAX_SKIPPED_ITEMS {
+            self.skipped_items.push((line, what.into()));
         } else {
-            self.more_skipped += 1;
+            self.unlisted_skipped_count += 1;
         }
     }
 
-    /// Notes an unread line of a listing. `is_row` tells a damaged row from a remark.
-    pub(super) fn skip_row(&mut self, line: usize, is_row: bool, what: &str) {
-        self.lost_rows.extend(is_row.then_some(line));
-        self.skip(line, what);
+    /// Records a line in a table that could not be read. `is_row` is true for a damaged row, and false for a
+    /// remark.
+    pub(super) fn push_skipped_row(&mut self, line: usize, is_row: bool, what: &str) {
+        self.unreadable_row_lines.extend(is_row.then_some(line));
+        self.push_skipped(line, what);
     }
 }
 
 /// An index from byte offsets to line numbers.
-pub(super) struct Lines {
-    first: usize,
-    ends: Vec<usize>,
+pub(super) struct LineIndex {
+    first_line: usize,
+    line_ends: Vec<usize>,
 }
 
-impl Lines {
-    pub(super) fn of(text: &str) -> Lines {
-        Lines::of_part(text, 1)
+impl LineIndex {
+    pub(super) fn new(text: &str) -> LineIndex {
+        LineIndex::with_first_line(text, 1)
     }
 
-    /// Indexes a part of a file that starts at the line `first`.
-    pub(super) fn of_part(text: &str, first: usize) -> Lines {
-        Lines { first, ends: memchr::memchr_iter(b'\n', text.as_bytes()).collect() }
+    /// Indexes the lines of an excerpt that starts at line `first` of its file.
+    pub(super) fn with_first_line(text: &str, first: usize) -> LineIndex {
+        LineIndex { first_line: first, line_ends: memchr::memchr_iter(b'\n', text.as_bytes()).collect() }
     }
 
-    pub(super) fn at(&self, byte: usize) -> usize {
-        self.first + self.ends.partition_point(|end| *end < byte)
+    pub(super) fn line_at_offset(&self, byte: usize) -> usize {
+        self.first_line + self.line_ends.partition_point(|end| *end < byte)
     }
 }

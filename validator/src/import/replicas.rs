@@ -1,95 +1,103 @@
 //! Derives the facts about availability groups from the rows of the replica query or of `Get-DbaAgReplica`.
 //!
-//! A row is one database of one replica. The primary sees the state of every replica, a secondary only its own.
+//! A row is one database of one replica. The primary sees the state of every replica, a secondary only its
+//! own.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, SynchronizationState};
 use jiff::civil::DateTime;
 
-use super::inventory::{Fact, Inventory, Setting};
-use super::keys::number;
+use super::inventory::{Fact, FactValue, Inventory};
+use super::keys::parse_number;
 use super::notes::Notes;
-use super::record::{Export, Kind, Record, Value, plain};
+use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
 use crate::words::names::folded;
 
-/// A replica's facts: its availability mode and failover mode, as spelled in the export.
-pub(super) const MODES: [&str; 2] = ["Availability", "Failover"];
-/// An availability group's fact: the name of its primary replica.
-pub(super) const PRIMARY: &str = "Primary";
+/// The names of the facts that hold a replica's availability mode and failover mode, as spelled in the
+/// export.
+pub(super) const MODE_FACTS: [&str; 2] = ["Availability", "Failover"];
+/// The name of the fact that holds the primary replica of an availability group.
+pub(super) const PRIMARY_FACT: &str = "Primary";
 
 /// The largest number of replicas that any release allows in one group (`ag:AG-02`).
 const MAX_REPLICAS: usize = 9;
 
-/// The columns of `sys.availability_groups` that map to an estate key.
-const GROUP_KEYS: [&str; 4] = [
+/// The estate keys that are copied from the columns of the same name in `sys.availability_groups`.
+const AVAILABILITY_GROUP_KEYS: [&str; 4] = [
     "db-failover",
     "required-synchronized-secondaries-to-commit",
     "health-check-timeout",
     "failure-condition-level",
 ];
 
-/// One row, normalized to the columns of the query.
-struct Row<'a> {
-    record: &'a Record,
-    at: String,
+/// One row of the replica query, which describes one database on one replica.
+struct ReplicaRow<'a> {
+    record: &'a ExportRecord,
+    origin: String,
     replica: &'a str,
 }
 
-/// The rows that one instance gave for one availability group.
-struct View<'a> {
+/// The rows that one SQL Server instance returned for one availability group.
+struct InstanceResult<'a> {
     group: &'a str,
-    /// The rows of each replica, by its folded name.
-    replicas: BTreeMap<String, Vec<Row<'a>>>,
-    /// The folded names of replica and database of each row.
-    seen: BTreeSet<(String, String)>,
+    /// The query rows of each replica, by its lowercase name.
+    rows_by_replica: BTreeMap<String, Vec<ReplicaRow<'a>>>,
+    /// The lowercase replica and database names of the rows so far, to detect where the next result begins.
+    seen_rows: BTreeSet<(String, String)>,
 }
 
 /// Parses a keyword in its T-SQL or PowerShell spelling.
-pub(super) fn keyword<T: Copy>(text: &str, named: &[(&'static str, T)]) -> Option<(&'static str, T)> {
-    named.iter().copied().find(|(name, _)| plain(name) == plain(text))
+pub(super) fn parse_keyword<T: Copy>(text: &str, named: &[(&'static str, T)]) -> Option<(&'static str, T)> {
+    named.iter().copied().find(|(name, _)| lowercase_alphanumerics(name) == lowercase_alphanumerics(text))
 }
 
-/// Returns the value of the first of these columns that is not NULL.
-fn cell<'a>(record: &'a Record, columns: &[&str]) -> Option<&'a str> {
-    columns.iter().find_map(|column| record.text(column)).map(str::trim).filter(|text| *text != "NULL")
+/// Returns the value of the first of these columns that a record has, unless it is NULL.
+fn first_cell_value<'a>(record: &'a ExportRecord, columns: &[&str]) -> Option<&'a str> {
+    columns.iter().find_map(|column| record.get_text(column)).map(str::trim).filter(|text| *text != "NULL")
 }
 
-impl<'a> Row<'a> {
+impl<'a> ReplicaRow<'a> {
     fn modes(&self) -> [Option<&'a str>; 2] {
         [["availabilitymodedesc", "availabilitymode"], ["failovermodedesc", "failovermode"]]
-            .map(|columns| cell(self.record, &columns))
+            .map(|columns| first_cell_value(self.record, &columns))
     }
 
     fn is_primary(&self) -> bool {
-        cell(self.record, &["roledesc", "role"]).is_some_and(|role| plain(role) == "primary")
+        first_cell_value(self.record, &["roledesc", "role"])
+            .is_some_and(|role| lowercase_alphanumerics(role) == "primary")
     }
 
     fn database(&self) -> Option<&'a str> {
-        cell(self.record, &["databasename"])
+        first_cell_value(self.record, &["databasename"])
     }
 
     fn last_commit(&self) -> Option<DateTime> {
         // A spreadsheet rewrites the time, and drops its seconds.
-        cell(self.record, &["lastcommit"])
+        first_cell_value(self.record, &["lastcommit"])
             .filter(|text| text.len() >= "2000-01-01T00:00:00".len())?
             .parse()
             .ok()
     }
 
     fn reported_state(&self) -> Option<SynchronizationState> {
-        match plain(cell(self.record, &["synchronizationstatedesc", "rollupsynchronizationstate"])?).as_str()
+        match lowercase_alphanumerics(first_cell_value(
+            self.record,
+            &["synchronizationstatedesc", "rollupsynchronizationstate"],
+        )?)
+        .as_str()
         {
             "reverting" | "initializing" => Some(SynchronizationState::NotSynchronizing),
-            state => keyword(state, SynchronizationState::NAMED).map(|(_, state)| state),
+            state => parse_keyword(state, SynchronizationState::NAMED).map(|(_, state)| state),
         }
     }
 
-    /// Returns the database's synchronization state. Any instance can report the failover readiness of a synchronous replica.
-    fn state(&self) -> Option<SynchronizationState> {
+    /// Returns a database's synchronization state. If the row has none, derives it from the failover
+    /// readiness of a synchronous replica, which any instance reports.
+    fn synchronization_state(&self) -> Option<SynchronizationState> {
         self.reported_state().or_else(|| {
-            let (_, mode) = keyword(self.modes()[0]?, AvailabilityMode::NAMED)?;
-            let is_ready = number(cell(self.record, &["isfailoverready"])?)? != 0;
+            let (_, mode) = parse_keyword(self.modes()[0]?, AvailabilityMode::NAMED)?;
+            let is_ready = parse_number(first_cell_value(self.record, &["isfailoverready"])?)? != 0;
             let state = if is_ready {
                 SynchronizationState::Synchronized
             } else {
@@ -100,35 +108,38 @@ impl<'a> Row<'a> {
     }
 }
 
-impl<'a> View<'a> {
-    fn rows(&self) -> impl Iterator<Item = &Row<'a>> {
-        self.replicas.values().flatten()
+impl<'a> InstanceResult<'a> {
+    fn rows(&self) -> impl Iterator<Item = &ReplicaRow<'a>> {
+        self.rows_by_replica.values().flatten()
     }
 
-    fn first(&self) -> &Row<'a> {
+    fn first_row(&self) -> &ReplicaRow<'a> {
         self.rows().next().expect("a view begins with a row")
     }
 
-    fn primary(&self) -> Option<&[Row<'a>]> {
-        self.replicas.values().find(|rows| rows[0].is_primary()).map(Vec::as_slice)
+    fn primary_rows(&self) -> Option<&[ReplicaRow<'a>]> {
+        self.rows_by_replica.values().find(|rows| rows[0].is_primary()).map(Vec::as_slice)
     }
 
-    /// The reason why these rows do not describe the replicas of a group of this cluster.
-    fn defect(&self) -> Option<&'static str> {
-        let first = self.first().record;
+    /// Returns the reason why a query result can't be imported as the replicas of an availability group, if
+    /// any.
+    fn rejection_reason(&self) -> Option<&'static str> {
+        let first = self.first_row().record;
         let has_roles = ["roledesc", "role"].iter().any(|column| first.get(column).is_some());
-        let has_known_modes = |row: &Row<'_>| {
+        let has_known_modes = |row: &ReplicaRow<'_>| {
             let [availability, failover] = row.modes();
-            availability.and_then(|mode| keyword(mode, AvailabilityMode::NAMED)).is_some()
-                && failover.and_then(|mode| keyword(mode, FailoverMode::NAMED)).is_some()
+            availability.and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED)).is_some()
+                && failover.and_then(|mode| parse_keyword(mode, FailoverMode::NAMED)).is_some()
         };
-        if cell(first, &["isdistributed"]).and_then(number) == Some(1) {
+        if first_cell_value(first, &["isdistributed"]).and_then(parse_number) == Some(1) {
             Some("it is a distributed availability group, which callboard does not simulate")
-        } else if cell(first, &["clustertypedesc"]).is_some_and(|kind| plain(kind) != "wsfc") {
+        } else if first_cell_value(first, &["clustertypedesc"])
+            .is_some_and(|kind| lowercase_alphanumerics(kind) != "wsfc")
+        {
             Some("it is not managed by a Windows failover cluster")
-        } else if self.replicas.len() > MAX_REPLICAS {
+        } else if self.rows_by_replica.len() > MAX_REPLICAS {
             Some("they are more than SQL Server allows")
-        } else if has_roles && self.replicas.len() == 1 && self.primary().is_none() {
+        } else if has_roles && self.rows_by_replica.len() == 1 && self.primary_rows().is_none() {
             Some(
                 "the instance lists only itself, as it does without quorum; run the query again on the primary",
             )
@@ -139,22 +150,25 @@ impl<'a> View<'a> {
         }
     }
 
-    /// The state of a replica's worst database. One without a state or without a row may be worse than SYNCHRONIZED.
-    fn worst_state(&self, rows: &[Row<'_>]) -> Option<SynchronizationState> {
-        let is_in = |state: &SynchronizationState| rows.iter().any(|row| row.state() == Some(*state));
+    /// Returns the synchronization state of a replica's least synchronized database. `None` if a missing row
+    /// or state could hide one that is not SYNCHRONIZED.
+    fn worst_state(&self, rows: &[ReplicaRow<'_>]) -> Option<SynchronizationState> {
+        let is_in =
+            |state: &SynchronizationState| rows.iter().any(|row| row.synchronization_state() == Some(*state));
         let is_whole = || {
-            self.replicas.values().all(|other| other.len() <= rows.len())
-                && rows.iter().all(|row| row.state().is_some())
+            self.rows_by_replica.values().all(|other| other.len() <= rows.len())
+                && rows.iter().all(|row| row.synchronization_state().is_some())
         };
         let behind = [SynchronizationState::NotSynchronizing, SynchronizationState::Synchronizing];
         behind.into_iter().find(is_in).or_else(|| is_whole().then_some(SynchronizationState::Synchronized))
     }
 
-    /// The lag of the worst database in seconds, if the times of all are known.
-    fn lag(&self, rows: &[Row<'_>]) -> Option<i64> {
+    /// Returns how many seconds a replica's slowest database is behind the primary, if all commit times are
+    /// known.
+    fn max_lag_seconds(&self, rows: &[ReplicaRow<'_>]) -> Option<i64> {
         let own: BTreeMap<&str, DateTime> =
             rows.iter().filter_map(|row| row.database().zip(row.last_commit())).collect();
-        let commits = self.primary()?.iter().filter_map(|row| row.database().zip(row.last_commit()));
+        let commits = self.primary_rows()?.iter().filter_map(|row| row.database().zip(row.last_commit()));
         let lags: Option<Vec<i64>> = commits
             .map(|(database, time)| Some(time.duration_since(*own.get(database)?).as_secs().max(0)))
             .collect();
@@ -163,36 +177,47 @@ impl<'a> View<'a> {
 }
 
 /// Adds the availability groups and replicas of all files.
-pub(super) fn add(exports: &[Export], inventory: &mut Inventory, notes: &mut Notes) {
-    for mut views in views_by_group(exports, notes).into_values() {
+pub(super) fn add_availability_groups(
+    exports: &[ParsedExport],
+    inventory: &mut Inventory,
+    notes: &mut Notes,
+) {
+    for mut views in results_by_group(exports, notes).into_values() {
         views.retain(|view| {
             let finding =
                 |why: &str| format!("the replicas of `{}` are not imported from here: {why}", view.group);
-            view.defect().inspect(|why| notes.find(&view.first().at, finding(why))).is_none()
+            view.rejection_reason()
+                .inspect(|why| notes.push_finding(&view.first_row().origin, finding(why)))
+                .is_none()
         });
-        views.sort_by_key(|view| view.primary().is_none());
+        views.sort_by_key(|view| view.primary_rows().is_none());
         if !views.is_empty() {
-            add_group(&views, inventory);
+            add_availability_group(&views, inventory);
             report_disagreements(&views, notes);
         }
     }
 }
 
-fn views_by_group<'a>(exports: &'a [Export], notes: &mut Notes) -> BTreeMap<String, Vec<View<'a>>> {
-    let mut all: BTreeMap<String, Vec<View<'a>>> = BTreeMap::new();
+fn results_by_group<'a>(
+    exports: &'a [ParsedExport],
+    notes: &mut Notes,
+) -> BTreeMap<String, Vec<InstanceResult<'a>>> {
+    let mut all: BTreeMap<String, Vec<InstanceResult<'a>>> = BTreeMap::new();
     for export in exports {
         let mut in_this_file = BTreeSet::new();
-        for record in export.records.iter().filter(|record| record.recognized() == Some(Kind::Replica)) {
+        for record in export.records.iter().filter(|record| record.infer_kind() == Some(ObjectKind::Replica))
+        {
             let at = format!("{}:{}", export.name, record.line);
             let columns = match record.get("replicaservername") {
                 Some(_) => ["name", "replicaservername"],
                 None => ["availabilitygroup", "name"],
             };
-            let [Some(group), Some(replica)] = columns.map(|column| cell(record, &[column])) else {
-                let is_cut = columns.iter().any(|column| record.get(column) == Some(&Value::Lost));
+            let [Some(group), Some(replica)] = columns.map(|column| first_cell_value(record, &[column]))
+            else {
+                let is_cut = columns.iter().any(|column| record.get(column) == Some(&PropertyValue::Lost));
                 let why = if is_cut { "is cut" } else { "is missing" };
                 if in_this_file.insert(String::new()) {
-                    notes.doubt(
+                    notes.push_doubt(
                         &at,
                         format!(
                             "the name of a replica or of its availability group {why}; save the result as CSV"
@@ -201,64 +226,79 @@ fn views_by_group<'a>(exports: &'a [Export], notes: &mut Notes) -> BTreeMap<Stri
                 }
                 continue;
             };
-            let row = Row { record, at, replica };
+            let row = ReplicaRow { record, origin: at, replica };
             let key = (folded(replica), row.database().map(folded).unwrap_or_default());
             let views = all.entry(folded(group)).or_default();
             // A row that comes again begins the result of another instance.
-            if in_this_file.insert(folded(group)) || views.last().is_some_and(|view| view.seen.contains(&key))
+            if in_this_file.insert(folded(group))
+                || views.last().is_some_and(|view| view.seen_rows.contains(&key))
             {
-                views.push(View { group, replicas: BTreeMap::new(), seen: BTreeSet::new() });
+                views.push(InstanceResult {
+                    group,
+                    rows_by_replica: BTreeMap::new(),
+                    seen_rows: BTreeSet::new(),
+                });
             }
             let view = views.last_mut().expect("the first row of a file begins a view");
-            view.replicas.entry(key.0.clone()).or_default().push(row);
-            view.seen.insert(key);
+            view.rows_by_replica.entry(key.0.clone()).or_default().push(row);
+            view.seen_rows.insert(key);
         }
     }
     all
 }
 
-/// Adds one availability group. The first view takes precedence, and is the primary's if there is one.
-fn add_group(views: &[View<'_>], inventory: &mut Inventory) {
+/// Adds one availability group and its replicas to the inventory. The first query result takes precedence,
+/// and is the primary's if there is one.
+fn add_availability_group(views: &[InstanceResult<'_>], inventory: &mut Inventory) {
     let group = views[0].group;
     let mut put = |kind, names: &[&str], key: &str, value, at: &str| {
         let fact = Fact { value, at: at.to_owned() };
-        inventory.entry(kind, names, at).facts.entry(key.to_owned()).or_insert(fact);
+        inventory.get_or_insert(kind, names, at).facts.entry(key.to_owned()).or_insert(fact);
     };
     for view in views {
-        let Row { record, at, .. } = view.first();
-        let mut of_group = |key: &str, value| put(Kind::AvailabilityGroup, &[group], key, value, at);
-        for key in GROUP_KEYS {
-            cell(record, &[&plain(key)])
-                .and_then(number)
+        let ReplicaRow { record, origin: at, .. } = view.first_row();
+        let mut set_group_fact =
+            |key: &str, value| put(ObjectKind::AvailabilityGroup, &[group], key, value, at);
+        for key in AVAILABILITY_GROUP_KEYS {
+            first_cell_value(record, &[&lowercase_alphanumerics(key)])
+                .and_then(parse_number)
                 .into_iter()
-                .for_each(|value| of_group(key, Setting::Number(value)));
+                .for_each(|value| set_group_fact(key, FactValue::Number(value)));
         }
         if record.get("databasename").is_some() {
             let databases: BTreeMap<String, &str> =
-                view.rows().filter_map(Row::database).map(|name| (folded(name), name)).collect();
-            of_group("databases", Setting::List(databases.into_values().map(str::to_owned).collect()));
+                view.rows().filter_map(ReplicaRow::database).map(|name| (folded(name), name)).collect();
+            set_group_fact(
+                "databases",
+                FactValue::List(databases.into_values().map(str::to_owned).collect()),
+            );
         }
-        of_group(PRIMARY, view.primary().map_or(Setting::LeftOut, |rows| Setting::text(rows[0].replica)));
+        set_group_fact(
+            PRIMARY_FACT,
+            view.primary_rows().map_or(FactValue::LeftOut, |rows| FactValue::from_text(rows[0].replica)),
+        );
     }
-    let replicas: BTreeSet<&String> = views.iter().flat_map(|view| view.replicas.keys()).collect();
+    let replicas: BTreeSet<&String> = views.iter().flat_map(|view| view.rows_by_replica.keys()).collect();
     for replica in replicas {
-        let mut sightings: Vec<(&View<'_>, &[Row<'_>])> =
-            views.iter().filter_map(|view| Some((view, view.replicas.get(replica)?.as_slice()))).collect();
-        let name = sightings[0].1[0].replica;
-        let mut of_replica =
-            |key: &str, value, row: &Row<'_>| put(Kind::Replica, &[group, name], key, value, &row.at);
-        for row in sightings.iter().map(|(_, rows)| &rows[0]) {
-            MODES
-                .into_iter()
-                .zip(row.modes())
-                .for_each(|(key, mode)| of_replica(key, Setting::text(mode.unwrap_or_default()), row));
-            if let Some(timeout) = cell(row.record, &["sessiontimeout"]).and_then(number) {
-                of_replica("session-timeout", Setting::Number(timeout), row);
+        let mut results_with_replica: Vec<(&InstanceResult<'_>, &[ReplicaRow<'_>])> = views
+            .iter()
+            .filter_map(|view| Some((view, view.rows_by_replica.get(replica)?.as_slice())))
+            .collect();
+        let name = results_with_replica[0].1[0].replica;
+        let mut set_replica_fact = |key: &str, value, row: &ReplicaRow<'_>| {
+            put(ObjectKind::Replica, &[group, name], key, value, &row.origin)
+        };
+        for row in results_with_replica.iter().map(|(_, rows)| &rows[0]) {
+            MODE_FACTS.into_iter().zip(row.modes()).for_each(|(key, mode)| {
+                set_replica_fact(key, FactValue::from_text(mode.unwrap_or_default()), row)
+            });
+            if let Some(timeout) = first_cell_value(row.record, &["sessiontimeout"]).and_then(parse_number) {
+                set_replica_fact("session-timeout", FactValue::Number(timeout), row);
             }
         }
-        sightings.sort_by_key(|(_, rows)| rows.iter().all(|row| row.reported_state().is_none()));
+        results_with_replica.sort_by_key(|(_, rows)| rows.iter().all(|row| row.reported_state().is_none()));
         let Some((state, row)) =
-            sightings.iter().find_map(|(view, rows)| Some((view.worst_state(rows)?, &rows[0])))
+            results_with_replica.iter().find_map(|(view, rows)| Some((view.worst_state(rows)?, &rows[0])))
         else {
             continue;
         };
@@ -266,27 +306,33 @@ fn add_group(views: &[View<'_>], inventory: &mut Inventory) {
             .iter()
             .find(|(_, known)| *known == state)
             .map_or("", |(word, _)| word);
-        of_replica("synchronization-state", Setting::text(word), row);
+        set_replica_fact("synchronization-state", FactValue::from_text(word), row);
         let is_behind = state != SynchronizationState::Synchronized && !row.is_primary();
-        let lag = sightings.iter().find_map(|(view, rows)| view.lag(rows)).filter(|_| is_behind);
-        of_replica("estimated-data-loss", lag.map_or(Setting::LeftOut, Setting::Number), row);
+        let lag = results_with_replica
+            .iter()
+            .find_map(|(view, rows)| view.max_lag_seconds(rows))
+            .filter(|_| is_behind);
+        set_replica_fact("estimated-data-loss", lag.map_or(FactValue::LeftOut, FactValue::Number), row);
     }
 }
 
-fn report_disagreements(views: &[View<'_>], notes: &mut Notes) {
+fn report_disagreements(views: &[InstanceResult<'_>], notes: &mut Notes) {
     let (best, group) = (&views[0], views[0].group);
-    let modes = |row: &Row<'_>| row.modes().map(|mode| mode.map(plain));
+    let modes = |row: &ReplicaRow<'_>| row.modes().map(|mode| mode.map(lowercase_alphanumerics));
     for view in &views[1..] {
-        for (replica, rows) in &view.replicas {
-            let (row, other) = (&rows[0], best.replicas.get(replica).map(|rows| &rows[0]));
+        for (replica, rows) in &view.rows_by_replica {
+            let (row, other) = (&rows[0], best.rows_by_replica.get(replica).map(|rows| &rows[0]));
             let difference = match other {
                 None => "is missing",
                 Some(other) if modes(other) != modes(row) => "has other modes, which the estate has,",
                 Some(other) if row.is_primary() && !other.is_primary() => "is not the primary",
                 Some(_) => continue,
             };
-            let at = &other.unwrap_or(best.first()).at;
-            notes.doubt(&row.at, format!("replica `{}` of `{group}` {difference} at {at}", row.replica));
+            let at = &other.unwrap_or(best.first_row()).origin;
+            notes.push_doubt(
+                &row.origin,
+                format!("replica `{}` of `{group}` {difference} at {at}", row.replica),
+            );
         }
     }
 }

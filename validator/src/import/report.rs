@@ -7,15 +7,16 @@ use crate::finding::{Finding, Report};
 use crate::rules::problem_in_export::RULE;
 use crate::source::Place;
 
-/// Makes a finding of each note. Its place has the name and the line of the export but not its text, which can hold secrets.
-pub fn as_report(notes: &[Note]) -> Report {
-    fn split(note: &Note) -> (&str, usize) {
+/// Converts the notes of an import to a validation report. Each finding has the name and line of the export
+/// but not its text, which can hold secrets.
+pub fn notes_to_report(notes: &[Note]) -> Report {
+    fn split_place(note: &Note) -> (&str, usize) {
         let with_line =
             note.place.rsplit_once(':').and_then(|(file, line)| Some((file, line.parse::<u32>().ok()?)));
         with_line.map_or((&note.place, 0), |(file, line)| (file, line.saturating_sub(1) as usize))
     }
     let mut lengths: BTreeMap<&str, usize> = BTreeMap::new();
-    for (file, line) in notes.iter().map(split) {
+    for (file, line) in notes.iter().map(split_place) {
         lengths.entry(file).and_modify(|length| *length = line.max(*length)).or_insert(line);
     }
     let mut report = Report::default();
@@ -24,7 +25,7 @@ pub fn as_report(notes: &[Note]) -> Report {
         .map(|(file, lines)| (file, report.sources.add(file, "\n".repeat(lines))))
         .collect();
     for note in notes {
-        let (file, line) = split(note);
+        let (file, line) = split_place(note);
         let mut finding = Finding::new(
             &RULE,
             file.to_owned(),

@@ -1,6 +1,7 @@
 //! The causes of incidents, and which of them lead to which.
 
-/// A reason why a role failed over, or did not. A cause can only follow those declared before it.
+/// A reason why a role failed over, or did not. The variants are ordered so that a cause can only result from
+/// earlier ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
     /// A person or a tool moved a role, or drained a node.
@@ -13,7 +14,7 @@ pub enum Cause {
     HeartbeatsLost,
     /// A clustered disk failed.
     StorageLost,
-    /// The witness failed.
+    /// The quorum witness failed.
     WitnessLost,
     /// The Cluster service stopped for lack of votes.
     QuorumLost,
@@ -29,20 +30,20 @@ pub enum Cause {
     LeaseExpired,
     /// Another computer has a clustered IP address.
     AddressConflict,
-    /// A network name failed.
-    NameFailed,
+    /// A Network Name resource failed.
+    NetworkNameFailed,
     /// `NT AUTHORITY\SYSTEM` lacks a login or permissions in SQL Server.
-    SystemRightsMissing,
-    /// The target replica was not synchronized.
-    NotSynchronized,
+    SystemPermissionsMissing,
+    /// The replica that should have become the primary was not synchronized.
+    ReplicaNotSynchronized,
     /// The role reached its failover threshold.
-    ThresholdUsedUp,
+    FailoverThresholdReached,
     /// The logs show a failure or a failover, but not why.
     Unknown,
 }
 
 impl Cause {
-    /// Every cause.
+    /// All causes of incidents, in the order of their declaration.
     pub const ALL: &[Cause] = &[
         Cause::AdminMove,
         Cause::NodeStopped,
@@ -57,14 +58,14 @@ impl Cause {
         Cause::SqlUnhealthy,
         Cause::LeaseExpired,
         Cause::AddressConflict,
-        Cause::NameFailed,
-        Cause::SystemRightsMissing,
-        Cause::NotSynchronized,
-        Cause::ThresholdUsedUp,
+        Cause::NetworkNameFailed,
+        Cause::SystemPermissionsMissing,
+        Cause::ReplicaNotSynchronized,
+        Cause::FailoverThresholdReached,
         Cause::Unknown,
     ];
 
-    /// The name in text and JSON output.
+    /// Returns the identifier of this cause in text and JSON output, such as `quorum-lost`.
     pub fn name(self) -> &'static str {
         match self {
             Cause::AdminMove => "admin-move",
@@ -80,26 +81,29 @@ impl Cause {
             Cause::SqlUnhealthy => "sql-unhealthy",
             Cause::LeaseExpired => "lease-expired",
             Cause::AddressConflict => "address-conflict",
-            Cause::NameFailed => "name-failed",
-            Cause::SystemRightsMissing => "system-rights-missing",
-            Cause::NotSynchronized => "not-synchronized",
-            Cause::ThresholdUsedUp => "threshold-used-up",
+            Cause::NetworkNameFailed => "name-failed",
+            Cause::SystemPermissionsMissing => "system-rights-missing",
+            Cause::ReplicaNotSynchronized => "not-synchronized",
+            Cause::FailoverThresholdReached => "threshold-used-up",
             Cause::Unknown => "unknown",
         }
     }
 
-    /// Whether somebody ordered it.
+    /// Whether this cause is a deliberate action: a requested move, or an orderly stop of a node.
     pub fn is_planned(self) -> bool {
         matches!(self, Cause::AdminMove | Cause::NodeStopped)
     }
 
-    /// Whether it explains why a role did not fail over, rather than why it failed.
+    /// Whether this cause explains why a role did not fail over, rather than why it failed.
     pub fn prevents_failover(self) -> bool {
-        matches!(self, Cause::SystemRightsMissing | Cause::NotSynchronized | Cause::ThresholdUsedUp)
+        matches!(
+            self,
+            Cause::SystemPermissionsMissing | Cause::ReplicaNotSynchronized | Cause::FailoverThresholdReached
+        )
     }
 
-    /// Whether it is a usual consequence of `earlier`, directly or through other causes.
-    pub(super) fn follows(self, earlier: Cause) -> bool {
+    /// Whether this cause is a usual consequence of `earlier`, directly or through other causes.
+    pub(super) fn is_consequence_of(self, earlier: Cause) -> bool {
         use Cause::*;
         let direct: &[Cause] = match self {
             AdminMove | NodeStopped | NetworkLost | StorageLost | AddressConflict | Unknown => &[],
@@ -107,11 +111,15 @@ impl Cause {
             WitnessLost => &[HeartbeatsLost, StorageLost],
             QuorumLost | RhsDeadlock => &[WitnessLost],
             HealthCheckTimeout | SqlUnhealthy => &[StorageLost],
-            NameFailed => &[NetworkLost, AddressConflict],
-            SqlStopped | LeaseExpired | SystemRightsMissing | NotSynchronized | ThresholdUsedUp => {
+            NetworkNameFailed => &[NetworkLost, AddressConflict],
+            SqlStopped
+            | LeaseExpired
+            | SystemPermissionsMissing
+            | ReplicaNotSynchronized
+            | FailoverThresholdReached => {
                 return earlier < self;
             }
         };
-        direct.iter().any(|cause| *cause == earlier || cause.follows(earlier))
+        direct.iter().any(|cause| *cause == earlier || cause.is_consequence_of(earlier))
     }
 }

@@ -1,4 +1,4 @@
-//! Puts the observations of several logs in order, as far as the offsets between their clocks are known.
+//! Sorts the records of several logs by time, as far as the offsets between their time zones are known.
 
 use std::collections::BTreeMap;
 
@@ -6,13 +6,15 @@ use super::observation::{LogFile, Observation};
 use super::read::LogKind;
 use super::timestamp::Timestamp;
 
-/// A file with at most this many records is an excerpt: somebody chose its lines because they matter.
+/// The largest number of records in a log that counts as an excerpt, whose lines somebody chose because they
+/// matter.
 const MAX_EXCERPT_RECORDS: usize = 100;
 
 /// The time zone of a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Clock {
-    /// A cluster.log without its heading: UTC, unless it was made with `-UseLocalTime`.
+pub enum LogTimeZone {
+    /// An unknown time zone, as in a cluster.log without its heading: UTC, unless it was made with
+    /// `-UseLocalTime`.
     Unstated,
     /// Coordinated Universal Time.
     Utc,
@@ -20,21 +22,23 @@ pub enum Clock {
     Local,
 }
 
-/// The statements of a file about its time zone.
+/// The information that a log file gives about its time zone.
 #[derive(Debug, Default)]
-pub(super) struct ClockFacts {
-    cluster_log: Option<Clock>,
+pub(super) struct TimeZoneHints {
+    cluster_log_zone: Option<LogTimeZone>,
     /// Local time minus UTC, in minutes.
-    offset: Option<i64>,
+    utc_offset_minutes: Option<i64>,
 }
 
-impl ClockFacts {
-    /// Looks for the headings of cluster.log and the line `UTC adjustment: -7:00` of SQL Server.
-    pub(super) fn read(&mut self, text: &str) {
+impl TimeZoneHints {
+    /// Records the time zone if a text is a heading of cluster.log, or SQL Server's line `UTC adjustment:
+    /// -7:00`.
+    pub(super) fn scan_text(&mut self, text: &str) {
         let after = |words: &str| Some(text.split_once(words)?.1.trim_start());
         let number = |text: &str| text.trim().parse::<i16>().ok().map(i64::from);
         if let Some(zone) = after("logs were generated using") {
-            self.cluster_log = Some(if zone.starts_with("Coordinated") { Clock::Utc } else { Clock::Local });
+            self.cluster_log_zone =
+                Some(if zone.starts_with("Coordinated") { LogTimeZone::Utc } else { LogTimeZone::Local });
         }
         let in_cluster_log =
             || Some(-number(after("time zone offset of this machine is")?.split_once("minutes")?.0)?);
@@ -43,45 +47,45 @@ impl ClockFacts {
             let sign = if hours.starts_with('-') { -1 } else { 1 };
             Some(number(hours)? * 60 + sign * number(minutes.get(..2)?)?)
         };
-        self.offset = self.offset.or_else(in_cluster_log).or_else(in_error_log);
+        self.utc_offset_minutes = self.utc_offset_minutes.or_else(in_cluster_log).or_else(in_error_log);
     }
 
-    pub(super) fn of(&self, kind: LogKind) -> Clock {
+    pub(super) fn time_zone_for(&self, kind: LogKind) -> LogTimeZone {
         match kind {
-            LogKind::Cluster => self.cluster_log.unwrap_or(Clock::Unstated),
-            LogKind::EventsXml => Clock::Utc,
-            LogKind::ErrorLog | LogKind::Events => Clock::Local,
+            LogKind::Cluster => self.cluster_log_zone.unwrap_or(LogTimeZone::Unstated),
+            LogKind::EventsXml => LogTimeZone::Utc,
+            LogKind::ErrorLog | LogKind::Events => LogTimeZone::Local,
         }
     }
 }
 
-/// Observations whose times can be compared, oldest first.
+/// Log records whose times can be compared with each other, oldest first.
 #[derive(Default)]
 pub(super) struct Timeline {
     pub(super) observations: Vec<Observation>,
-    /// Whether all of them come from excerpts.
+    /// Whether all analyzed logs are short excerpts, whose lines somebody chose because they matter.
     pub(super) is_excerpt: bool,
 }
 
-/// Makes one timeline for each group of logs that share a clock.
-pub(super) fn timelines(files: Vec<LogFile>) -> Vec<Timeline> {
-    let mut offsets = files.iter().filter_map(|file| file.clock.offset);
+/// Merges logs into one timeline for each group whose times can be compared.
+pub(super) fn build_timelines(files: Vec<LogFile>) -> Vec<Timeline> {
+    let mut offsets = files.iter().filter_map(|file| file.time_zone_hints.utc_offset_minutes);
     let offset = offsets.next().filter(|first| offsets.all(|other| other == *first));
     let is_excerpt = files.iter().all(|file| file.summary.records <= MAX_EXCERPT_RECORDS);
-    let mut by_clock: BTreeMap<(Clock, bool), Vec<Observation>> = BTreeMap::new();
+    let mut by_clock: BTreeMap<(LogTimeZone, bool), Vec<Observation>> = BTreeMap::new();
     for mut file in files {
         let has_dates = assign_sort_keys(&mut file.observations);
         for mut observation in file.observations {
-            let clock = match (observation.clock, offset) {
-                (Clock::Local, Some(minutes)) => {
+            let clock = match (observation.time_zone, offset) {
+                (LogTimeZone::Local, Some(minutes)) => {
                     observation.sort_key = observation.sort_key.map(|local| local - minutes * 60_000);
-                    Clock::Utc
+                    LogTimeZone::Utc
                 }
-                (Clock::Unstated, Some(0)) => Clock::Utc,
+                (LogTimeZone::Unstated, Some(0)) => LogTimeZone::Utc,
                 (clock, _) => clock,
             };
             // A paste without any time has no clock that could differ.
-            let clock = if observation.sort_key.is_some() { clock } else { Clock::Unstated };
+            let clock = if observation.sort_key.is_some() { clock } else { LogTimeZone::Unstated };
             by_clock.entry((clock, has_dates)).or_default().push(observation);
         }
     }
@@ -92,22 +96,25 @@ pub(super) fn timelines(files: Vec<LogFile>) -> Vec<Timeline> {
     by_clock.into_values().map(sorted).collect()
 }
 
-/// Gives each observation of a file its sort key, and returns whether the file has full dates.
+/// Gives each record of a log its time for sorting, and returns whether the log has full dates.
 fn assign_sort_keys(observations: &mut [Observation]) -> bool {
-    let has_dates = observations.iter().any(|one| one.time.is_some_and(Timestamp::has_full_date));
-    let own_key = |one: &Observation| {
-        one.time.filter(|time| time.has_full_date() == has_dates).map(|time| (time.millis(), one.clock))
+    let has_dates = observations.iter().any(|candidate| candidate.time.is_some_and(Timestamp::has_full_date));
+    let own_key = |candidate: &Observation| {
+        candidate
+            .time
+            .filter(|time| time.has_full_date() == has_dates)
+            .map(|time| (time.to_millis(), candidate.time_zone))
     };
     let first = observations.iter().find_map(own_key);
     let mut previous = first;
     for observation in observations.iter_mut() {
         previous = own_key(observation).or(previous);
         if let Some((key, clock)) = previous {
-            (observation.sort_key, observation.clock) = (Some(key), clock);
+            (observation.sort_key, observation.time_zone) = (Some(key), clock);
         }
     }
     // Event exports run newest first, also within one second.
-    if previous < first && observations.iter().all(|one| one.kind != LogKind::Cluster) {
+    if previous < first && observations.iter().all(|candidate| candidate.kind != LogKind::Cluster) {
         observations.reverse();
     }
     has_dates

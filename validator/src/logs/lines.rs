@@ -2,16 +2,16 @@
 
 use std::io::{self, BufRead, Read};
 
-/// Longer lines are delivered in pieces of this many bytes.
+/// The size of the pieces in which a very long log line is delivered.
 pub(crate) const MAX_LINE_BYTES: usize = 1 << 16;
 
-/// A line, or a piece of a very long one, with its line end.
+/// A line of a log, or a piece of a very long one, with its line end.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct LogLine<'a> {
-    /// Counted from 1.
+    /// The line number, counted from 1.
     pub(crate) number: usize,
     pub(crate) text: &'a str,
-    /// Whether an earlier piece had the same number.
+    /// Whether this is a later piece of a line that was too long to deliver at once.
     pub(crate) is_continuation: bool,
 }
 

@@ -1,7 +1,7 @@
 //! Finds the incidents in cluster.log, SQL Server's error log and event log exports. Begin with [`Logs`].
 //!
-//! `read` splits text into records, `signs` recognizes the records that matter, `clock` puts them in order, and
-//! `incident` groups them and chooses the first cause. Memory is bounded for logs of any length.
+//! `read` splits text into records, `signs` matches them against known messages, `clock` puts them in order,
+//! and `incident` groups them and chooses the first cause. Memory is bounded for logs of any length.
 
 mod cause;
 mod clock;
@@ -16,31 +16,31 @@ mod timestamp;
 use std::io::{self, BufRead};
 
 pub use cause::Cause;
-pub use clock::Clock;
+pub use clock::LogTimeZone;
 pub use incident::Incident;
 pub use observation::Observation;
-pub use pattern::Names;
+pub use pattern::MentionedNames;
 pub use read::LogKind;
 pub use timestamp::{DateFormat, Timestamp};
 
 use observation::LogFile;
 
-/// Logs that are analyzed together.
+/// A set of log files that are analyzed together to find incidents.
 #[derive(Debug, Default)]
 pub struct Logs {
     files: Vec<LogFile>,
 }
 
-/// The size of one log.
+/// Statistics about one log file that was read.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LogSummary {
-    /// The number of lines.
+    /// The number of lines in the log file.
     pub lines: usize,
-    /// The number of records in a known log format.
+    /// The number of entries that are in a known log format.
     pub records: usize,
-    /// Whether the text has the section headings of cluster.log.
+    /// Whether the log has the `[=== ... ===]` section headings of cluster.log.
     pub has_sections: bool,
-    /// The line at which the limit on recognized records was reached. Later ones are missing from the result.
+    /// The line at which the limit on recognized records was reached, if any. Later records are not analyzed.
     pub truncated_at: Option<usize>,
 }
 
@@ -51,10 +51,10 @@ impl LogSummary {
     }
 }
 
-/// The result of analyzing logs.
+/// The incidents and warnings that were found in a set of logs.
 #[derive(Debug, Default)]
 pub struct Diagnosis {
-    /// The incidents, oldest first.
+    /// The failures and failovers that the logs show, oldest first.
     pub incidents: Vec<Incident>,
     /// Records that report trouble but belong to no incident, oldest first.
     pub warnings: Vec<Observation>,
@@ -63,7 +63,7 @@ pub struct Diagnosis {
 }
 
 impl Logs {
-    /// Reads one more log. [`Observation::file`] counts the calls from 0.
+    /// Reads one log file and adds it to the set. [`Observation::file_index`] numbers the files from 0.
     pub fn read(&mut self, text: &mut dyn BufRead) -> io::Result<LogSummary> {
         let file = LogFile::read(text, self.files.len())?;
         let summary = file.summary;
@@ -73,13 +73,13 @@ impl Logs {
 
     /// Finds the incidents in all logs that were read.
     pub fn diagnose(self) -> Diagnosis {
-        let timelines = clock::timelines(self.files);
+        let timelines = clock::build_timelines(self.files);
         let mut diagnosis = Diagnosis { has_separate_clocks: timelines.len() > 1, ..Diagnosis::default() };
         for timeline in &timelines {
-            incident::find(timeline, &mut diagnosis);
+            incident::add_incidents(timeline, &mut diagnosis);
         }
         if diagnosis.has_separate_clocks {
-            diagnosis.incidents.sort_by_key(|incident| incident.first.sort_key);
+            diagnosis.incidents.sort_by_key(|incident| incident.first_observation.sort_key);
         }
         diagnosis
     }

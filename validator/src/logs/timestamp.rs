@@ -1,117 +1,121 @@
-//! Dates and times as logs and their exports write them.
+//! Parses dates and times in the formats of logs and their exports.
 
 use jiff::civil::{Date, DateTime, Time, date};
 
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/// Stands in for a missing year or date. It is a leap year, so that February 29 is valid.
-const PLACEHOLDER: Date = date(2000, 1, 1);
+/// The date that stands in for a missing year or date. It is in a leap year, so that February 29 is valid.
+const PLACEHOLDER_DATE: Date = date(2000, 1, 1);
 
-/// The time of a record, without a time zone.
+/// The date and time of a log record, without a time zone.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Timestamp {
-    /// The date and time. Parts that `format` lacks are placeholders.
-    pub at: DateTime,
-    /// How the date was written.
-    pub format: DateFormat,
+    /// The date and time of the record. A year or date that the log omits is filled in from January 1, 2000.
+    pub date_time: DateTime,
+    /// The format in which the log wrote the date.
+    pub date_format: DateFormat,
 }
 
-/// The order and completeness of a written date.
+/// The order of year, month and day in a logged date, and which of them it has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DateFormat {
-    /// `2026-03-14` or `2026/03/14`.
+    /// A date such as `2026-03-14` or `2026/03/14`.
     YearFirst,
-    /// `14.03.2026` or `14/03/2026`.
+    /// A date such as `14.03.2026` or `14/03/2026`.
     DayFirst,
-    /// `3/14/2026`.
+    /// A date such as `3/14/2026`.
     MonthFirst,
-    /// `3/4/2026`, read as March 4.
+    /// A date such as `3/4/2026`, where day and month could be swapped. It is read as March 4.
     Ambiguous,
-    /// `Mar 14`, as the table of `Get-EventLog` has it.
+    /// A date without a year, such as `Mar 14` in the table of `Get-EventLog`.
     NoYear,
-    /// Only a time of day.
+    /// A time of day without any date.
     NoDate,
 }
 
 impl Timestamp {
     /// Parses the timestamp at the start of a text, and returns it with the rest of the text.
     pub(crate) fn parse(text: &str) -> Option<(Timestamp, &str)> {
-        let mut rest = Cursor(text);
-        let (day, format) = rest.date().unwrap_or_else(|| {
-            rest = Cursor(text);
-            (PLACEHOLDER, DateFormat::NoDate)
+        let mut rest = TimestampParser(text);
+        let (day, format) = rest.parse_date().unwrap_or_else(|| {
+            rest = TimestampParser(text);
+            (PLACEHOLDER_DATE, DateFormat::NoDate)
         });
-        let time = rest.time()?;
-        Some((Timestamp { at: day.to_datetime(time), format }, rest.0))
+        let time = rest.parse_time()?;
+        Some((Timestamp { date_time: day.to_datetime(time), date_format: format }, rest.0))
     }
 
-    /// Whether the log gives year, month and day.
+    /// Whether the timestamp has a year, a month and a day.
     pub fn has_full_date(self) -> bool {
-        !matches!(self.format, DateFormat::NoYear | DateFormat::NoDate)
+        !matches!(self.date_format, DateFormat::NoYear | DateFormat::NoDate)
     }
 
-    /// Milliseconds since an arbitrary fixed date.
-    pub(super) fn millis(self) -> i64 {
-        self.at.duration_since(PLACEHOLDER.at(0, 0, 0, 0)).as_millis() as i64
+    /// Returns the milliseconds since an arbitrary fixed date, for sorting and subtracting timestamps.
+    pub(super) fn to_millis(self) -> i64 {
+        self.date_time.duration_since(PLACEHOLDER_DATE.at(0, 0, 0, 0)).as_millis() as i64
     }
 
     /// Resolves an ambiguous date by the format that other dates of the same file have.
-    pub(super) fn resolve(&mut self, format: DateFormat) {
-        if self.format != DateFormat::Ambiguous {
+    pub(super) fn resolve_ambiguous_date(&mut self, format: DateFormat) {
+        if self.date_format != DateFormat::Ambiguous {
             return;
         }
-        self.format = format;
+        self.date_format = format;
         if format == DateFormat::DayFirst
-            && let Ok(swapped) = Date::new(self.at.year(), self.at.day(), self.at.month())
+            && let Ok(swapped) =
+                Date::new(self.date_time.year(), self.date_time.day(), self.date_time.month())
         {
-            self.at = swapped.to_datetime(self.at.time());
+            self.date_time = swapped.to_datetime(self.date_time.time());
         }
     }
 }
 
-/// The text that is not parsed yet.
-struct Cursor<'a>(&'a str);
+/// A parser for dates and times, which holds the text that is not consumed yet.
+struct TimestampParser<'a>(&'a str);
 
-impl<'a> Cursor<'a> {
-    fn digits(&mut self, max: usize) -> Option<&'a str> {
+impl<'a> TimestampParser<'a> {
+    fn take_digits(&mut self, max: usize) -> Option<&'a str> {
         let count = self.0.bytes().take(max + 1).take_while(u8::is_ascii_digit).count();
         let (digits, rest) = self.0.split_at(count);
         self.0 = rest;
         (1..=max).contains(&count).then_some(digits)
     }
 
-    fn two_digits(&mut self) -> Option<i8> {
-        self.digits(2)?.parse().ok()
+    fn take_two_digit_number(&mut self) -> Option<i8> {
+        self.take_digits(2)?.parse().ok()
     }
 
-    fn one_of(&mut self, characters: &str) -> Option<char> {
+    fn take_char_of(&mut self, characters: &str) -> Option<char> {
         let next = self.0.chars().next().filter(|next| characters.contains(*next))?;
         self.0 = &self.0[next.len_utf8()..];
         Some(next)
     }
 
     /// Parses a date and the separator between it and the time.
-    fn date(&mut self) -> Option<(Date, DateFormat)> {
+    fn parse_date(&mut self) -> Option<(Date, DateFormat)> {
         let date = match self.0.get(..3).and_then(|name| (1..).zip(MONTHS).find(|(_, month)| *month == name))
         {
             Some((month, _)) => {
                 self.0 = self.0[3..].trim_start();
-                (Date::new(PLACEHOLDER.year(), month, self.two_digits()?).ok()?, DateFormat::NoYear)
+                (
+                    Date::new(PLACEHOLDER_DATE.year(), month, self.take_two_digit_number()?).ok()?,
+                    DateFormat::NoYear,
+                )
             }
-            None => self.numeric_date()?,
+            None => self.parse_numeric_date()?,
         };
-        self.one_of("-T ,\t\u{a0}\u{2013}")?;
+        self.take_char_of("-T ,\t\u{a0}\u{2013}")?;
         self.0 = self.0.trim_start();
         Some(date)
     }
 
-    fn numeric_date(&mut self) -> Option<(Date, DateFormat)> {
-        let first = self.digits(4)?;
-        let separator = self.one_of("/-.")?;
-        let second = self.two_digits()?;
-        self.one_of("/-.")?;
-        let third = self.digits(4)?;
+    fn parse_numeric_date(&mut self) -> Option<(Date, DateFormat)> {
+        let first = self.take_digits(4)?;
+        let separator = self.take_char_of("/-.")?;
+        let second = self.take_two_digit_number()?;
+        self.take_char_of("/-.")?;
+        let third = self.take_digits(4)?;
         if first.len() == 4 {
             let date = Date::new(first.parse().ok()?, second, third.parse().ok()?).ok()?;
             return Some((date, DateFormat::YearFirst));
@@ -126,15 +130,15 @@ impl<'a> Cursor<'a> {
         Some((Date::new(year, month, day).ok()?, format))
     }
 
-    fn time(&mut self) -> Option<Time> {
-        let mut hour = self.two_digits()?;
-        self.one_of(":")?;
-        let minute = self.two_digits()?;
-        let second = if self.one_of(":").is_some() { self.two_digits()? } else { 0 };
-        let fraction = self.one_of(".").and_then(|_| self.digits(9)).unwrap_or_default();
+    fn parse_time(&mut self) -> Option<Time> {
+        let mut hour = self.take_two_digit_number()?;
+        self.take_char_of(":")?;
+        let minute = self.take_two_digit_number()?;
+        let second = if self.take_char_of(":").is_some() { self.take_two_digit_number()? } else { 0 };
+        let fraction = self.take_char_of(".").and_then(|_| self.take_digits(9)).unwrap_or_default();
         let millis =
             fraction.bytes().chain(*b"000").take(3).fold(0, |sum, digit| sum * 10 + i32::from(digit - b'0'));
-        self.one_of("Z");
+        self.take_char_of("Z");
         let suffix = self.0.trim_start();
         for (name, offset) in [("AM", 0), ("PM", 12)] {
             if suffix.get(..2).is_some_and(|start| start.eq_ignore_ascii_case(name))

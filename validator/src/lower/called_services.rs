@@ -1,24 +1,24 @@
 //! Lowers `[[service]]`: its type, where it runs, and under which account.
 
-use callboard_sim::model::call::{CalledService, Identity, short_name};
+use callboard_sim::model::call::{CalledService, ProcessIdentity, short_host_name};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, NodeId, ResourceId, ServiceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::{NetworkIdentity, ServiceKind};
-use callboard_sim::model::service_type::{Accepts, SERVICE_TYPES, ServiceType, TicketKey};
+use callboard_sim::model::service_type::{AcceptedProtocols, SERVICE_TYPES, ServiceType, TicketKey};
 
-use super::{Lowering, in_id_order};
+use super::{Lowering, indexes_in_id_order};
 use crate::document::call::CalledServiceDocument;
 use crate::finding::Severity;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::{Located, Place};
 use crate::survey::{ResourceType, same_name};
 use crate::words::accounts::Account;
 use crate::words::names::DEFAULT_INSTANCE;
 
 impl Lowering<'_, '_> {
-    /// Lowers one service, or reports an error and returns `None`.
-    pub(super) fn called_service(
+    /// Lowers one `[[service]]` table to the model, or reports an error and returns `None`.
+    pub(super) fn lower_called_service(
         &mut self,
         service: &Located<CalledServiceDocument>,
         estate: &Estate,
@@ -29,10 +29,10 @@ impl Lowering<'_, '_> {
             self.reader.report("SYN005", "service", service.place, "a service has no `name`").help(help);
             return None;
         };
-        let service_type = self.service_type(document, name, service.place)?;
+        let service_type = self.parse_service_type(document, name, service.place)?;
         let stated_class = document.service_class.text().map(str::trim).filter(|class| !class.is_empty());
         let Some(service_class) = stated_class.or(service_type.row().spn_class) else {
-            self.report_missing(
+            self.report_missing_service_key(
                 name,
                 service.place,
                 "`service-class`",
@@ -43,40 +43,42 @@ impl Lowering<'_, '_> {
         let mut lowered = CalledService {
             name: name.to_owned(),
             service_type,
-            host: self.host_name(&document.computer).unwrap_or_default(),
+            host: self.parse_host_name(&document.computer).unwrap_or_default(),
             role: None,
             resource: None,
             is_listener: false,
-            identities: vec![Identity::COMPUTER],
+            identities: vec![ProcessIdentity::COMPUTER],
             identity_is_assumed: true,
-            accepts: self.stated_word(&document.authentication, &Accepts::NAMED),
+            accepted_protocols: self
+                .parse_optional_keyword(&document.authentication, &AcceptedProtocols::NAMED),
             port: document.port.value().copied(),
-            instance: document.instance.text().and_then(named_instance),
+            instance: document.instance.text().and_then(non_default_instance_name),
             service_class: service_class.to_owned(),
             use_kernel_mode: document.use_kernel_mode.value().map(|flag| flag.0),
             use_app_pool_credentials: document.use_app_pool_credentials.value().map(|flag| flag.0),
         };
         match (document.computer.0.is_some(), document.resource.located()) {
             (true, None) => {}
-            (false, Some(resource)) => self.place_in_role(&mut lowered, resource, estate)?,
+            (false, Some(resource)) => self.fill_in_from_resource(&mut lowered, resource, estate)?,
             (true, Some(resource)) => {
                 let message = format!("the service `{name}` has both `computer` and `resource`");
                 self.reader.report("SYN003", name, resource.place, message).help("remove one of them");
             }
             (false, None) => {
                 let help = "set `computer` to where it runs, or `resource` to a resource of the cluster";
-                self.report_missing(name, service.place, "`computer`", help);
+                self.report_missing_service_key(name, service.place, "`computer`", help);
             }
         }
-        if let Some(account) = document.account.text().or_else(|| self.account_of_instance(&lowered, estate))
+        if let Some(account) =
+            document.account.text().or_else(|| self.stand_alone_sql_account(&lowered, estate))
         {
             (lowered.identities, lowered.identity_is_assumed) =
-                (vec![identity(account, &lowered.host)], false);
+                (vec![parse_identity(account, &lowered.host)], false);
         }
         Some(lowered)
     }
 
-    fn service_type(
+    fn parse_service_type(
         &mut self,
         document: &CalledServiceDocument,
         name: &str,
@@ -86,11 +88,12 @@ impl Lowering<'_, '_> {
             SERVICE_TYPES.iter().map(|row| (row.name, row.service_type)).collect();
         if document.kind.0.is_none() {
             let names: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
-            self.report_missing(name, place, "`kind`", &format!("one of: {}", names.join(", ")));
+            self.report_missing_service_key(name, place, "`kind`", &format!("one of: {}", names.join(", ")));
         }
-        let service_type = self.stated_word(&document.kind, &words)?;
-        let of_iis = document.use_kernel_mode.place().or(document.use_app_pool_credentials.place());
-        if let Some(place) = of_iis.filter(|_| service_type.row().key != TicketKey::KernelMode) {
+        let service_type = self.parse_optional_keyword(&document.kind, &words)?;
+        let iis_key_place = document.use_kernel_mode.place().or(document.use_app_pool_credentials.place());
+        if let Some(place) = iis_key_place.filter(|_| service_type.row().ticket_key != TicketKey::KernelMode)
+        {
             let message =
                 format!("this key has no effect on a service of the kind `{}`", service_type.row().name);
             let finding = self.reader.report("SYN003", name, place, message);
@@ -99,13 +102,13 @@ impl Lowering<'_, '_> {
         Some(service_type)
     }
 
-    fn report_missing(&mut self, service: &str, place: Place, key: &str, help: &str) {
+    fn report_missing_service_key(&mut self, service: &str, place: Place, key: &str, help: &str) {
         let message = format!("the service `{service}` has no {key}");
         self.reader.report("SYN005", service, place, message).help(help.to_owned());
     }
 
     /// Takes the host, the accounts and the endpoint of a clustered service from its resource.
-    fn place_in_role(
+    fn fill_in_from_resource(
         &mut self,
         service: &mut CalledService,
         name: Located<&String>,
@@ -113,11 +116,11 @@ impl Lowering<'_, '_> {
     ) -> Option<()> {
         let survey = self.survey;
         let Some(index) = survey.resource(name.value) else {
-            unknown_name(
+            report_unknown_name(
                 self.reader,
                 "resource",
                 name,
-                survey.resources.iter().map(|one| one.name.value.as_str()),
+                survey.resources.iter().map(|resource| resource.name.value.as_str()),
             );
             return None;
         };
@@ -127,7 +130,7 @@ impl Lowering<'_, '_> {
         if let ResourceKind::SqlServer { virtual_server_name, instance_name, tcp_port, .. } = &resource.kind {
             host = Some(virtual_server_name.clone()).filter(|name| !name.is_empty()).or(host);
             service.port = service.port.or(*tcp_port);
-            service.instance = service.instance.take().or_else(|| named_instance(instance_name));
+            service.instance = service.instance.take().or_else(|| non_default_instance_name(instance_name));
         }
         let Some(host) = host else {
             let message = format!("the role of `{}` has no network name by which to call it", name.value);
@@ -142,7 +145,7 @@ impl Lowering<'_, '_> {
             .cluster
             .nodes
             .ids()
-            .map(|node| self.account_on(node, index, id, instance, estate))
+            .map(|node| self.resource_account_on_node(node, index, id, instance, estate))
             .collect();
         // The nodes of a failover cluster instance share one account; the replicas of an availability group
         // need not.
@@ -150,9 +153,11 @@ impl Lowering<'_, '_> {
         let identities =
             accounts.iter().zip(estate.cluster.nodes.iter()).map(|(account, node)| {
                 match account.or(shared) {
-                    Some(account) => identity(account, &node.name),
-                    None if is_sql_server => Identity::NotStated(format!("account of {}", resource.name)),
-                    None => Identity::COMPUTER,
+                    Some(account) => parse_identity(account, &node.name),
+                    None if is_sql_server => {
+                        ProcessIdentity::NotStated(format!("account of {}", resource.name))
+                    }
+                    None => ProcessIdentity::COMPUTER,
                 }
             });
         service.identities = identities.collect();
@@ -161,12 +166,12 @@ impl Lowering<'_, '_> {
         Some(())
     }
 
-    /// The network name that a resource is or depends on, else any of its role.
+    /// Returns the network name that a resource is or depends on, or else any network name in its role.
     fn role_host_name(&self, resource: usize) -> Option<String> {
         let survey = self.survey;
-        let is_name = |one: &usize| {
+        let is_name = |candidate: &usize| {
             matches!(
-                survey.resources[*one].kind,
+                survey.resources[*candidate].kind,
                 ResourceType::NetworkName | ResourceType::DistributedNetworkName
             )
         };
@@ -177,8 +182,8 @@ impl Lowering<'_, '_> {
         Some(survey.dns_name(name).unwrap_or_else(|| survey.resources[name].name.value.clone()))
     }
 
-    /// The stated account of the process behind a resource on one node.
-    fn account_on<'e>(
+    /// Returns the stated account of the process that runs a resource on one node.
+    fn resource_account_on_node<'e>(
         &'e self,
         node: NodeId,
         index: usize,
@@ -187,9 +192,9 @@ impl Lowering<'_, '_> {
         estate: &'e Estate,
     ) -> Option<&'e str> {
         if let Some(group) = estate.availability_group(id) {
-            return estate.replicas[estate.replica_on(group, node)?].account.as_deref();
+            return estate.replicas[estate.possible_replica_on(group, node)?].account.as_deref();
         }
-        let is_its_engine =
+        let is_matching_instance =
             |service: &ServiceId| match (&estate.services[*service].kind, &estate.resources[id].kind) {
                 (
                     ServiceKind::SqlServer { instance: installed },
@@ -201,55 +206,58 @@ impl Lowering<'_, '_> {
                 }
                 _ => false,
             };
-        let service = estate.service_of(id, node).or_else(|| estate.services_on(node).find(is_its_engine));
-        let of_resource = self.survey.document.resource[index].value.service_account.text();
-        of_resource.or_else(|| self.stated_account(node, service?))
+        let service =
+            estate.service_of(id, node).or_else(|| estate.services_on(node).find(is_matching_instance));
+        let resource_account = self.survey.document.resource[index].value.service_account.text();
+        resource_account.or_else(|| self.explicit_service_account(node, service?))
     }
 
-    /// The account of the `[[node.service]]` that a stand-alone SQL Server on a cluster node is.
-    fn account_of_instance(&self, service: &CalledService, estate: &Estate) -> Option<&str> {
+    /// Returns the account in `[[node.service]]` of a called service that is a stand-alone SQL Server on a
+    /// cluster node.
+    fn stand_alone_sql_account(&self, service: &CalledService, estate: &Estate) -> Option<&str> {
         let is_stand_alone = service.service_type == ServiceType::SqlServer && service.role.is_none();
         let node = self.ids.nodes[self.survey.node(&service.host).filter(|_| is_stand_alone)?];
         let wanted = service.instance.as_deref().unwrap_or(DEFAULT_INSTANCE);
-        let installed = estate.instances_on(node).find(|one| {
-            matches!(&estate.services[*one].kind, ServiceKind::SqlServer { instance } if same_name(instance, wanted))
+        let installed = estate.stand_alone_instances_on(node).find(|candidate| {
+            matches!(&estate.services[*candidate].kind, ServiceKind::SqlServer { instance } if same_name(instance, wanted))
         })?;
-        self.stated_account(node, installed)
+        self.explicit_service_account(node, installed)
     }
 
-    /// The model fills in a default account, so the stated one is read from the document.
-    fn stated_account(&self, node: NodeId, service: ServiceId) -> Option<&str> {
-        let node = in_id_order(&self.ids.nodes)[node.index()];
+    /// Returns the account that the estate file states for a service on a node. The model cannot tell,
+    /// because it fills in a default.
+    fn explicit_service_account(&self, node: NodeId, service: ServiceId) -> Option<&str> {
+        let node = indexes_in_id_order(&self.ids.nodes)[node.index()];
         let position = self.ids.services[node].iter().position(|known| *known == service)?;
         self.survey.document.node[node].value.service[position].value.account.text()
     }
 }
 
-fn named_instance(name: &str) -> Option<String> {
+fn non_default_instance_name(name: &str) -> Option<String> {
     (!same_name(name, DEFAULT_INSTANCE)).then(|| name.trim().to_owned())
 }
 
-/// Classifies an account, as it is written for a process on `computer` (`chains:C-02`).
-pub(super) fn identity(written: &str, computer: &str) -> Identity {
+/// Classifies the account of a process on `computer` as a domain, computer or local identity (`chains:C-02`).
+pub(super) fn parse_identity(written: &str, computer: &str) -> ProcessIdentity {
     let Account { domain, name } = Account::of(written);
     let local_name = written.contains('\\').then(|| written.trim().to_owned());
     if same_name(name, "ApplicationPoolIdentity") || same_name(domain, "IIS APPPOOL") {
-        return Identity::Computer { local_name };
+        return ProcessIdentity::Computer { local_name };
     }
-    let is_local_user = !domain.is_empty() && same_name(domain, short_name(computer));
+    let is_local_user = !domain.is_empty() && same_name(domain, short_host_name(computer));
     if is_local_user || NetworkIdentity::is_outside_domain(written) {
         let is_local_service = same_name(&name.replace(' ', ""), "LocalService");
         return if is_local_service {
-            Identity::LocalService
+            ProcessIdentity::LocalService
         } else {
-            Identity::Local(written.trim().to_owned())
+            ProcessIdentity::Local(written.trim().to_owned())
         };
     }
     match NetworkIdentity::of(written) {
-        NetworkIdentity::Machine => Identity::Computer { local_name },
+        NetworkIdentity::Machine => ProcessIdentity::Computer { local_name },
         NetworkIdentity::Account(name) => {
             let is_netbios_name = local_name.is_some() && !domain.contains('.');
-            Identity::Domain { name, domain: is_netbios_name.then(|| domain.to_owned()) }
+            ProcessIdentity::Domain { name, domain: is_netbios_name.then(|| domain.to_owned()) }
         }
     }
 }

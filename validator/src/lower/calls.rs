@@ -3,60 +3,71 @@
 use std::collections::HashMap;
 use std::net::IpAddr;
 
-use callboard_sim::model::call::{ActsAs, Authentication, Call, CallGraph, Caller, Identity, Origin};
+use callboard_sim::model::call::{
+    Authentication, Call, CallAccount, CallGraph, CallOrigin, Caller, ProcessIdentity,
+};
 use callboard_sim::model::estate::Estate;
 
 use super::Lowering;
 use super::call_limits;
-use super::called_services::identity;
+use super::called_services::parse_identity;
 use crate::document::call::CallDocument;
 use crate::document::estate::ClientDocument;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::{Located, Place};
 use crate::survey::{folded, same_name};
 use crate::syntax::field::Field;
 use crate::words::accounts::Account;
 
-/// The words of `as`.
+/// The values of the key `as` of a `[[call]]`, which says under whose identity the call is made.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum AsWord {
+enum CallIdentityKeyword {
     Caller,
     Service,
     StoredLogin,
 }
 
-const AS_WORDS: [(&str, AsWord); 3] =
-    [("caller", AsWord::Caller), ("service", AsWord::Service), ("stored-login", AsWord::StoredLogin)];
+const CALL_IDENTITY_KEYWORDS: [(&str, CallIdentityKeyword); 3] = [
+    ("caller", CallIdentityKeyword::Caller),
+    ("service", CallIdentityKeyword::Service),
+    ("stored-login", CallIdentityKeyword::StoredLogin),
+];
 
-/// Clients and services by their folded names. `None` is a service with an error that has been reported.
-type Parties = HashMap<String, Option<Origin>>;
+/// The clients and services of a call graph, by lowercase name. `None` marks a service whose error has been
+/// reported.
+type OriginsByName = HashMap<String, Option<CallOrigin>>;
 
 impl Lowering<'_, '_> {
-    /// Lowers the clients, services and calls of an estate that has everything else.
-    pub(super) fn call_graph(&mut self, estate: &Estate) -> CallGraph {
+    /// Lowers the clients, services and calls between them. The rest of `estate` must be complete.
+    pub(super) fn lower_call_graph(&mut self, estate: &Estate) -> CallGraph {
         let survey = self.survey;
         let mut graph = CallGraph {
-            clients: survey.callers.iter().map(|client| self.caller(&client.value)).collect(),
+            clients: survey
+                .calling_clients
+                .iter()
+                .map(|client| self.lower_calling_client(&client.value))
+                .collect(),
             services: survey
                 .document
                 .service
                 .iter()
-                .filter_map(|one| self.called_service(one, estate))
+                .filter_map(|service| self.lower_called_service(service, estate))
                 .collect(),
             ..CallGraph::default()
         };
         graph.clients.sort_by_cached_key(|client| folded(&client.name));
         graph.services.sort_by_cached_key(|service| folded(&service.name));
-        let parties = self.parties(&graph);
+        let origins = self.index_clients_and_services(&graph);
         let calls = survey.document.call.iter().enumerate();
-        graph.calls = calls.filter_map(|(position, call)| self.call(position, call, &parties)).collect();
+        graph.calls =
+            calls.filter_map(|(position, call)| self.lower_call(position, call, &origins)).collect();
         graph.calls.sort_by_key(|call| (call.from, call.to, call.position));
-        graph.netbios_name = netbios_name(&graph, estate.domain.dns_name.as_deref());
-        call_limits::check(&graph, &survey.document.call, self.reader);
+        graph.netbios_name = infer_netbios_name(&graph, estate.domain.dns_name.as_deref());
+        call_limits::check_call_limits(&graph, &survey.document.call, self.reader);
         graph
     }
 
-    fn caller(&mut self, document: &ClientDocument) -> Caller {
+    fn lower_calling_client(&mut self, document: &ClientDocument) -> Caller {
         let name = document.name.text().unwrap_or_default().trim();
         let computer = document.computer.text().unwrap_or(name).trim();
         let user = document.user.text().unwrap_or(name);
@@ -65,97 +76,114 @@ impl Lowering<'_, '_> {
         Caller {
             name: name.to_owned(),
             computer: computer.to_owned(),
-            user: identity(user, computer),
-            is_protected: document.groups.iter().any(is_protected),
-            credentials: self.credentials(user, document),
+            user: parse_identity(user, computer),
+            is_protected_user: document.groups.iter().any(is_protected),
+            credentials: self.lower_credentials(user, document),
         }
     }
 
-    /// Indexes the names, and reports those that stand twice: `from` can name a client as well as a service.
-    fn parties(&mut self, graph: &CallGraph) -> Parties {
+    /// Indexes clients and services by name, and reports duplicates, because a call's `from` can name either.
+    fn index_clients_and_services(&mut self, graph: &CallGraph) -> OriginsByName {
         let survey = self.survey;
-        let mut parties = Parties::new();
-        let clients = survey.callers.iter().map(|client| &client.value.name);
+        let mut origins = OriginsByName::new();
+        let clients = survey.calling_clients.iter().map(|client| &client.value.name);
         let names = clients.chain(survey.document.service.iter().map(|service| &service.value.name));
         for name in names.filter_map(Field::located) {
-            if parties.insert(folded(name.value), None).is_some() {
+            if origins.insert(folded(name.value), None).is_some() {
                 let message = format!("more than one client or service is named `{}`", name.value);
                 self.reader
                     .report("SYN003", name.value, name.place, message)
                     .help("give each a name of its own");
             }
         }
-        let clients = graph.clients.iter().zip(0..).map(|(client, at)| (&client.name, Origin::Client(at)));
+        let clients =
+            graph.clients.iter().zip(0..).map(|(client, at)| (&client.name, CallOrigin::Client(at)));
         let services =
-            graph.services.iter().zip(0..).map(|(service, at)| (&service.name, Origin::Service(at)));
-        parties.extend(clients.chain(services).map(|(name, origin)| (folded(name), Some(origin))));
-        parties
+            graph.services.iter().zip(0..).map(|(service, at)| (&service.name, CallOrigin::Service(at)));
+        origins.extend(clients.chain(services).map(|(name, origin)| (folded(name), Some(origin))));
+        origins
     }
 
-    fn call(&mut self, position: usize, call: &Located<CallDocument>, parties: &Parties) -> Option<Call> {
+    fn lower_call(
+        &mut self,
+        position: usize,
+        call: &Located<CallDocument>,
+        origins: &OriginsByName,
+    ) -> Option<Call> {
         let document = &call.value;
         let (Some(from), Some(to)) = (document.from.located(), document.to.located()) else {
             let help = "set `from` to a client or a service, and `to` to a service";
             self.reader.report("SYN005", "call", call.place, "a call needs `from` and `to`").help(help);
             return None;
         };
-        let (from, to) = (self.origin(from, parties), self.target(to, parties));
+        let (from, to) = (self.resolve_call_origin(from, origins), self.resolve_call_target(to, origins));
         Some(Call {
             position,
-            host: self.host_name(&document.host),
-            cname_of: self.host_name(&document.cname_of),
-            acts_as: self.acts_as(document, call.place, matches!(from, Some(Origin::Client(_)))),
-            authentication: self.stated_word(&document.authentication, &Authentication::NAMED),
-            include_port_in_spn: self.flag(&document.include_port_in_spn, false),
+            host: self.parse_host_name(&document.host),
+            cname_of: self.parse_host_name(&document.cname_of),
+            acts_as: self.parse_call_identity(
+                document,
+                call.place,
+                matches!(from, Some(CallOrigin::Client(_))),
+            ),
+            authentication: self.parse_optional_keyword(&document.authentication, &Authentication::NAMED),
+            include_port_in_spn: self.flag_or_default(&document.include_port_in_spn, false),
             from: from?,
             to: to?,
         })
     }
 
-    fn origin(&mut self, name: Located<&String>, parties: &Parties) -> Option<Origin> {
+    fn resolve_call_origin(&mut self, name: Located<&String>, origins: &OriginsByName) -> Option<CallOrigin> {
         let survey = self.survey;
-        let found = parties.get(&folded(name.value));
+        let found = origins.get(&folded(name.value));
         if found.is_none() {
             let clients =
-                survey.callers.iter().chain(&survey.document.client).map(|client| &client.value.name);
+                survey.calling_clients.iter().chain(&survey.document.client).map(|client| &client.value.name);
             let names = clients.chain(survey.document.service.iter().map(|service| &service.value.name));
-            unknown_name(self.reader, "client or service", name, names.filter_map(Field::text));
+            report_unknown_name(self.reader, "client or service", name, names.filter_map(Field::text));
         }
         *found?
     }
 
-    fn target(&mut self, name: Located<&String>, parties: &Parties) -> Option<usize> {
-        match parties.get(&folded(name.value)) {
-            Some(Some(Origin::Service(service))) => Some(*service),
+    fn resolve_call_target(&mut self, name: Located<&String>, origins: &OriginsByName) -> Option<usize> {
+        match origins.get(&folded(name.value)) {
+            Some(Some(CallOrigin::Service(service))) => Some(*service),
             Some(None) => None,
-            Some(Some(Origin::Client(_))) | None => {
+            Some(Some(CallOrigin::Client(_))) | None => {
                 let names =
                     self.survey.document.service.iter().filter_map(|service| service.value.name.text());
-                unknown_name(self.reader, "service", name, names);
+                report_unknown_name(self.reader, "service", name, names);
                 None
             }
         }
     }
 
-    fn acts_as(&mut self, document: &CallDocument, place: Place, is_from_client: bool) -> Option<ActsAs> {
-        let word = self.stated_word(&document.acts_as, &AS_WORDS);
+    fn parse_call_identity(
+        &mut self,
+        document: &CallDocument,
+        place: Place,
+        is_from_client: bool,
+    ) -> Option<CallAccount> {
+        let word = self.parse_optional_keyword(&document.acts_as, &CALL_IDENTITY_KEYWORDS);
         let login = document.login.text().map(str::trim).filter(|login| !login.is_empty());
         let (code, message, help) = match (word, login) {
             (None, None) => return None,
-            (None | Some(AsWord::StoredLogin), Some(login)) if login.contains(['\\', '@']) => {
-                return Some(ActsAs::WindowsLogin(identity(login, "")));
+            (None | Some(CallIdentityKeyword::StoredLogin), Some(login)) if login.contains(['\\', '@']) => {
+                return Some(CallAccount::WindowsLogin(parse_identity(login, "")));
             }
-            (None | Some(AsWord::StoredLogin), Some(login)) => {
-                return Some(ActsAs::SqlLogin(login.to_owned()));
+            (None | Some(CallIdentityKeyword::StoredLogin), Some(login)) => {
+                return Some(CallAccount::SqlLogin(login.to_owned()));
             }
-            (Some(AsWord::Caller), None) => return Some(ActsAs::Caller),
-            (Some(AsWord::Service), None) if !is_from_client => return Some(ActsAs::Service),
-            (Some(AsWord::Service), None) => (
+            (Some(CallIdentityKeyword::Caller), None) => return Some(CallAccount::Caller),
+            (Some(CallIdentityKeyword::Service), None) if !is_from_client => {
+                return Some(CallAccount::Service);
+            }
+            (Some(CallIdentityKeyword::Service), None) => (
                 "SYN003",
                 "a client has no service account to call with",
                 "use \"caller\" or \"stored-login\"",
             ),
-            (Some(AsWord::StoredLogin), None) => {
+            (Some(CallIdentityKeyword::StoredLogin), None) => {
                 ("SYN005", "the call has no `login`", r"set `login` to a SQL login, or to 'DOMAIN\user'")
             }
             (Some(_), Some(_)) => (
@@ -168,8 +196,9 @@ impl Lowering<'_, '_> {
         None
     }
 
-    /// A host name or address. A URL or a connection string would give an SPN that no client asks for.
-    pub(super) fn host_name(&mut self, field: &Field<String>) -> Option<String> {
+    /// Parses a host name or IP address. Reports a URL or connection string, which would give a service
+    /// principal name that no client asks for.
+    pub(super) fn parse_host_name(&mut self, field: &Field<String>) -> Option<String> {
         let written = field.located()?;
         let host = written.value.trim().trim_start_matches('\\').trim_end_matches('.');
         if host.parse::<IpAddr>().is_err() && (host.is_empty() || host.contains(['/', '\\', ':', ','])) {
@@ -180,20 +209,26 @@ impl Lowering<'_, '_> {
         Some(host.to_owned())
     }
 
-    /// One of some words, or `None` if the key is left out.
-    pub(super) fn stated_word<T: Copy>(&mut self, field: &Field<String>, words: &[(&str, T)]) -> Option<T> {
+    /// Maps a keyword to its value in `words`. Returns `None` if the key is left out, or is invalid and
+    /// reported.
+    pub(super) fn parse_optional_keyword<T: Copy>(
+        &mut self,
+        field: &Field<String>,
+        words: &[(&str, T)],
+    ) -> Option<T> {
         let words: Vec<(&str, Option<T>)> = words.iter().map(|(word, value)| (*word, Some(*value))).collect();
-        self.word(field, &words, None)
+        self.keyword_or_default(field, &words, None)
     }
 }
 
-/// The domain name that the accounts are written with, else the first label of the DNS name.
-fn netbios_name(graph: &CallGraph, dns_name: Option<&str>) -> Option<String> {
+/// Infers the NetBIOS domain name from the way accounts are written, or else from the first label of the
+/// domain's DNS name.
+fn infer_netbios_name(graph: &CallGraph, dns_name: Option<&str>) -> Option<String> {
     let identities = graph.services.iter().flat_map(|service| &service.identities);
     let written: Vec<&str> = identities
         .chain(graph.clients.iter().map(|client| &client.user))
         .filter_map(|identity| match identity {
-            Identity::Domain { domain, .. } => domain.as_deref(),
+            ProcessIdentity::Domain { domain, .. } => domain.as_deref(),
             _ => None,
         })
         .collect();

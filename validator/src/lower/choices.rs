@@ -8,7 +8,7 @@ use crate::reader::Reader;
 use crate::source::Located;
 use crate::syntax::nearest::nearest;
 
-pub(super) fn read(choices: &[Located<ChoiceDocument>], reader: &mut Reader<'_>) -> Vec<Chosen> {
+pub(super) fn lower_choices(choices: &[Located<ChoiceDocument>], reader: &mut Reader<'_>) -> Vec<Chosen> {
     choices.iter().filter_map(|choice| lower_choice(choice, reader)).collect()
 }
 

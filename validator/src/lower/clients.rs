@@ -5,17 +5,17 @@ use std::collections::HashMap;
 use callboard_sim::model::client::{Client, ConnectName, NameTarget};
 use callboard_sim::model::ids::*;
 
-use super::{Lowering, in_id_order};
+use super::{Lowering, indexes_in_id_order};
 use crate::finding::Severity;
 use crate::source::Located;
 use crate::survey::server_names::{Host, split_server_name};
 use crate::survey::{ResourceType, folded, same_name};
 
 impl Lowering<'_, '_> {
-    pub(super) fn clients(&mut self) -> IdVec<ClientId, Client> {
-        let order = in_id_order(&self.ids.clients);
+    pub(super) fn lower_clients(&mut self) -> IdVec<ClientId, Client> {
+        let order = indexes_in_id_order(&self.ids.clients);
         let mut network_names: HashMap<String, usize> = HashMap::new();
-        for resource in self.survey.of_kind(ResourceType::NetworkName) {
+        for resource in self.survey.resources_of_type(ResourceType::NetworkName) {
             let dns = self.survey.dns_name(resource).unwrap_or_default();
             network_names.entry(folded(&dns)).or_insert(resource);
         }
@@ -25,12 +25,12 @@ impl Lowering<'_, '_> {
             .map(|index| {
                 let facts = self.survey.clients[index].clone();
                 let connects_to = match &facts.connects_to {
-                    Some(name) => Some(self.connect_name(name, &facts.computer, &network_names)),
+                    Some(name) => Some(self.resolve_connect_name(name, &facts.computer, &network_names)),
                     None => default.clone(),
                 };
                 let document = &self.survey.document.client[index].value;
                 Client {
-                    credentials: self.credentials(&facts.user, document),
+                    credentials: self.lower_credentials(&facts.user, document),
                     name: facts.name.value,
                     computer: facts.computer,
                     node: facts.node.map(|node| self.ids.nodes[node]),
@@ -41,21 +41,21 @@ impl Lowering<'_, '_> {
             .collect()
     }
 
-    fn connect_name(
+    fn resolve_connect_name(
         &mut self,
         name: &Located<String>,
         computer: &str,
         network_names: &HashMap<String, usize>,
     ) -> ConnectName {
         let typed = name.value.trim();
-        let here = ["localhost", ".", "(local)"].iter().any(|local| same_name(local, typed));
+        let is_localhost = ["localhost", ".", "(local)"].iter().any(|local| same_name(local, typed));
         let (named, instance) = split_server_name(typed);
-        let wanted = if here { computer } else { named.as_str() };
+        let wanted = if is_localhost { computer } else { named.as_str() };
         let host = self.survey.host(wanted);
         let network_name = match host {
             Host::Address(address) => self
                 .survey
-                .of_kind(ResourceType::NetworkName)
+                .resources_of_type(ResourceType::NetworkName)
                 .find(|name| self.survey.requires(*name, address)),
             _ => network_names.get(&folded(wanted)).copied(),
         };
@@ -90,8 +90,10 @@ impl Lowering<'_, '_> {
     fn default_connect_name(&self) -> Option<ConnectName> {
         let ssis = *self.survey.ssis_resources().first()?;
         let is_name = |resource: &usize| self.survey.resources[*resource].kind == ResourceType::NetworkName;
-        let required =
-            self.survey.of_kind(ResourceType::NetworkName).find(|name| self.survey.requires(ssis, *name));
+        let required = self
+            .survey
+            .resources_of_type(ResourceType::NetworkName)
+            .find(|name| self.survey.requires(ssis, *name));
         let group = self.survey.resources[ssis].group?;
         let name = required.or_else(|| self.survey.resources_in(group).find(is_name))?;
         let id = self.ids.resources[name];

@@ -3,8 +3,8 @@
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::client::Access;
 use callboard_sim::model::cluster::{
-    Cluster, FaultDomain, HangRecoveryAction, Heartbeat, Node, ResiliencyLevel, ShareHost, Witness,
-    WitnessKind, WitnessShare,
+    Cluster, FaultDomain, HangRecoveryAction, Heartbeat, Node, ResiliencyLevel, Witness, WitnessKind,
+    WitnessShare, WitnessShareHost,
 };
 use callboard_sim::model::ids::*;
 use callboard_sim::model::network::{Network, NetworkRole};
@@ -13,10 +13,10 @@ use callboard_sim::model::version::WindowsVersion;
 
 use super::registry::InternedRegistry;
 use super::rows::default_duration;
-use super::{Lowering, in_id_order};
+use super::{Lowering, indexes_in_id_order};
 use crate::document::keys::Key;
 use crate::survey::paths::canonical;
-use crate::survey::witness::{ShareServer, server_of};
+use crate::survey::witness::{ShareServer, unc_server_name};
 use crate::survey::{ResourceType, same_name};
 use crate::words::names::folded;
 use crate::words::registry;
@@ -27,25 +27,30 @@ const NETWORK_ROLES: [NetworkRole; 3] =
 const DEFAULT_BOOT_TIME: Timing = Timing::Fixed(Millis::seconds(60));
 
 impl Lowering<'_, '_> {
-    pub(super) fn cluster(&mut self, registry: &InternedRegistry, assumptions: &Assumptions) -> Cluster {
+    pub(super) fn lower_cluster(
+        &mut self,
+        registry: &InternedRegistry,
+        assumptions: &Assumptions,
+    ) -> Cluster {
         let document = self.survey.document.cluster.clone();
         let windows = self.survey.windows.unwrap_or(WindowsVersion::Ws2019);
-        let (defaults, limits) = (self.survey.heartbeat_defaults(windows), windows.most_missed_heartbeats());
+        let (defaults, limits) =
+            (self.survey.release_for_heartbeat_defaults(windows), windows.most_missed_heartbeats());
         let same_subnet = Heartbeat {
-            delay: self.duration(Key::SameSubnetDelay, &document.same_subnet_delay),
+            delay: self.duration_or_default(Key::SameSubnetDelay, &document.same_subnet_delay),
             threshold: self
-                .stated_count(Key::SameSubnetThreshold, &document.same_subnet_threshold, limits.0)
+                .explicit_number(Key::SameSubnetThreshold, &document.same_subnet_threshold, limits.0)
                 .map_or(defaults.same_subnet_threshold(), u64::from),
         };
         let cross_subnet = Heartbeat {
-            delay: self.duration(Key::CrossSubnetDelay, &document.cross_subnet_delay),
+            delay: self.duration_or_default(Key::CrossSubnetDelay, &document.cross_subnet_delay),
             threshold: self
-                .stated_count(Key::CrossSubnetThreshold, &document.cross_subnet_threshold, limits.1)
+                .explicit_number(Key::CrossSubnetThreshold, &document.cross_subnet_threshold, limits.1)
                 .map_or(defaults.cross_subnet_threshold(), u64::from),
         };
         let cross_site = Heartbeat {
-            delay: self.duration(Key::CrossSiteDelay, &document.cross_site_delay),
-            threshold: self.count(Key::CrossSiteThreshold, &document.cross_site_threshold).into(),
+            delay: self.duration_or_default(Key::CrossSiteDelay, &document.cross_site_delay),
+            threshold: self.number_or_default(Key::CrossSiteThreshold, &document.cross_site_threshold).into(),
         };
         let opening = self.regroup_timeout(
             Key::RegroupOpeningTimeout,
@@ -62,14 +67,16 @@ impl Lowering<'_, '_> {
             &document.clus_svc_regroup_pruning_timeout,
             &document.clus_svc_regroup_pruning_timeout_in_seconds,
         );
-        let resiliency_level = match self.count(Key::ResiliencyLevel, &document.resiliency_level) {
+        let resiliency_level = match self.number_or_default(Key::ResiliencyLevel, &document.resiliency_level)
+        {
             1 => ResiliencyLevel::IsolateOnSpecialHeartbeat,
             _ => ResiliencyLevel::AlwaysIsolate,
         };
-        let quarantine_threshold = self.count(Key::QuarantineThreshold, &document.quarantine_threshold);
+        let quarantine_threshold =
+            self.number_or_default(Key::QuarantineThreshold, &document.quarantine_threshold);
         let arbitration =
-            self.stated_duration(Key::QuorumArbitrationTimeMax, &document.quorum_arbitration_time_max);
-        let boot = self.timing(self.survey.document.timings.node_boot.located());
+            self.explicit_duration(Key::QuorumArbitrationTimeMax, &document.quorum_arbitration_time_max);
+        let boot = self.parse_timing(self.survey.document.timings.node_boot.located());
         let witness = self.lower_witness(assumptions);
         let disk_only = self.is_disk_only_quorum();
         Cluster {
@@ -84,49 +91,57 @@ impl Lowering<'_, '_> {
             cross_subnet,
             cross_site,
             networks: self.lower_networks(),
-            regroup_tick: self.duration(Key::RegroupTick, &document.clus_svc_regroup_tick_in_milliseconds),
+            regroup_tick: self
+                .duration_or_default(Key::RegroupTick, &document.clus_svc_regroup_tick_in_milliseconds),
             regroup_stage_limits: opening + stage,
             regroup_pruning_timeout: pruning,
             witness_restart_interval: self
-                .duration(Key::WitnessRestartInterval, &document.witness_restart_interval),
-            clus_svc_hang_timeout: self.duration(Key::ClusSvcHangTimeout, &document.clus_svc_hang_timeout),
-            hang_recovery_action: self.hang_recovery_action(windows),
-            request_reply_timeout: self.duration(Key::RequestReplyTimeout, &document.request_reply_timeout),
+                .duration_or_default(Key::WitnessRestartInterval, &document.witness_restart_interval),
+            clus_svc_hang_timeout: self
+                .duration_or_default(Key::ClusSvcHangTimeout, &document.clus_svc_hang_timeout),
+            hang_recovery_action: self.lower_hang_recovery_action(windows),
+            request_reply_timeout: self
+                .duration_or_default(Key::RequestReplyTimeout, &document.request_reply_timeout),
             resiliency_level: windows.has_sites().then_some(resiliency_level),
             resiliency_default_period: self
-                .duration(Key::ResiliencyDefaultPeriod, &document.resiliency_default_period),
+                .duration_or_default(Key::ResiliencyDefaultPeriod, &document.resiliency_default_period),
             quarantine_threshold: windows.has_sites().then_some(quarantine_threshold),
-            quarantine_duration: self.duration(Key::QuarantineDuration, &document.quarantine_duration),
+            quarantine_duration: self
+                .duration_or_default(Key::QuarantineDuration, &document.quarantine_duration),
             quorum_arbitration_time_max: arbitration.unwrap_or(windows.quorum_arbitration_time_max()),
             disk_arb_interval: self.disk_arb_interval(),
-            dynamic_quorum: self.is_on(Key::DynamicQuorum, &document.dynamic_quorum),
-            drain_on_shutdown: self.is_on(Key::DrainOnShutdown, &document.drain_on_shutdown),
-            shutdown_timeout: self.duration(Key::ShutdownTimeout, &document.shutdown_timeout_in_minutes),
-            disable_preferred_owner_randomization: self.is_on(
+            dynamic_quorum: self.is_enabled(Key::DynamicQuorum, &document.dynamic_quorum),
+            drain_on_shutdown: self.is_enabled(Key::DrainOnShutdown, &document.drain_on_shutdown),
+            shutdown_timeout: self
+                .duration_or_default(Key::ShutdownTimeout, &document.shutdown_timeout_in_minutes),
+            disable_preferred_owner_randomization: self.is_enabled(
                 Key::DisablePreferredOwnerRandomization,
                 &document.disable_group_preferred_owner_randomization,
             ),
             lower_quorum_priority_node: self.lower_quorum_priority_node(),
             witness,
-            witness_share: self.witness_share(),
+            witness_share: self.lower_witness_share(),
             sites: self.lower_sites(witness),
             disk_only,
             node_boot: boot.unwrap_or(DEFAULT_BOOT_TIME),
             enforced_anti_affinity: self
-                .is_on(Key::EnforcedAntiAffinity, &document.cluster_enforced_anti_affinity),
-            preferred_site: self.site(Key::ClusterPreferredSite, &document.preferred_site),
-            ignore_persistent_state_on_startup: self
-                .is_on(Key::IgnorePersistentStateOnStartup, &document.ignore_persistent_state_on_startup),
-            group_wait_delay: self.duration(Key::ClusterGroupWaitDelay, &document.cluster_group_wait_delay),
+                .is_enabled(Key::EnforcedAntiAffinity, &document.cluster_enforced_anti_affinity),
+            preferred_site: self.parse_site_name(Key::ClusterPreferredSite, &document.preferred_site),
+            ignore_persistent_state_on_startup: self.is_enabled(
+                Key::IgnorePersistentStateOnStartup,
+                &document.ignore_persistent_state_on_startup,
+            ),
+            group_wait_delay: self
+                .duration_or_default(Key::ClusterGroupWaitDelay, &document.cluster_group_wait_delay),
             group_dependency_timeout: self
-                .duration(Key::GroupDependencyTimeout, &document.group_dependency_timeout),
+                .duration_or_default(Key::GroupDependencyTimeout, &document.group_dependency_timeout),
         }
     }
 
-    fn hang_recovery_action(&mut self, windows: WindowsVersion) -> HangRecoveryAction {
+    fn lower_hang_recovery_action(&mut self, windows: WindowsVersion) -> HangRecoveryAction {
         let written = self.survey.document.cluster.hang_recovery_action.clone();
         let default = if windows.ends_hung_service() { 6 } else { 3 };
-        let stated = self.stated_count(Key::HangRecoveryAction, &written, u32::MAX).filter(|value| {
+        let stated = self.explicit_number(Key::HangRecoveryAction, &written, u32::MAX).filter(|value| {
             let first = match value {
                 0..=3 => WindowsVersion::Ws2008,
                 4 | 5 => WindowsVersion::Ws2012,
@@ -145,13 +160,13 @@ impl Lowering<'_, '_> {
 
     fn lower_networks(&mut self) -> IdVec<NetworkId, Network> {
         let mut networks = Vec::new();
-        for index in in_id_order(&self.ids.networks) {
+        for index in indexes_in_id_order(&self.ids.networks) {
             let facts = &self.survey.networks[index];
             let stated = self.survey.document.network.get(index);
             let written = stated.map(|network| network.value.role.clone()).unwrap_or_default();
             networks.push(Network {
                 name: facts.name.value.clone(),
-                role: self.variant(Key::NetworkRole, &written, &NETWORK_ROLES),
+                role: self.variant_or_default(Key::NetworkRole, &written, &NETWORK_ROLES),
                 nodes: facts.nodes.iter().map(|node| self.ids.nodes[*node]).collect(),
             });
         }
@@ -161,7 +176,7 @@ impl Lowering<'_, '_> {
     /// Returns `DiskArbInterval`, the time between renewals of a disk reservation (`wsfc:W-DISK-02`).
     pub(super) fn disk_arb_interval(&mut self) -> Millis {
         let written = self.survey.document.cluster.disk_arb_interval.clone();
-        self.duration(Key::DiskArbInterval, &written)
+        self.duration_or_default(Key::DiskArbInterval, &written)
     }
 
     fn lower_quorum_priority_node(&mut self) -> Option<NodeId> {
@@ -187,7 +202,7 @@ impl Lowering<'_, '_> {
             ("DiskOnly", true),
         ];
         let written = self.survey.document.quorum.quorum_type.clone();
-        let disk_only = self.word(&written, &kinds, false);
+        let disk_only = self.keyword_or_default(&written, &kinds, false);
         let has_witness = self.survey.document.quorum.quorum_resource.0.is_some();
         let needs_witness = written
             .text()
@@ -212,7 +227,7 @@ impl Lowering<'_, '_> {
         let written = self.survey.document.quorum.quorum_resource.located()?;
         let Some(resource) = self.survey.resource(written.value) else {
             let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
-            crate::reader::names::unknown_name(self.reader, "resource", written, names);
+            crate::reader::names::report_unknown_name(self.reader, "resource", written, names);
             return None;
         };
         let kind = match self.survey.resources[resource].kind {
@@ -234,39 +249,40 @@ impl Lowering<'_, '_> {
         Some(Witness { resource: self.ids.resources[resource], kind, challenge })
     }
 
-    fn witness_share(&self) -> Option<WitnessShare> {
+    fn lower_witness_share(&self) -> Option<WitnessShare> {
         let survey = self.survey;
         let witness = survey.resource(survey.document.quorum.quorum_resource.text()?)?;
         let path = survey.document.resource[witness].value.share_path.text();
         let path = path.filter(|_| survey.resources[witness].kind == ResourceType::FileShareWitness)?;
-        let host =
-            server_of(path).and_then(|server| survey.share_server(&server)).map(|server| match server {
-                ShareServer::Node(node) => ShareHost::Node(self.ids.nodes[node]),
+        let host = unc_server_name(path).and_then(|server| survey.find_share_server(&server)).map(|server| {
+            match server {
+                ShareServer::Node(node) => WitnessShareHost::Node(self.ids.nodes[node]),
                 ShareServer::AccessPoint(name) => {
                     // A File Server resource also needs the disk that holds the share.
                     let file_server = survey
-                        .of_kind(ResourceType::FileServer)
+                        .resources_of_type(ResourceType::FileServer)
                         .find(|server| survey.requires(*server, name));
-                    ShareHost::Resource(self.ids.resources[file_server.unwrap_or(name)])
+                    WitnessShareHost::Resource(self.ids.resources[file_server.unwrap_or(name)])
                 }
-                ShareServer::Cluster | ShareServer::Localhost => ShareHost::WitnessOwner,
-            });
+                ShareServer::Cluster | ShareServer::Localhost => WitnessShareHost::WitnessOwner,
+            }
+        });
         Some(WitnessShare { path: canonical(path), host })
     }
 
     fn lower_sites(&self, witness: Option<Witness>) -> IdVec<SiteId, FaultDomain> {
         let survey = self.survey;
         let is_on_a_file_server = witness.is_some_and(|witness| witness.kind == WitnessKind::FileShare)
-            && self.witness_share().is_none_or(|share| share.host.is_none());
+            && self.lower_witness_share().is_none_or(|share| share.host.is_none());
         let site = |name: &str| FaultDomain {
             name: name.to_owned(),
             nodes: survey.nodes_of_site(name).into_iter().map(|node| self.ids.nodes[node]).collect(),
-            has_witness: match is_on_a_file_server {
+            hosts_witness_share: match is_on_a_file_server {
                 true => survey.witness_site().map(|site| same_name(site, name)),
                 false => Some(false),
             },
         };
-        survey.sites().into_iter().map(site).collect()
+        survey.site_names().into_iter().map(site).collect()
     }
 
     /// Checks that the quorum type matches the witness (`wsfc:W-Q-02`), and that the release supports that
@@ -299,48 +315,50 @@ impl Lowering<'_, '_> {
 
     fn lower_nodes(&mut self, registry: &InternedRegistry) -> IdVec<NodeId, Node> {
         let (mut nodes, mut subnets) = (Vec::new(), Vec::new());
-        for index in in_id_order(&self.ids.nodes) {
+        for index in indexes_in_id_order(&self.ids.nodes) {
             let survey = self.survey;
             let document = &survey.document.node[index].value;
             let facts = &survey.nodes[index];
             let states = [("Up", (true, false)), ("Paused", (true, true)), ("Down", (false, false))];
-            let (starts_up, starts_paused) = self.word(&document.state, &states, (true, false));
+            let (starts_up, starts_paused) = self.keyword_or_default(&document.state, &states, (true, false));
             nodes.push(Node {
                 name: facts.name.value.clone(),
                 number: facts.number,
-                node_weight: self.is_on(Key::NodeWeight, &document.node_weight),
-                subnet: subnet_number(&mut subnets, document.subnet.text().unwrap_or("")),
-                site: self.site(Key::NodeSite, &document.site),
+                node_weight: self.is_enabled(Key::NodeWeight, &document.node_weight),
+                subnet: intern_subnet(&mut subnets, document.subnet.text().unwrap_or("")),
+                site: self.parse_site_name(Key::NodeSite, &document.site),
                 capacity: survey.capacity_of(index),
                 starts_up,
                 starts_paused,
-                registry: registry.values[index].clone(),
+                registry: registry.values_by_node[index].clone(),
                 registry_known: facts.registry_known,
                 open_keys: document.open_keys.iter().map(|key| registry::key(&key.value)).collect(),
-                dcom: self.dcom_access(index),
+                dcom: self.lower_dcom_access(index),
             });
         }
         nodes.into_iter().collect()
     }
 
-    /// Each client's access to the node's SSIS DCOM application, in the order of client ids.
-    fn dcom_access(&self, node: usize) -> Vec<Access> {
+    /// Returns each client's access to a node's SSIS DCOM application, in the order of client ids.
+    fn lower_dcom_access(&self, node: usize) -> Vec<Access> {
         let access = |client: usize| match &self.survey.nodes[node].dcom {
             None => Access::NotStated,
-            Some(allowed) if allowed.iter().any(|name| self.is_principal(client, name)) => Access::Granted,
+            Some(allowed) if allowed.iter().any(|name| self.matches_client_principal(client, name)) => {
+                Access::Granted
+            }
             Some(_) => Access::Denied,
         };
-        in_id_order(&self.ids.clients).into_iter().map(access).collect()
+        indexes_in_id_order(&self.ids.clients).into_iter().map(access).collect()
     }
 
     /// Whether an access list entry matches a client's user or one of its groups.
-    pub(super) fn is_principal(&self, client: usize, name: &str) -> bool {
-        self.survey.clients[client].is_meant_by(name)
+    pub(super) fn matches_client_principal(&self, client: usize, name: &str) -> bool {
+        self.survey.clients[client].matches_principal(name)
     }
 }
 
 /// Returns the number of a subnet name, ignoring case, and assigns the next number to a new name.
-fn subnet_number(subnets: &mut Vec<String>, name: &str) -> u16 {
+fn intern_subnet(subnets: &mut Vec<String>, name: &str) -> u16 {
     let name = folded(name);
     let position = subnets.iter().position(|known| *known == name).unwrap_or_else(|| {
         subnets.push(name);

@@ -11,7 +11,7 @@ use callboard_sim::model::ssis::{
 };
 
 use super::Lowering;
-use super::storage::{Msdb, is_instance};
+use super::storage::{MsdbStores, is_clustered_instance};
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{FolderKind, ServiceConfiguration};
 use crate::survey::server_names::split_server_name;
@@ -21,11 +21,11 @@ use crate::words::names::DEFAULT_INSTANCE;
 /// Lookup tables for resolving a server name to a SQL Server instance.
 struct InstanceLookup<'a> {
     resources: &'a IdVec<ResourceId, Resource>,
-    msdb: &'a Msdb,
-    /// Stand-alone instances by node and name.
-    local: HashMap<(NodeId, String), ServiceId>,
-    /// Failover cluster instances by virtual server name.
-    clustered: HashMap<String, Vec<ResourceId>>,
+    msdb: &'a MsdbStores,
+    /// The stand-alone SQL Server instances, by node and lowercase instance name.
+    stand_alone_instances: HashMap<(NodeId, String), ServiceId>,
+    /// The SQL Server failover cluster instances, by lowercase virtual server name.
+    clustered_instances: HashMap<String, Vec<ResourceId>>,
     /// The network names that services use as their computer name (`UseNetworkName`).
     service_network_names: Vec<ResourceId>,
 }
@@ -34,7 +34,7 @@ impl<'a> InstanceLookup<'a> {
     fn new(
         services: &IdVec<ServiceId, Service>,
         resources: &'a IdVec<ResourceId, Resource>,
-        msdb: &'a Msdb,
+        msdb: &'a MsdbStores,
     ) -> Self {
         let mut local = HashMap::new();
         for (id, service) in services.pairs() {
@@ -55,22 +55,29 @@ impl<'a> InstanceLookup<'a> {
                 _ => {}
             }
         }
-        InstanceLookup { resources, msdb, local, clustered, service_network_names }
+        InstanceLookup {
+            resources,
+            msdb,
+            stand_alone_instances: local,
+            clustered_instances: clustered,
+            service_network_names,
+        }
     }
 }
 
 impl Lowering<'_, '_> {
-    /// Lowers the content of every configuration file. The first entry is the built-in defaults of SSIS.
-    pub(super) fn contents(
+    /// Lowers the content of every SSIS configuration file. The first entry holds the built-in defaults of
+    /// SSIS.
+    pub(super) fn lower_configuration_files(
         &mut self,
         services: &IdVec<ServiceId, Service>,
         resources: &IdVec<ResourceId, Resource>,
-        msdb: &Msdb,
+        msdb: &MsdbStores,
     ) -> IdVec<ContentId, ServiceConfig> {
         let instances = InstanceLookup::new(services, resources, msdb);
         let files = self.storage.configurations.clone();
         let mut contents = vec![ServiceConfig::Valid(self.built_in_configuration(&instances))];
-        contents.extend(files.iter().map(|file| self.lower_file(file, &instances)));
+        contents.extend(files.iter().map(|file| self.lower_configuration_file(file, &instances)));
         IdVec::from_vec(contents)
     }
 
@@ -88,7 +95,11 @@ impl Lowering<'_, '_> {
         Configuration { stop_executing_packages_on_shutdown: true, folders }
     }
 
-    fn lower_file(&mut self, file: &ConfigurationFile, instances: &InstanceLookup<'_>) -> ServiceConfig {
+    fn lower_configuration_file(
+        &mut self,
+        file: &ConfigurationFile,
+        instances: &InstanceLookup<'_>,
+    ) -> ServiceConfig {
         match &file.configuration {
             Some(configuration) => ServiceConfig::Valid(self.lower_configuration(configuration, instances)),
             None => {
@@ -128,7 +139,10 @@ impl Lowering<'_, '_> {
     }
 
     fn file_system_store(&mut self, store_path: &str) -> FolderStore {
-        FolderStore::FileSystem { store_path: store_path.to_owned(), folder: self.folder_path(store_path) }
+        FolderStore::FileSystem {
+            store_path: store_path.to_owned(),
+            folder: self.resolve_folder_path(store_path),
+        }
     }
 
     fn sql_server_store(&self, server_name: &str, instances: &InstanceLookup<'_>) -> FolderStore {
@@ -136,12 +150,13 @@ impl Lowering<'_, '_> {
         let instance = instance.unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
         let local =
             [".", "(local)", "localhost", "127.0.0.1", "::1"].iter().any(|here| same_name(here, &host));
-        let elsewhere = match (local, self.survey.node(&host)) {
+        let fixed_target = match (local, self.survey.node(&host)) {
             (true, _) => None,
-            (false, Some(named)) => Some(local_instance(instances, self.ids.nodes[named], &instance)),
-            (false, None) => Some(clustered_instance(instances, &host, server_name, &instance)),
+            (false, Some(named)) => Some(find_local_instance(instances, self.ids.nodes[named], &instance)),
+            (false, None) => Some(find_clustered_instance(instances, &host, server_name, &instance)),
         };
-        let on_node = |node: NodeId| elsewhere.unwrap_or_else(|| local_instance(instances, node, &instance));
+        let on_node =
+            |node: NodeId| fixed_target.unwrap_or_else(|| find_local_instance(instances, node, &instance));
         let on_network_name = instances
             .service_network_names
             .iter()
@@ -151,7 +166,7 @@ impl Lowering<'_, '_> {
                     unreachable!("only network names lend their name");
                 };
                 let target = match local {
-                    true => clustered_instance(instances, dns_name, server_name, &instance),
+                    true => find_clustered_instance(instances, dns_name, server_name, &instance),
                     false => on_node(NodeId::from_index(0)),
                 };
                 (name, target)
@@ -165,29 +180,32 @@ impl Lowering<'_, '_> {
     }
 }
 
-fn local_instance(instances: &InstanceLookup<'_>, node: NodeId, instance: &str) -> SqlTarget {
-    match instances.local.get(&(node, folded(instance))) {
-        Some(service) => SqlTarget::Local { service: *service, store: instances.msdb.local[service] },
+fn find_local_instance(instances: &InstanceLookup<'_>, node: NodeId, instance: &str) -> SqlTarget {
+    match instances.stand_alone_instances.get(&(node, folded(instance))) {
+        Some(service) => {
+            SqlTarget::Local { service: *service, store: instances.msdb.by_local_service[service] }
+        }
         None => SqlTarget::Nothing,
     }
 }
 
 /// Finds a failover cluster instance by host and instance name. If `server_name` has a port, the instance
 /// name is ignored.
-fn clustered_instance(
+fn find_clustered_instance(
     instances: &InstanceLookup<'_>,
     host: &str,
     server_name: &str,
     instance: &str,
 ) -> SqlTarget {
     let by_port = server_name.contains(',');
-    let is_it = |resource: &&ResourceId| {
-        by_port || is_instance(&instances.resources[**resource].kind, host, instance)
+    let is_match = |resource: &&ResourceId| {
+        by_port || is_clustered_instance(&instances.resources[**resource].kind, host, instance)
     };
-    match instances.clustered.get(&folded(host)).and_then(|named| named.iter().find(is_it)) {
-        Some(resource) => {
-            SqlTarget::Clustered { resource: *resource, store: instances.msdb.clustered[resource] }
-        }
+    match instances.clustered_instances.get(&folded(host)).and_then(|named| named.iter().find(is_match)) {
+        Some(resource) => SqlTarget::Clustered {
+            resource: *resource,
+            store: instances.msdb.by_clustered_instance[resource],
+        },
         None => SqlTarget::Nothing,
     }
 }

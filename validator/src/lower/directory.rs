@@ -1,35 +1,35 @@
-//! The domain: what the estate states of its accounts, as whom SQL Server runs, and how clients come.
+//! Lowers the Active Directory domain: its accounts, the account of SQL Server, and how clients authenticate.
 
 use std::collections::HashSet;
 
 use callboard_sim::delegation::account::{AccountKind, UserAccountControl};
 use callboard_sim::delegation::encryption::EncTypes;
-use callboard_sim::delegation::forwarded_tgt::Forwarding;
+use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
 use callboard_sim::delegation::hop::{self, FirstHop, ImpersonationLevel};
 use callboard_sim::delegation::policy::{DomainPolicy, KdcUpdate, NtlmPolicy};
-use callboard_sim::delegation::spn::Parts;
+use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::model::domain::{Domain, StatedAccount};
 use callboard_sim::model::service::NetworkIdentity;
 
 use super::Lowering;
 use crate::document::estate::{AccountDocument, ClientDocument, DirectoryDocument};
 use crate::source::Located;
-use crate::survey::directory::{AccountNames, without_domain};
+use crate::survey::directory::{AccountNames, strip_domain};
 use crate::survey::{folded, same_name};
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
 
-const FIRST_HOPS: [(&str, FirstHop); 3] =
+const FIRST_HOP_PROTOCOLS: [(&str, FirstHop); 3] =
     [("negotiate", FirstHop::Negotiate), ("kerberos", FirstHop::Kerberos), ("ntlm", FirstHop::Ntlm)];
 
-const LEVELS: [(&str, ImpersonationLevel); 4] = [
+const IMPERSONATION_LEVELS: [(&str, ImpersonationLevel); 4] = [
     ("anonymous", ImpersonationLevel::Anonymous),
     ("identify", ImpersonationLevel::Identify),
     ("impersonate", ImpersonationLevel::Impersonate),
     ("delegate", ImpersonationLevel::Delegate),
 ];
 
-const KINDS: [(&str, Option<AccountKind>); 4] = [
+const ACCOUNT_KINDS: [(&str, Option<AccountKind>); 4] = [
     ("user", Some(AccountKind::User)),
     ("computer", Some(AccountKind::Computer)),
     ("virtual-computer-object", Some(AccountKind::VirtualComputerObject)),
@@ -42,34 +42,49 @@ const NTLM_POLICIES: [(&str, NtlmPolicy); 2] =
 const PROTECTED_USERS: &str = "Protected Users";
 
 impl Lowering<'_, '_> {
-    /// The user's account, and how its credentials travel.
-    pub(super) fn credentials(&mut self, user: &str, document: &ClientDocument) -> hop::Client {
-        hop::Client {
-            first_hop: self.word(&document.authentication, &FIRST_HOPS, FirstHop::Negotiate),
-            asks_forwardable: self.flag(&document.forwardable, true),
-            level: self.word(&document.impersonation_level, &LEVELS, ImpersonationLevel::Delegate),
-            credential_guard: self.flag(&document.credential_guard, false),
-            forwarding: self.word(&document.forwards_ticket, &Forwarding::NAMED, Forwarding::IfTrusted),
-            ..hop::Client::new(without_domain(user))
+    /// Lowers a client's user account and its settings for authentication and Kerberos delegation.
+    pub(super) fn lower_credentials(&mut self, user: &str, document: &ClientDocument) -> hop::ClientSettings {
+        hop::ClientSettings {
+            first_hop: self.keyword_or_default(
+                &document.authentication,
+                &FIRST_HOP_PROTOCOLS,
+                FirstHop::Negotiate,
+            ),
+            asks_forwardable: self.flag_or_default(&document.forwardable, true),
+            level: self.keyword_or_default(
+                &document.impersonation_level,
+                &IMPERSONATION_LEVELS,
+                ImpersonationLevel::Delegate,
+            ),
+            credential_guard: self.flag_or_default(&document.credential_guard, false),
+            forwarding: self.keyword_or_default(
+                &document.forwards_ticket,
+                &TgtForwarding::NAMED,
+                TgtForwarding::IfTrusted,
+            ),
+            ..hop::ClientSettings::new(strip_domain(user))
         }
     }
 
-    /// The account of a failover cluster instance. If the estate does not state it, it is the one that has its SPN.
+    /// Returns the service account of a SQL Server failover cluster instance. If the estate states none, it
+    /// is the account that has the instance's service principal name.
     pub(super) fn sql_identity(&self, index: usize, host: &str, instance: &str) -> NetworkIdentity {
         if let Some(account) = self.survey.clustered_sql_account(index, instance) {
             return NetworkIdentity::of(account);
         }
         let is_own =
-            |parts: Parts<'_>| same_name(parts.class, "MSSQLSvc") && same_name(parts.short_host(), host);
-        let mut stated = self.survey.stated_spns().into_iter();
-        let owner = stated.find(|one| Parts::of(one.spn.value).is_some_and(is_own)).map(|one| one.owner);
+            |parts: SpnParts<'_>| same_name(parts.class, "MSSQLSvc") && same_name(parts.short_host(), host);
+        let mut stated = self.survey.declared_spns().into_iter();
+        let owner = stated
+            .find(|spn| SpnParts::parse(spn.spn.value).is_some_and(is_own))
+            .map(|spn| spn.owner_account);
         NetworkIdentity::Account(
             owner.unwrap_or_else(|| format!("account of {}", self.survey.resources[index].name.value)),
         )
     }
 
-    /// The domain.
-    pub(super) fn domain(&mut self) -> Domain {
+    /// Lowers `[directory]` to the model of the Active Directory domain.
+    pub(super) fn lower_domain(&mut self) -> Domain {
         let document = &self.survey.document.directory;
         let dns_name = document.domain.text().map(|name| name.trim().trim_matches('.').to_owned());
         let mut stated: Vec<StatedAccount> = Vec::new();
@@ -77,14 +92,14 @@ impl Lowering<'_, '_> {
         if !document.account.is_empty() {
             let known = self.survey.account_names();
             stated.extend(
-                document.account.iter().filter_map(|account| self.account(account, &known, &mut names)),
+                document.account.iter().filter_map(|account| self.lower_account(account, &known, &mut names)),
             );
         }
-        let is_protected = |group: &String| same_name(&without_domain(group), PROTECTED_USERS);
+        let is_protected = |group: &String| same_name(&strip_domain(group), PROTECTED_USERS);
         let protected =
             self.survey.clients.iter().filter(|client| client.principals.iter().any(is_protected));
         let mut users = HashSet::new();
-        for name in protected.map(|client| without_domain(&client.user)) {
+        for name in protected.map(|client| strip_domain(&client.user)) {
             users.insert(folded(&name));
             if names.insert(folded(&name)) {
                 stated.push(StatedAccount { name, ..StatedAccount::default() });
@@ -94,20 +109,20 @@ impl Lowering<'_, '_> {
             account.protected |= users.contains(&folded(&account.name));
         }
         let mut domain = Domain::new(dns_name.filter(|name| !name.is_empty()), stated);
-        domain.policy = self.domain_policy(document);
+        domain.policy = self.lower_domain_policy(document);
         domain
     }
 
-    fn domain_policy(&mut self, document: &DirectoryDocument) -> DomainPolicy {
+    fn lower_domain_policy(&mut self, document: &DirectoryDocument) -> DomainPolicy {
         DomainPolicy {
-            kdc_update: self.kdc_update(&document.kdc_update),
-            default_enc_types: enc_types(&document.default_domain_supported_enc_types),
-            allowed_enc_types: enc_types(&document.kdc_supported_enc_types),
-            ntlm: self.word(&document.ntlm, &NTLM_POLICIES, NtlmPolicy::Allowed),
+            kdc_update: self.parse_kdc_update(&document.kdc_update),
+            default_enc_types: encryption_types(&document.default_domain_supported_enc_types),
+            allowed_enc_types: encryption_types(&document.kdc_supported_enc_types),
+            ntlm: self.keyword_or_default(&document.ntlm, &NTLM_POLICIES, NtlmPolicy::Allowed),
         }
     }
 
-    fn kdc_update(&mut self, field: &Field<String>) -> Option<KdcUpdate> {
+    fn parse_kdc_update(&mut self, field: &Field<String>) -> Option<KdcUpdate> {
         let written = field.located()?;
         match written.value.parse::<KdcUpdate>() {
             Ok(update) => Some(update),
@@ -119,13 +134,14 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn account(
+    fn lower_account(
         &mut self,
         document: &Located<AccountDocument>,
         known: &AccountNames,
         names: &mut HashSet<String>,
     ) -> Option<StatedAccount> {
-        let Some((name, wanted)) = document.value.name.located().zip(known.of(&document.value)) else {
+        let Some((name, wanted)) = document.value.name.located().zip(known.resolve_account(&document.value))
+        else {
             let help = "set `name` to its sAMAccountName";
             self.reader
                 .report("SYN005", "account", document.place, "an account of the directory has no `name`")
@@ -138,27 +154,27 @@ impl Lowering<'_, '_> {
             return None;
         }
         let document = &document.value;
-        let kind = self.word(&document.kind, &KINDS, None);
-        let may_act = list(&document.ms_ds_allowed_to_act_on_behalf_of_other_identity);
+        let kind = self.keyword_or_default(&document.kind, &ACCOUNT_KINDS, None);
+        let may_act = trimmed_list(&document.ms_ds_allowed_to_act_on_behalf_of_other_identity);
         let is_protected = |group: &String| same_name(group, PROTECTED_USERS);
         let (protected, groups): (Vec<_>, Vec<_>) =
-            list(&document.member_of).iter().map(|group| without_domain(group)).partition(is_protected);
+            trimmed_list(&document.member_of).iter().map(|group| strip_domain(group)).partition(is_protected);
         Some(StatedAccount {
             name: wanted,
             kind,
-            flags: self.flags(&document.user_account_control),
-            spns: document.service_principal_name.value().map(|stated| texts(stated)),
-            allowed_to_delegate_to: list(&document.ms_ds_allowed_to_delegate_to),
-            allowed_to_act: may_act.iter().map(|name| known.resolve(name)).collect(),
+            flags: self.parse_account_flags(&document.user_account_control),
+            spns: document.service_principal_name.value().map(|stated| trimmed_texts(stated)),
+            allowed_to_delegate_to: trimmed_list(&document.ms_ds_allowed_to_delegate_to),
+            allowed_to_act: may_act.iter().map(|name| known.resolve_name(name)).collect(),
             protected: !protected.is_empty(),
             groups,
-            enc_types: enc_types(&document.ms_ds_supported_encryption_types),
+            encryption_types: encryption_types(&document.ms_ds_supported_encryption_types),
             has_aes_keys: document.has_aes_keys.value().map(|flag| flag.0),
             token_groups_readable: document.token_groups_readable.value().map(|flag| flag.0),
         })
     }
 
-    fn flags(&mut self, stated: &Field<Vec<Located<String>>>) -> UserAccountControl {
+    fn parse_account_flags(&mut self, stated: &Field<Vec<Located<String>>>) -> UserAccountControl {
         let mut flags = UserAccountControl::default();
         for name in stated.value().into_iter().flatten() {
             match UserAccountControl::named(name.value.trim()) {
@@ -179,14 +195,14 @@ impl Lowering<'_, '_> {
     }
 }
 
-fn enc_types(field: &Field<u32>) -> Option<EncTypes> {
+fn encryption_types(field: &Field<u32>) -> Option<EncTypes> {
     field.value().copied().map(EncTypes::from_bits)
 }
 
-fn list(field: &Field<Vec<Located<String>>>) -> Vec<String> {
-    field.value().map(|stated| texts(stated)).unwrap_or_default()
+fn trimmed_list(field: &Field<Vec<Located<String>>>) -> Vec<String> {
+    field.value().map(|stated| trimmed_texts(stated)).unwrap_or_default()
 }
 
-fn texts(stated: &[Located<String>]) -> Vec<String> {
+fn trimmed_texts(stated: &[Located<String>]) -> Vec<String> {
     stated.iter().map(|text| text.value.trim().to_owned()).collect()
 }

@@ -5,28 +5,28 @@ use callboard_sim::delegation::refusal::KrbError;
 use callboard_sim::model::expectation::*;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::second_hop::words;
-use callboard_sim::ssis::Effective;
+use callboard_sim::ssis::EffectiveConfig;
 use callboard_sim::states::NodeStatus;
 
-use super::Ids;
+use super::ModelIds;
 use crate::document::scenario::ExpectDocument;
 use crate::reader::Reader;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::Located;
 use crate::survey::Survey;
-use crate::survey::script::{moment, store_name};
+use crate::survey::script::{parse_sim_time, parse_store_name};
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::{self, same_word};
 
-/// The lowered expectations, and the times that they mention.
+/// The `[expect]` table of a scenario in the simulator's model, and the simulated times that it mentions.
 pub(super) struct LoweredExpectations {
     pub(super) expectations: Expectations,
-    moments: Vec<SimTime>,
+    mentioned_times: Vec<SimTime>,
 }
 
 impl LoweredExpectations {
-    pub(super) fn moments(&self) -> impl Iterator<Item = SimTime> + '_ {
-        self.moments.iter().copied()
+    pub(super) fn mentioned_times(&self) -> impl Iterator<Item = SimTime> + '_ {
+        self.mentioned_times.iter().copied()
     }
 }
 
@@ -35,54 +35,76 @@ const RESOURCE_STATES: [&str; 5] = ["Online", "OnlinePending", "Offline", "Offli
 const NODE_STATES: [&str; 4] = ["Up", "Down", "Paused", "Joining"];
 const CONNECT_RESULTS: [&str; 3] = ["ok", "denied-dcom", "unavailable"];
 
-/// The state while expectations are lowered.
-struct ExpectationReader<'a, 'r> {
+/// The context for converting the `[expect]` table of a scenario to the simulator's model.
+struct ExpectationLowering<'a, 'r> {
     survey: &'a Survey,
-    ids: &'a Ids,
+    ids: &'a ModelIds,
     reader: &'a mut Reader<'r>,
-    moments: Vec<SimTime>,
+    mentioned_times: Vec<SimTime>,
 }
 
-pub(super) fn read(
+pub(super) fn lower_expectations(
     document: &ExpectDocument,
     survey: &Survey,
-    ids: &Ids,
+    ids: &ModelIds,
     reader: &mut Reader<'_>,
 ) -> LoweredExpectations {
-    let mut words = ExpectationReader { survey, ids, reader, moments: Vec::new() };
+    let mut lowering = ExpectationLowering { survey, ids, reader, mentioned_times: Vec::new() };
     let last = document
         .last
         .0
         .iter()
-        .filter_map(|(name, state)| words.lower_state(Some(name.as_ref()), Some(state.as_ref()), "final"))
+        .filter_map(|(name, state)| {
+            lowering.lower_state_expectation(Some(name.as_ref()), Some(state.as_ref()), "final")
+        })
         .collect();
-    let by = document.by.iter().filter_map(|by| words.lower_timed_state(by)).collect();
+    let by = document.by.iter().filter_map(|by| lowering.lower_timed_expectation(by)).collect();
     let never = document
         .never
         .iter()
         .filter_map(|never| {
-            words.lower_state(never.value.object.located(), never.value.state.located(), "never")
+            lowering.lower_state_expectation(
+                never.value.object.located(),
+                never.value.state.located(),
+                "never",
+            )
         })
         .collect();
-    let clients = document.client.iter().filter_map(|client| words.lower_client(client)).collect();
-    let outages = document.outage.iter().filter_map(|outage| words.lower_outage(outage)).collect();
-    let promises = document.promises.located().and_then(|written| words.lower_promises(written));
+    let clients =
+        document.client.iter().filter_map(|client| lowering.lower_client_expectation(client)).collect();
+    let outages =
+        document.outage.iter().filter_map(|outage| lowering.lower_outage_expectation(outage)).collect();
+    let promises = document.promises.located().and_then(|written| lowering.lower_promises(written));
     let events = document
         .event
         .iter()
-        .filter_map(|event| super::expected_log::event(event, survey, ids, &mut words.moments, words.reader))
+        .filter_map(|event| {
+            super::expected_log::lower_event_expectation(
+                event,
+                survey,
+                ids,
+                &mut lowering.mentioned_times,
+                lowering.reader,
+            )
+        })
         .collect();
-    let votes = super::expected_log::votes(&document.votes, survey, ids, words.reader);
+    let votes = super::expected_log::lower_votes_expectation(&document.votes, survey, ids, lowering.reader);
     let replicas = document
         .replica
         .iter()
-        .filter_map(|one| {
-            super::expected_replicas::replica(one, survey, ids, &mut words.moments, words.reader)
+        .filter_map(|replica| {
+            super::expected_replicas::lower_replica_expectation(
+                replica,
+                survey,
+                ids,
+                &mut lowering.mentioned_times,
+                lowering.reader,
+            )
         })
         .collect();
     let expectations = Expectations {
         replicas,
-        data_loss: super::expected_replicas::data_loss(document, words.reader),
+        data_loss: super::expected_replicas::lower_data_loss_expectation(document, lowering.reader),
         last,
         by,
         never,
@@ -93,33 +115,34 @@ pub(super) fn read(
         votes,
         ..Expectations::default()
     };
-    LoweredExpectations { expectations, moments: words.moments }
+    LoweredExpectations { expectations, mentioned_times: lowering.mentioned_times }
 }
 
 /// Parses the expected state of a node, role or resource, such as `Online@N2`.
 pub(super) fn parse_state_pattern(
     survey: &Survey,
-    ids: &Ids,
+    ids: &ModelIds,
     reader: &mut Reader<'_>,
     subject: Subject,
     written: Located<&String>,
 ) -> Option<StatePattern> {
-    ExpectationReader { survey, ids, reader, moments: Vec::new() }.parse_state_pattern(subject, written)
+    ExpectationLowering { survey, ids, reader, mentioned_times: Vec::new() }
+        .parse_state_pattern(subject, written)
 }
 
-impl ExpectationReader<'_, '_> {
+impl ExpectationLowering<'_, '_> {
     fn lower_promises(&mut self, written: Located<&String>) -> Option<PromisesExpectation> {
         let words = PromisesExpectation::NAMED.map(|(word, _)| word);
-        let meant = self.one_of(written, &words)?;
+        let meant = self.parse_keyword(written, &words)?;
         PromisesExpectation::NAMED.iter().find(|(word, _)| *word == meant).map(|(_, value)| *value)
     }
 
-    fn report_missing(&mut self, what: &str, place: crate::source::Place, keys: &str) {
+    fn report_missing_keys(&mut self, what: &str, place: crate::source::Place, keys: &str) {
         let message = format!("an expectation of `{what}` needs {keys}");
         self.reader.report("SYN005", what, place, message).help("see docs/scenario.md");
     }
 
-    fn lower_state(
+    fn lower_state_expectation(
         &mut self,
         name: Option<Located<&String>>,
         state: Option<Located<&String>>,
@@ -127,7 +150,7 @@ impl ExpectationReader<'_, '_> {
     ) -> Option<StateExpectation> {
         let (Some(name), Some(state)) = (name, state) else {
             let place = name.or(state).map_or(self.survey.place, |written| written.place);
-            self.report_missing(what, place, "an `object` and a `state`");
+            self.report_missing_keys(what, place, "an `object` and a `state`");
             return None;
         };
         let subject = self.resolve_subject(name)?;
@@ -151,7 +174,7 @@ impl ExpectationReader<'_, '_> {
                 .map(|group| group.name.value.as_str())
                 .chain(survey.resources.iter().map(|resource| resource.name.value.as_str()))
                 .chain(survey.nodes.iter().map(|node| node.name.value.as_str()));
-            unknown_name(self.reader, "node, role or resource", name, names);
+            report_unknown_name(self.reader, "node, role or resource", name, names);
         }
         found
     }
@@ -212,7 +235,7 @@ impl ExpectationReader<'_, '_> {
                 let index = self.survey.node(&name);
                 if index.is_none() {
                     let names = self.survey.nodes.iter().map(|node| node.name.value.as_str());
-                    unknown_name(self.reader, "node", Located::new(&name, written.place), names);
+                    report_unknown_name(self.reader, "node", Located::new(&name, written.place), names);
                 }
                 Some(self.ids.nodes[index?])
             }
@@ -250,9 +273,9 @@ impl ExpectationReader<'_, '_> {
         written: Located<&String>,
     ) -> Option<ConfigurationPattern> {
         let Some(words) = words else { return Some(ConfigurationPattern::AsIntended) };
-        let exact = Effective::ALL
+        let exact = EffectiveConfig::ALL
             .iter()
-            .chain(&[Effective::Unknown])
+            .chain(&[EffectiveConfig::Unknown])
             .find(|effective| same_word(effective.name(), words));
         match (words.to_lowercase().as_str(), exact) {
             ("wrong configuration", _) => Some(ConfigurationPattern::Wrong),
@@ -267,49 +290,52 @@ impl ExpectationReader<'_, '_> {
         }
     }
 
-    fn lower_timed_state(
+    fn lower_timed_expectation(
         &mut self,
         by: &Located<crate::document::scenario::ByDocument>,
     ) -> Option<TimedExpectation> {
-        let at = moment(self.reader, &by.value.at);
-        let within = moment(self.reader, &by.value.within);
-        let mut what = self.lower_state(by.value.object.located(), by.value.state.located(), "by")?;
-        let (when, words, last) = match (at, within, moment(self.reader, &by.value.tolerance)) {
-            (Some(at), None, None) => (When::At(at), format!("at {at}"), at),
+        let at = parse_sim_time(self.reader, &by.value.at);
+        let within = parse_sim_time(self.reader, &by.value.within);
+        let mut what =
+            self.lower_state_expectation(by.value.object.located(), by.value.state.located(), "by")?;
+        let (when, words, last) = match (at, within, parse_sim_time(self.reader, &by.value.tolerance)) {
+            (Some(at), None, None) => (TimeConstraint::At(at), format!("at {at}"), at),
             (Some(at), None, Some(by)) => {
                 let last = SimTime(at.0.saturating_add(by.0));
                 (
-                    When::Between(SimTime(at.0.saturating_sub(by.0)), last),
+                    TimeConstraint::Between(SimTime(at.0.saturating_sub(by.0)), last),
                     format!("at {at}, give or take {by}"),
                     last,
                 )
             }
-            (None, Some(within), None) => (When::Within(within), format!("within {within}"), within),
+            (None, Some(within), None) => {
+                (TimeConstraint::Within(within), format!("within {within}"), within)
+            }
             _ => {
-                self.report_missing("by", by.place, "either `at` or `within`");
+                self.report_missing_keys("by", by.place, "either `at` or `within`");
                 return None;
             }
         };
         what.text = format!("{} {words}", what.text);
-        self.moments.push(last);
+        self.mentioned_times.push(last);
         Some(TimedExpectation { what, when })
     }
 
-    fn lower_client(
+    fn lower_client_expectation(
         &mut self,
         client: &Located<crate::document::scenario::ClientExpectDocument>,
     ) -> Option<ClientExpectation> {
         let document = &client.value;
-        let at = moment(self.reader, &document.at);
+        let at = parse_sim_time(self.reader, &document.at);
         let (Some(at), Some(name), Some(verdict)) =
             (at, document.client.located(), document.verdict.located())
         else {
-            self.report_missing("client", client.place, "`at`, `client` and `verdict`");
+            self.report_missing_keys("client", client.place, "`at`, `client` and `verdict`");
             return None;
         };
         let index = self.survey.client(name.value);
         if index.is_none() {
-            unknown_name(
+            report_unknown_name(
                 self.reader,
                 "client",
                 name,
@@ -317,7 +343,7 @@ impl ExpectationReader<'_, '_> {
             );
         }
         let store = match document.store.located() {
-            Some(store) => Some(store_name(self.reader, store)?),
+            Some(store) => Some(parse_store_name(self.reader, store)?),
             None => None,
         };
         let known: Vec<&str> = RequestVerdict::ALL
@@ -325,18 +351,18 @@ impl ExpectationReader<'_, '_> {
             .chain([RequestVerdict::Unknown])
             .map(RequestVerdict::name)
             .collect();
-        let verdict = self.one_of(verdict, &known)?;
+        let verdict = self.parse_keyword(verdict, &known)?;
         let connect = match document.connect.located() {
-            Some(connect) => Some(self.one_of(connect, &CONNECT_RESULTS)?),
+            Some(connect) => Some(self.parse_keyword(connect, &CONNECT_RESULTS)?),
             None => None,
         };
         let errors: Vec<&str> = KrbError::all().map(KrbError::name).collect();
         let answers = [&[words::ALLOWED, words::REFUSED, words::NOT_ASKED], errors.as_slice()].concat();
         let kdc = match document.kdc.located() {
-            Some(kdc) => Some(self.one_of(kdc, &answers)?),
+            Some(kdc) => Some(self.parse_keyword(kdc, &answers)?),
             None => None,
         };
-        self.moments.push(at);
+        self.mentioned_times.push(at);
         let connect_text = connect.as_ref().map_or(String::new(), |connect| format!(", connect {connect}"));
         let kdc_text = kdc.as_ref().map_or(String::new(), |kdc| format!(", KDC {kdc}"));
         Some(ClientExpectation {
@@ -350,8 +376,8 @@ impl ExpectationReader<'_, '_> {
         })
     }
 
-    fn one_of(&mut self, written: Located<&String>, known: &[&str]) -> Option<String> {
-        if let Some(word) = keywords::one_of(written.value, known) {
+    fn parse_keyword(&mut self, written: Located<&String>, known: &[&str]) -> Option<String> {
+        if let Some(word) = keywords::find_keyword(written.value, known) {
             return Some(word.to_owned());
         }
         let help = match nearest(written.value, known.iter().copied()) {
@@ -363,27 +389,27 @@ impl ExpectationReader<'_, '_> {
         None
     }
 
-    fn lower_outage(
+    fn lower_outage_expectation(
         &mut self,
         outage: &Located<crate::document::scenario::OutageDocument>,
     ) -> Option<OutageExpectation> {
         let document = &outage.value;
         let Some(name) = document.object.located() else {
-            self.report_missing("outage", outage.place, "an `object`");
+            self.report_missing_keys("outage", outage.place, "an `object`");
             return None;
         };
         let index = self.survey.resource(name.value);
         if index.is_none() {
             let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
-            unknown_name(self.reader, "resource", name, names);
+            report_unknown_name(self.reader, "resource", name, names);
         }
-        let from = moment(self.reader, &document.from);
-        let to = moment(self.reader, &document.to);
+        let from = parse_sim_time(self.reader, &document.from);
+        let to = parse_sim_time(self.reader, &document.to);
         if from.is_none() && document.to.0.is_some() {
-            self.report_missing("outage", outage.place, "a `from` with its `to`");
+            self.report_missing_keys("outage", outage.place, "a `from` with its `to`");
             return None;
         }
-        self.moments.extend(from.into_iter().chain(to));
+        self.mentioned_times.extend(from.into_iter().chain(to));
         let text = match (from, to) {
             (None, _) => format!("outage: {} has none", name.value),
             (Some(from), Some(to)) => format!("outage: {} from {from} to {to}", name.value),

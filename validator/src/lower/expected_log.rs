@@ -4,19 +4,19 @@ use callboard_sim::model::expectation::{EventExpectation, VotesExpectation};
 use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::time::SimTime;
 
-use super::Ids;
+use super::ModelIds;
 use crate::document::scenario::EventDocument;
 use crate::reader::Reader;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::Located;
-use crate::survey::script::moment;
+use crate::survey::script::parse_sim_time;
 use crate::survey::{Survey, same_name};
 
 /// Lowers an expected Windows event, and adds its times to `moments`.
-pub(super) fn event(
+pub(super) fn lower_event_expectation(
     written: &Located<EventDocument>,
     survey: &Survey,
-    ids: &Ids,
+    ids: &ModelIds,
     moments: &mut Vec<SimTime>,
     reader: &mut Reader<'_>,
 ) -> Option<EventExpectation> {
@@ -26,7 +26,7 @@ pub(super) fn event(
             .help("for example { id = 1135, node = \"N1\" }");
         return None;
     };
-    let (from, to) = (moment(reader, &written.value.from), moment(reader, &written.value.to));
+    let (from, to) = (parse_sim_time(reader, &written.value.from), parse_sim_time(reader, &written.value.to));
     moments.extend(from.into_iter().chain(to));
     let when: String = [("from", from), ("to", to)]
         .iter()
@@ -40,10 +40,10 @@ pub(super) fn event(
     })
 }
 
-pub(super) fn votes(
+pub(super) fn lower_votes_expectation(
     written: &[Located<String>],
     survey: &Survey,
-    ids: &Ids,
+    ids: &ModelIds,
     reader: &mut Reader<'_>,
 ) -> Option<VotesExpectation> {
     let is_witness =
@@ -64,12 +64,12 @@ pub(super) fn votes(
 fn resolve_node(
     name: Located<&String>,
     survey: &Survey,
-    ids: &Ids,
+    ids: &ModelIds,
     reader: &mut Reader<'_>,
 ) -> Option<NodeId> {
     let found = survey.node(name.value);
     if found.is_none() {
-        unknown_name(reader, "node", name, survey.nodes.iter().map(|node| node.name.value.as_str()));
+        report_unknown_name(reader, "node", name, survey.nodes.iter().map(|node| node.name.value.as_str()));
     }
     found.map(|node| ids.nodes[node])
 }

@@ -5,21 +5,21 @@ use callboard_sim::model::expectation::{DataLossExpectation, ReplicaExpectation}
 use callboard_sim::model::ids::{Id, ReplicaId};
 use callboard_sim::model::time::{Millis, SimTime};
 
-use super::Ids;
+use super::ModelIds;
 use crate::document::scenario::{ExpectDocument, ReplicaExpectDocument};
 use crate::document::values::Unit;
 use crate::reader::Reader;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::Located;
-use crate::survey::replicas::{ReplicaFacts, keyword};
-use crate::survey::script::moment;
+use crate::survey::replicas::{ReplicaFacts, parse_sql_keyword};
+use crate::survey::script::parse_sim_time;
 use crate::survey::{Survey, same_name};
 
 /// Lowers an expected replica state, and adds its time to `moments`.
-pub(super) fn replica(
+pub(super) fn lower_replica_expectation(
     written: &Located<ReplicaExpectDocument>,
     survey: &Survey,
-    ids: &Ids,
+    ids: &ModelIds,
     moments: &mut Vec<SimTime>,
     reader: &mut Reader<'_>,
 ) -> Option<ReplicaExpectation> {
@@ -33,17 +33,18 @@ pub(super) fn replica(
         return None;
     };
     let facts = find_replica(group, name, survey, reader)?;
-    let role = keyword(reader, &document.role, ReplicaRole::NAMED);
-    let synchronization_state = keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
-    let at = moment(reader, &document.at);
+    let role = parse_sql_keyword(reader, &document.role, ReplicaRole::NAMED);
+    let synchronization_state =
+        parse_sql_keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
+    let at = parse_sim_time(reader, &document.at);
     moments.extend(at);
     let states = [role.map(ReplicaRole::name), synchronization_state.map(SynchronizationState::name)];
     let states: Vec<&str> = states.into_iter().flatten().collect();
     let when = at.map(|at| format!(" at {at}")).unwrap_or_default();
-    let order = |one: &ReplicaFacts| (ids.resources[one.availability_group], one.position);
+    let order = |replica: &ReplicaFacts| (ids.resources[replica.availability_group], replica.document_index);
     Some(ReplicaExpectation {
         replica: ReplicaId::from_index(
-            survey.replicas.iter().filter(|one| order(one) < order(facts)).count(),
+            survey.replicas.iter().filter(|replica| order(replica) < order(facts)).count(),
         ),
         role,
         synchronization_state,
@@ -58,26 +59,31 @@ fn find_replica<'a>(
     survey: &'a Survey,
     reader: &mut Reader<'_>,
 ) -> Option<&'a ReplicaFacts> {
-    let Some(resource) = survey.availability_group_named(group.value) else {
-        let known =
-            survey.replicas.iter().map(|one| survey.resources[one.availability_group].name.value.as_str());
-        unknown_name(reader, "availability group with replicas", group, known);
+    let Some(resource) = survey.find_availability_group(group.value) else {
+        let known = survey
+            .replicas
+            .iter()
+            .map(|replica| survey.resources[replica.availability_group].name.value.as_str());
+        report_unknown_name(reader, "availability group with replicas", group, known);
         return None;
     };
-    let by_name = survey.replicas_of(resource).find(|one| same_name(&one.name.value, name.value));
-    let found = by_name.or_else(|| survey.replica_on(resource, survey.node(name.value)?));
+    let by_name = survey.replicas_of(resource).find(|replica| same_name(&replica.name.value, name.value));
+    let found = by_name.or_else(|| survey.replica_on_node(resource, survey.node(name.value)?));
     if found.is_none() {
-        unknown_name(
+        report_unknown_name(
             reader,
             "replica",
             name,
-            survey.replicas_of(resource).map(|one| one.name.value.as_str()),
+            survey.replicas_of(resource).map(|replica| replica.name.value.as_str()),
         );
     }
     found
 }
 
-pub(super) fn data_loss(document: &ExpectDocument, reader: &mut Reader<'_>) -> Option<DataLossExpectation> {
+pub(super) fn lower_data_loss_expectation(
+    document: &ExpectDocument,
+    reader: &mut Reader<'_>,
+) -> Option<DataLossExpectation> {
     let possible = DataLoss::Possible { estimate: None };
     let named = [DataLoss::None, possible, DataLoss::Unknown].map(|loss| (loss.name(), loss.name()));
     let estimate: Option<Millis> = document.estimated_data_loss.located().and_then(|written| {
@@ -88,7 +94,7 @@ pub(super) fn data_loss(document: &ExpectDocument, reader: &mut Reader<'_>) -> O
         }
         time
     });
-    let loss = keyword(reader, &document.data_loss, &named).or(estimate.map(|_| possible.name()))?;
-    let about = estimate.map(|time| format!(", about {}", time.spoken())).unwrap_or_default();
-    Some(DataLossExpectation { loss, estimate, text: format!("data loss: {loss}{about}") })
+    let loss = parse_sql_keyword(reader, &document.data_loss, &named).or(estimate.map(|_| possible.name()))?;
+    let about = estimate.map(|time| format!(", about {}", time.human_readable())).unwrap_or_default();
+    Some(DataLossExpectation { category: loss, estimate, text: format!("data loss: {loss}{about}") })
 }

@@ -7,10 +7,10 @@ use callboard_sim::model::ids::*;
 use petgraph::algo::kosaraju_scc;
 use petgraph::graph::{DiGraph, NodeIndex};
 
-use super::{Lowering, assign_ids_by, in_id_order};
+use super::{Lowering, assign_ids_by, indexes_in_id_order};
 use crate::document::estate::GroupSetDocument;
 use crate::document::keys::Key;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::{Located, Place};
 use crate::survey::folded;
 use crate::syntax::field::Field;
@@ -31,7 +31,7 @@ const AFFINITY_KINDS: [(&str, AffinityKind); 4] = [
 struct NameCounts(HashMap<String, (usize, usize)>);
 
 impl NameCounts {
-    fn of<'n>(names: impl Iterator<Item = &'n Field<String>>) -> Self {
+    fn from_names<'n>(names: impl Iterator<Item = &'n Field<String>>) -> Self {
         let mut counts = HashMap::new();
         for (position, name) in
             names.enumerate().filter_map(|(position, name)| Some((position, name.text()?)))
@@ -41,7 +41,7 @@ impl NameCounts {
         NameCounts(counts)
     }
 
-    fn first(&self, name: &str) -> Option<usize> {
+    fn first_index(&self, name: &str) -> Option<usize> {
         self.0.get(&folded(name)).map(|(first, _)| *first)
     }
 
@@ -51,23 +51,23 @@ impl NameCounts {
 }
 
 impl Lowering<'_, '_> {
-    pub(super) fn group_sets(&mut self) -> IdVec<GroupSetId, GroupSet> {
+    pub(super) fn lower_group_sets(&mut self) -> IdVec<GroupSetId, GroupSet> {
         let documents = self.survey.document.group_set.clone();
         let mut known = true;
-        let names = NameCounts::of(documents.iter().map(|set| &set.value.name));
+        let names = NameCounts::from_names(documents.iter().map(|set| &set.value.name));
         for set in &documents {
             known = self.check_key_supported(Key::GroupSets, Some(set.place));
-            self.check_name("group set", &set.value.name, set.place, &names);
+            self.check_unique_name("group set", &set.value.name, set.place, &names);
         }
         let name = |index: usize| documents[index].value.name.text().unwrap_or("").trim().to_lowercase();
         let ids: Vec<GroupSetId> = assign_ids_by(documents.len(), name);
-        let order = in_id_order(&ids);
+        let order = indexes_in_id_order(&ids);
         let sets: IdVec<GroupSetId, GroupSet> = order
             .into_iter()
             .map(|index| self.lower_group_set(&documents[index], &documents, &names, &ids))
             .collect();
-        self.check_membership(&documents);
-        self.check_cycles(&documents, &ids, &sets);
+        self.check_one_set_per_role(&documents);
+        self.check_group_set_cycles(&documents, &ids, &sets);
         if known { sets } else { IdVec::new() }
     }
 
@@ -81,7 +81,7 @@ impl Lowering<'_, '_> {
         let document = &set.value;
         let groups = self.resolve_roles(&document.groups);
         let settings = [("Delay", StartupSetting::Delay), ("Online", StartupSetting::Online)];
-        let delay = self.duration(Key::StartupDelay, &document.startup_delay);
+        let delay = self.duration_or_default(Key::StartupDelay, &document.startup_delay);
         let startup_count = match document.startup_count.value().copied().unwrap_or(STARTUP_COUNT_ALL) {
             STARTUP_COUNT_ALL => groups.len(),
             STARTUP_COUNT_MAJORITY => groups.len() / 2 + 1,
@@ -89,11 +89,11 @@ impl Lowering<'_, '_> {
         };
         let mut providers: Vec<GroupSetId> = Vec::new();
         for name in &document.depends_on {
-            match positions.first(&name.value) {
+            match positions.first_index(&name.value) {
                 Some(provider) => providers.push(ids[provider]),
                 None => {
                     let names = all.iter().filter_map(|set| set.value.name.text());
-                    unknown_name(self.reader, "group set", name.as_ref(), names);
+                    report_unknown_name(self.reader, "group set", name.as_ref(), names);
                 }
             }
         }
@@ -104,7 +104,11 @@ impl Lowering<'_, '_> {
             startup_count: startup_count.min(groups.len()),
             groups,
             providers,
-            startup_setting: self.word(&document.startup_setting, &settings, StartupSetting::Delay),
+            startup_setting: self.keyword_or_default(
+                &document.startup_setting,
+                &settings,
+                StartupSetting::Delay,
+            ),
             startup_delay: delay,
         }
     }
@@ -117,7 +121,7 @@ impl Lowering<'_, '_> {
                 Some(group) => groups.push(self.ids.groups[group]),
                 None => {
                     let names = self.survey.groups.iter().map(|group| group.name.value.as_str());
-                    unknown_name(self.reader, "role", name.as_ref(), names);
+                    report_unknown_name(self.reader, "role", name.as_ref(), names);
                 }
             }
         }
@@ -126,11 +130,17 @@ impl Lowering<'_, '_> {
         groups
     }
 
-    /// Reports a missing or duplicate name.
-    fn check_name(&mut self, kind: &str, name: &Field<String>, whole: Place, names: &NameCounts) {
+    /// Reports a group set or affinity rule whose name is missing or not unique.
+    fn check_unique_name(
+        &mut self,
+        kind: &str,
+        name: &Field<String>,
+        table_place: Place,
+        names: &NameCounts,
+    ) {
         let Some(written) = name.located() else {
             let message = format!("this {kind} has no `name`");
-            self.reader.report("SYN005", kind, whole, message).help("add `name = \"...\"`");
+            self.reader.report("SYN005", kind, table_place, message).help("add `name = \"...\"`");
             return;
         };
         if names.count(written.value) > 1 {
@@ -142,7 +152,7 @@ impl Lowering<'_, '_> {
     }
 
     /// Reports a role that is in more than one group set.
-    fn check_membership(&mut self, sets: &[Located<GroupSetDocument>]) {
+    fn check_one_set_per_role(&mut self, sets: &[Located<GroupSetDocument>]) {
         let mut listed = HashSet::new();
         for group in sets.iter().flat_map(|set| &set.value.groups) {
             if !listed.insert(folded(&group.value)) {
@@ -156,7 +166,7 @@ impl Lowering<'_, '_> {
     }
 
     /// Reports group sets that depend on themselves, directly or transitively.
-    fn check_cycles(
+    fn check_group_set_cycles(
         &mut self,
         documents: &[Located<GroupSetDocument>],
         ids: &[GroupSetId],
@@ -169,12 +179,12 @@ impl Lowering<'_, '_> {
                 graph.add_edge(nodes[id.index()], nodes[provider.index()], ());
             }
         }
-        let waits = |component: &Vec<NodeIndex>| {
+        let is_cycle = |component: &Vec<NodeIndex>| {
             component.len() > 1 || graph.contains_edge(component[0], component[0])
         };
-        let waiting: HashSet<usize> =
-            kosaraju_scc(&graph).into_iter().filter(waits).flatten().map(NodeIndex::index).collect();
-        for (document, id) in documents.iter().zip(ids).filter(|(_, id)| waiting.contains(&id.index())) {
+        let in_cycle: HashSet<usize> =
+            kosaraju_scc(&graph).into_iter().filter(is_cycle).flatten().map(NodeIndex::index).collect();
+        for (document, id) in documents.iter().zip(ids).filter(|(_, id)| in_cycle.contains(&id.index())) {
             let name = &sets[*id].name;
             let message = format!("`{name}` depends on itself");
             self.reader
@@ -183,22 +193,22 @@ impl Lowering<'_, '_> {
         }
     }
 
-    pub(super) fn affinity_rules(&mut self) -> Vec<AffinityRule> {
+    pub(super) fn lower_affinity_rules(&mut self) -> Vec<AffinityRule> {
         let documents = self.survey.document.affinity_rule.clone();
         let mut rules = Vec::new();
-        let names = NameCounts::of(documents.iter().map(|rule| &rule.value.name));
+        let names = NameCounts::from_names(documents.iter().map(|rule| &rule.value.name));
         for rule in &documents {
             let known = self.check_key_supported(Key::AffinityRules, Some(rule.place));
-            self.check_name("affinity rule", &rule.value.name, rule.place, &names);
+            self.check_unique_name("affinity rule", &rule.value.name, rule.place, &names);
             if rule.value.kind.0.is_none() {
                 let message = "an affinity rule has no `type`";
                 self.reader
                     .report("SYN005", "type", rule.place, message)
                     .help("one of: SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain");
             }
-            let kind = self.word(&rule.value.kind, &AFFINITY_KINDS, AffinityKind::SameNode);
+            let kind = self.keyword_or_default(&rule.value.kind, &AFFINITY_KINDS, AffinityKind::SameNode);
             let groups = self.resolve_roles(&rule.value.groups);
-            if known && self.is_on(Key::AffinityRuleEnabled, &rule.value.enabled) {
+            if known && self.is_enabled(Key::AffinityRuleEnabled, &rule.value.enabled) {
                 rules.push(AffinityRule { kind, groups });
             }
         }

@@ -11,18 +11,18 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::WindowsVersion;
 
 use super::rows::default_duration;
-use super::{Lowering, in_id_order};
+use super::{Lowering, indexes_in_id_order};
 use crate::document::estate::GroupDocument;
 use crate::document::keys::{Key, NOT_SET};
 use crate::document::values::Quantity;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::Place;
 use crate::survey::same_name;
 use crate::syntax::field::Field;
 use crate::words::names::folded;
 
 /// The name of the group for spare disks, in the languages of Windows Server.
-const AVAILABLE_STORAGE: [&str; 16] = [
+const AVAILABLE_STORAGE_NAMES: [&str; 16] = [
     "Available Storage",
     "Verfügbarer Speicher",
     "Stockage disponible",
@@ -46,13 +46,13 @@ const COLD_START_SETTINGS: [ColdStartSetting; 3] =
     [ColdStartSetting::Always, ColdStartSetting::DoNotStart, ColdStartSetting::Allowed];
 
 impl Lowering<'_, '_> {
-    pub(super) fn groups(
+    pub(super) fn lower_groups(
         &mut self,
         cluster: &Cluster,
         resources: &IdVec<ResourceId, Resource>,
         sets: &IdVec<GroupSetId, GroupSet>,
     ) -> IdVec<GroupId, Group> {
-        let order = in_id_order(&self.ids.groups);
+        let order = indexes_in_id_order(&self.ids.groups);
         let mut set_of: HashMap<GroupId, GroupSetId> = HashMap::new();
         for (id, set) in sets.pairs() {
             for group in &set.groups {
@@ -73,55 +73,59 @@ impl Lowering<'_, '_> {
         let document = &survey.document.group[index].value;
         let facts = &survey.groups[index];
         let first_up = cluster.nodes.find(|node| node.starts_up).unwrap_or(NodeId::from_index(0));
-        let mut own: Vec<ResourceId> =
+        let mut members: Vec<ResourceId> =
             facts.members.iter().map(|member| self.ids.resources[*member]).collect();
-        own.sort();
-        let was_online = own.is_empty()
-            || own
+        members.sort();
+        let was_online = members.is_empty()
+            || members
                 .iter()
                 .any(|resource| resources[*resource].starts_online || resources[*resource].starts_failed);
         let is_machine =
             |resource: &ResourceId| same_name(&resources[*resource].type_name, "Virtual Machine");
         let classes = document.anti_affinity_class_names.value().map_or(&[][..], Vec::as_slice);
-        self.check_owner(index, cluster);
+        self.check_owner_is_up(index, cluster);
         Group {
             name: facts.name.value.clone(),
             owner_node: facts.owner.map_or(first_up, |owner| self.ids.nodes[owner]),
             preferred_owners: facts.preferred.iter().map(|node| self.ids.nodes[*node]).collect(),
-            failover_threshold: Some(self.count(Key::FailoverThreshold, &document.failover_threshold))
-                .filter(|count| *count != NOT_SET),
-            failover_period: self.duration(Key::FailoverPeriod, &document.failover_period),
-            virtual_machine: own.iter().any(is_machine),
-            resources: own,
+            failover_threshold: Some(
+                self.number_or_default(Key::FailoverThreshold, &document.failover_threshold),
+            )
+            .filter(|count| *count != NOT_SET),
+            failover_period: self.duration_or_default(Key::FailoverPeriod, &document.failover_period),
+            virtual_machine: members.iter().any(is_machine),
+            resources: members,
             core: facts.is_core(),
-            available_storage: AVAILABLE_STORAGE.iter().any(|name| same_name(name, &facts.name.value)),
-            resiliency_period: self.resiliency_period(document),
-            priority: self.variant(Key::Priority, &document.priority, &PRIORITIES),
-            persistent_state: self.flag(&document.persistent_state, was_online),
-            cold_start_setting: self.variant(
+            is_available_storage: AVAILABLE_STORAGE_NAMES
+                .iter()
+                .any(|name| same_name(name, &facts.name.value)),
+            resiliency_period: self.lower_resiliency_period(document),
+            priority: self.variant_or_default(Key::Priority, &document.priority, &PRIORITIES),
+            persistent_state: self.flag_or_default(&document.persistent_state, was_online),
+            cold_start_setting: self.variant_or_default(
                 Key::ColdStartSetting,
                 &document.cold_start_setting,
                 &COLD_START_SETTINGS,
             ),
             default_owner: self
-                .default_owner(document)
+                .resolve_default_owner(document)
                 .filter(|_| self.check_key_supported(Key::DefaultOwner, document.default_owner.place())),
-            group_start_delay: self.duration(Key::GroupStartDelay, &document.group_start_delay),
-            failback: self.failback_window(document),
+            group_start_delay: self.duration_or_default(Key::GroupStartDelay, &document.group_start_delay),
+            failback: self.lower_failback_window(document),
             anti_affinity_class_names: classes.iter().map(|name| folded(&name.value)).collect(),
-            preferred_site: self.site(Key::RolePreferredSite, &document.preferred_site),
+            preferred_site: self.parse_site_name(Key::RolePreferredSite, &document.preferred_site),
             set: set_of.get(&self.ids.groups[index]).copied(),
         }
     }
 
-    /// Returns `ResiliencyPeriod`. `None` for 0 and -1, which select the cluster's default.
-    fn resiliency_period(&mut self, document: &GroupDocument) -> Option<Millis> {
-        let period = self.duration(Key::ResiliencyPeriod, &document.resiliency_period);
+    /// Returns a role's `ResiliencyPeriod`. `None` for 0 and -1, which select the cluster's default.
+    fn lower_resiliency_period(&mut self, document: &GroupDocument) -> Option<Millis> {
+        let period = self.duration_or_default(Key::ResiliencyPeriod, &document.resiliency_period);
         (period > Millis::ZERO && period != default_duration(Key::ResiliencyPeriod)).then_some(period)
     }
 
-    /// Resolves `default-owner`, which is a NodeID or a node name. -1 means none.
-    fn default_owner(&mut self, document: &GroupDocument) -> Option<NodeId> {
+    /// Resolves a role's `default-owner`, which is a NodeID or a node name. -1 means none.
+    fn resolve_default_owner(&mut self, document: &GroupDocument) -> Option<NodeId> {
         let written = document.default_owner.located()?;
         let node = match written.value {
             Quantity::Number(number) if *number == u64::from(u32::MAX) => return None,
@@ -133,17 +137,23 @@ impl Lowering<'_, '_> {
         if node.is_none() {
             let name = written.value.to_string();
             let names = self.survey.nodes.iter().map(|node| node.name.value.as_str());
-            unknown_name(self.reader, "node", crate::source::Located::new(&name, written.place), names);
+            report_unknown_name(
+                self.reader,
+                "node",
+                crate::source::Located::new(&name, written.place),
+                names,
+            );
         }
         node.map(|node| self.ids.nodes[node])
     }
 
     /// Returns when the role may fail back, or `None` if never. A time window needs both hours
     /// (`wsfc:W-FB-03`).
-    fn failback_window(&mut self, document: &GroupDocument) -> Option<FailbackWindow> {
-        let start = Self::hour(&document.failback_window_start);
-        let end = Self::hour(&document.failback_window_end);
-        let allowed = self.variant(Key::AutoFailbackType, &document.auto_failback_type, &[false, true]);
+    fn lower_failback_window(&mut self, document: &GroupDocument) -> Option<FailbackWindow> {
+        let start = Self::parse_window_hour(&document.failback_window_start);
+        let end = Self::parse_window_hour(&document.failback_window_end);
+        let allowed =
+            self.variant_or_default(Key::AutoFailbackType, &document.auto_failback_type, &[false, true]);
         let window = match (start, end) {
             (Some(start), Some(end)) => FailbackWindow::Hours { start, end },
             _ => FailbackWindow::Always,
@@ -151,20 +161,21 @@ impl Lowering<'_, '_> {
         allowed.then_some(window)
     }
 
-    /// Returns an hour from 0 to 23. Any other value means no window, which CLU006 reports.
-    fn hour(field: &Field<i64>) -> Option<u8> {
+    /// Returns the start or end hour of a failback window, from 0 to 23. Any other value means no window,
+    /// which rule CLU006 reports.
+    fn parse_window_hour(field: &Field<i64>) -> Option<u8> {
         field.value().and_then(|hour| u8::try_from(*hour).ok()).filter(|hour| *hour < 24)
     }
 
     /// Returns the normalized site name, if the Windows release supports sites.
-    pub(super) fn site(&mut self, key: Key, field: &Field<String>) -> Option<String> {
+    pub(super) fn parse_site_name(&mut self, key: Key, field: &Field<String>) -> Option<String> {
         let known = self.check_key_supported(key, field.place());
         let name = field.text().map(folded);
         name.filter(|name| known && !name.is_empty())
     }
 
-    /// Whether the estate's Windows release is at least `first`. If not, warns about the feature `what` at
-    /// `stated`.
+    /// Whether the estate's Windows Server release is at least `first`. If not, warns at the location
+    /// `stated` that the feature `what` has no effect.
     pub(super) fn check_min_release(
         &mut self,
         first: WindowsVersion,
@@ -182,7 +193,7 @@ impl Lowering<'_, '_> {
     }
 
     /// Reports a role whose owner node is down, unless the whole cluster is down.
-    fn check_owner(&mut self, group: usize, cluster: &Cluster) {
+    fn check_owner_is_up(&mut self, group: usize, cluster: &Cluster) {
         let facts = &self.survey.groups[group];
         let any_up = cluster.nodes.iter().any(|node| node.starts_up);
         if let Some(owner) = facts.owner

@@ -13,42 +13,49 @@ use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::Field;
 
 /// The effective health check intervals and deadlock timeout of a resource.
-pub(super) struct Intervals {
+pub(super) struct HealthCheckIntervals {
     pub(super) looks_alive: Option<Millis>,
     pub(super) is_alive: Millis,
     pub(super) deadlock_timeout: Millis,
 }
 
 impl<'a> Lowering<'a, '_> {
-    /// Resolves the intervals from the resource, its type and the defaults. Zero is invalid (`wsfc:W-HP-02`).
-    pub(super) fn intervals(&mut self, kind: ResourceType, document: &ResourceDocument) -> Intervals {
+    /// Resolves the health check intervals from a resource, its type and the defaults. Zero is invalid
+    /// (`wsfc:W-HP-02`).
+    pub(super) fn lower_health_check_intervals(
+        &mut self,
+        kind: ResourceType,
+        document: &ResourceDocument,
+    ) -> HealthCheckIntervals {
         let unstated = ResourceTypeDocument::default();
-        let of_type = self.resource_type(document).unwrap_or(&unstated);
-        let looks_alive = self.duration(Key::TypeLooksAlivePollInterval, &of_type.looks_alive_poll_interval);
-        let is_alive = self.duration(Key::TypeIsAlivePollInterval, &of_type.is_alive_poll_interval);
-        let deadlock_timeout = self.duration(Key::TypeDeadlockTimeout, &of_type.deadlock_timeout);
+        let of_type = self.find_resource_type_table(document).unwrap_or(&unstated);
+        let looks_alive =
+            self.duration_or_default(Key::TypeLooksAlivePollInterval, &of_type.looks_alive_poll_interval);
+        let is_alive =
+            self.duration_or_default(Key::TypeIsAlivePollInterval, &of_type.is_alive_poll_interval);
+        let deadlock_timeout = self.duration_or_default(Key::TypeDeadlockTimeout, &of_type.deadlock_timeout);
         // These two types were observed to report failures immediately (`observed:O-023`, `O-042`).
         let reports_at_once = matches!(kind, ResourceType::GenericApplication | ResourceType::IpAddress);
-        let polled = !self.flag(&document.asynchronous_failure_detection, reports_at_once);
-        let looks_alive = self.check_interval(
+        let polled = !self.flag_or_default(&document.asynchronous_failure_detection, reports_at_once);
+        let looks_alive = self.poll_interval_or_default(
             Key::LooksAlivePollInterval,
             &document.looks_alive_poll_interval,
             looks_alive,
         );
-        Intervals {
+        HealthCheckIntervals {
             looks_alive: polled.then_some(looks_alive),
-            is_alive: self.check_interval(
+            is_alive: self.poll_interval_or_default(
                 Key::IsAlivePollInterval,
                 &document.is_alive_poll_interval,
                 is_alive,
             ),
             deadlock_timeout: self
-                .stated_duration(Key::DeadlockTimeout, &document.deadlock_timeout)
+                .explicit_duration(Key::DeadlockTimeout, &document.deadlock_timeout)
                 .unwrap_or(deadlock_timeout),
         }
     }
 
-    fn resource_type(&self, document: &ResourceDocument) -> Option<&'a ResourceTypeDocument> {
+    fn find_resource_type_table(&self, document: &ResourceDocument) -> Option<&'a ResourceTypeDocument> {
         let kind = document.kind.text().unwrap_or_default();
         let types = &self.survey.document.resource_type;
         let own =
@@ -56,38 +63,38 @@ impl<'a> Lowering<'a, '_> {
         own.map(|of_type| &of_type.value)
     }
 
-    fn check_interval(&mut self, key: Key, field: &Field<Quantity>, of_type: Millis) -> Millis {
+    fn poll_interval_or_default(&mut self, key: Key, field: &Field<Quantity>, of_type: Millis) -> Millis {
         match field.value() {
-            Some(value) if *value != INFINITE => self.stated_duration(key, field).unwrap_or(of_type),
+            Some(value) if *value != INFINITE => self.explicit_duration(key, field).unwrap_or(of_type),
             _ => of_type,
         }
     }
 
-    pub(super) fn sql_health(&mut self, document: &ResourceDocument) -> SqlHealth {
+    pub(super) fn lower_sql_health(&mut self, document: &ResourceDocument) -> SqlHealth {
         let old = self.survey.sql.is_some_and(|version| version <= SqlVersion::Sql2014);
         let default = if old { Millis(60_000) } else { Millis(30_000) };
         let highest_level = if self.has_server_diagnostics(document) { 5 } else { 1 };
         SqlHealth {
             health_check_timeout: self
-                .stated_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
+                .explicit_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
                 .unwrap_or(default),
             failure_condition_level: self
-                .count_u8(Key::FailureConditionLevel, &document.failure_condition_level)
+                .u8_or_default(Key::FailureConditionLevel, &document.failure_condition_level)
                 .min(highest_level),
-            components: self.components(document),
+            components: self.lower_component_errors(document),
         }
     }
 
-    /// The components for which `sp_server_diagnostics` reports an error.
-    pub(super) fn components(&mut self, document: &ResourceDocument) -> Components {
+    /// Returns the SQL Server components for which `sp_server_diagnostics` reports an error.
+    pub(super) fn lower_component_errors(&mut self, document: &ResourceDocument) -> Components {
         // These two components never cause a failure, so their values are only validated.
         for field in [&document.io_subsystem_state, &document.events_state] {
-            self.is_error(field);
+            self.is_error_state(field);
         }
         Components {
-            system: self.is_error(&document.system_state),
-            resource: self.is_error(&document.resource_state),
-            query_processing: self.is_error(&document.query_processing_state),
+            system: self.is_error_state(&document.system_state),
+            resource: self.is_error_state(&document.resource_state),
+            query_processing: self.is_error_state(&document.query_processing_state),
         }
     }
 
@@ -110,13 +117,13 @@ impl<'a> Lowering<'a, '_> {
         false
     }
 
-    fn is_error(&mut self, field: &Field<String>) -> bool {
-        self.word(field, &[("clean", false), ("warning", false), ("error", true)], false)
+    fn is_error_state(&mut self, field: &Field<String>) -> bool {
+        self.keyword_or_default(field, &[("clean", false), ("warning", false), ("error", true)], false)
     }
 
     /// Reports names in `[timings]` and `[[resource-type]]` that are neither a known type nor used by a
     /// resource.
-    pub(super) fn check_type_names(&mut self) {
+    pub(super) fn check_resource_type_names(&mut self) {
         let document = &self.survey.document;
         let used = document.resource.iter().filter_map(|resource| resource.value.kind.text());
         let known: Vec<&str> = ResourceType::NAMED.iter().map(|(_, name)| *name).chain(used).collect();
@@ -126,7 +133,7 @@ impl<'a> Lowering<'a, '_> {
         for kind in timed.chain(stated) {
             if !known.iter().any(|name| same_name(name, kind.value)) {
                 let known = known.iter().copied();
-                crate::reader::names::unknown_name(self.reader, "resource type", kind, known);
+                crate::reader::names::report_unknown_name(self.reader, "resource type", kind, known);
             }
         }
     }

@@ -1,12 +1,13 @@
-//! Invalid and duplicate addresses, DNS names and volumes, which make resources fail when they start.
+//! Marks resources with invalid or duplicate IP addresses, DNS names or volumes, so that they fail when they
+//! start.
 
 use std::sync::Arc;
 
 use callboard_sim::model::ids::*;
-use callboard_sim::model::resource::{Defect, IdentifierKind, Resource, SharedIdentifier};
+use callboard_sim::model::resource::{ConfigurationDefect, IdentifierKind, Resource, SharedIdentifier};
 
 use super::Lowering;
-use crate::survey::identifiers::{AddressFlaw, Identifier, ReservedBy};
+use crate::survey::identifiers::{AddressError, NameHolder, UniqueIdentifierKind};
 
 impl Lowering<'_, '_> {
     /// Marks the resources that have invalid or duplicate addresses, DNS names or volumes.
@@ -14,30 +15,32 @@ impl Lowering<'_, '_> {
         let problems = self.survey.identifier_problems();
         for (address, flaw) in &problems.invalid_addresses {
             resources[self.ids.resources[*address]].defect = Some(match flaw {
-                AddressFlaw::Malformed | AddressFlaw::Reserved => Defect::InvalidAddress,
-                AddressFlaw::MalformedMask => Defect::InvalidSubnetMask,
-                AddressFlaw::NotAHostOf { .. } | AddressFlaw::InNoNetwork => Defect::AddressOutsideNetwork,
+                AddressError::Malformed | AddressError::Reserved => ConfigurationDefect::InvalidAddress,
+                AddressError::MalformedMask => ConfigurationDefect::InvalidSubnetMask,
+                AddressError::NotAHostInSubnet { .. } | AddressError::OutsideClientNetworks => {
+                    ConfigurationDefect::AddressOutsideNetwork
+                }
             });
         }
-        for clash in &problems.clashes {
+        for clash in &problems.duplicates {
             let mut users: Vec<ResourceId> =
                 clash.resources.iter().map(|user| self.ids.resources[*user]).collect();
             users.sort_unstable();
             let users: Arc<[ResourceId]> = users.into();
             let kind = match clash.kind {
-                Identifier::Address => IdentifierKind::Address,
-                Identifier::DnsName => IdentifierKind::DnsName,
-                Identifier::Volume => IdentifierKind::Volume,
+                UniqueIdentifierKind::Address => IdentifierKind::Address,
+                UniqueIdentifierKind::DnsName => IdentifierKind::DnsName,
+                UniqueIdentifierKind::Volume => IdentifierKind::Volume,
             };
             for user in users.iter() {
                 let resource = &mut resources[*user];
                 match clash.reserved_by {
-                    Some(ReservedBy::Node(_)) => resource.defect = Some(Defect::NameOfNode),
-                    Some(ReservedBy::Cluster) => resource.defect = Some(Defect::NameOfCluster),
+                    Some(NameHolder::Node(_)) => resource.defect = Some(ConfigurationDefect::NameOfNode),
+                    Some(NameHolder::Cluster) => resource.defect = Some(ConfigurationDefect::NameOfCluster),
                     None => {
                         resource
                             .shared_identifiers
-                            .push(SharedIdentifier { kind, users: Arc::clone(&users) });
+                            .push(SharedIdentifier { kind, resources: Arc::clone(&users) });
                     }
                 }
             }

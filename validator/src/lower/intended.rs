@@ -1,29 +1,29 @@
 //! Determines the intended configuration of each clustered SSIS service: as stated, or derived from the SQL
 //! Server and disk in its role.
 
-use callboard_sim::model::ssis::{Intended, SqlTarget};
-use callboard_sim::model::storage::Located;
+use callboard_sim::model::ssis::{IntendedConfig, SqlTarget};
+use callboard_sim::model::storage::ResolvedPath;
 
 use super::Lowering;
-use super::storage::Msdb;
+use super::storage::MsdbStores;
 use crate::artefact::service_configuration::FolderKind;
 use crate::finding::Severity;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::survey::files::{FileFacts, FileLocation, FolderFacts};
 use crate::survey::paths::file_name;
 
 use crate::syntax::field::Field;
 
 impl Lowering<'_, '_> {
-    pub(super) fn intended(&mut self, msdb: &Msdb) -> Vec<Intended> {
+    pub(super) fn lower_intended_configurations(&mut self, msdb: &MsdbStores) -> Vec<IntendedConfig> {
         let mut ssis = self.survey.ssis_resources();
         ssis.sort_by_key(|resource| self.ids.resources[*resource]);
-        ssis.into_iter().map(|resource| self.intended_for(resource, msdb)).collect()
+        ssis.into_iter().map(|resource| self.lower_intended_configuration(resource, msdb)).collect()
     }
 
     /// Returns the intended SQL Server of unclustered SSIS services. Without an SSIS resource, `server-name`
     /// is the only usable key of `[ssis.intended]`.
-    pub(super) fn stand_alone_sql(&mut self, msdb: &Msdb) -> Option<SqlTarget> {
+    pub(super) fn lower_stand_alone_sql_target(&mut self, msdb: &MsdbStores) -> Option<SqlTarget> {
         if !self.survey.ssis_resources().is_empty() {
             return None;
         }
@@ -39,10 +39,10 @@ impl Lowering<'_, '_> {
    .severity(Severity::Info).help("for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate");
         }
         let resource = self.ids.resources[sql?];
-        Some(SqlTarget::Clustered { resource, store: msdb.clustered[&resource] })
+        Some(SqlTarget::Clustered { resource, store: msdb.by_clustered_instance[&resource] })
     }
 
-    fn intended_for(&mut self, ssis: usize, msdb: &Msdb) -> Intended {
+    fn lower_intended_configuration(&mut self, ssis: usize, msdb: &MsdbStores) -> IntendedConfig {
         let stated = self.survey.intended_configuration_for(ssis).cloned().unwrap_or_default();
         let mut derivation = Vec::new();
         let configuration_file = match stated.configuration_file.text() {
@@ -52,15 +52,15 @@ impl Lowering<'_, '_> {
                 file.path.value.clone()
             }),
         };
-        let configuration_file = configuration_file.and_then(|path| match self.file_path(&path) {
-            Located::Shared(file) => Some(file),
-            Located::PerNode(_) => {
+        let configuration_file = configuration_file.and_then(|path| match self.resolve_file_path(&path) {
+            ResolvedPath::Shared(file) => Some(file),
+            ResolvedPath::PerNode(_) => {
                 self.report_not_shared(&stated.configuration_file);
                 None
             }
         });
-        let sql = self.survey.sql_for(ssis).map(|sql| self.ids.resources[sql]);
-        if let (Some(resource), None) = (self.survey.sql_for(ssis), stated.server_name.text()) {
+        let sql = self.survey.sql_server_for_ssis(ssis).map(|sql| self.ids.resources[sql]);
+        if let (Some(resource), None) = (self.survey.sql_server_for_ssis(ssis), stated.server_name.text()) {
             derivation.push(format!("msdb of {}", self.survey.resources[resource].name.value));
         }
         let store = match stated.store_path.text() {
@@ -69,18 +69,21 @@ impl Lowering<'_, '_> {
                 .derive_package_folder(ssis)
                 .inspect(|path| derivation.push(format!("package store {path} (on the role's disk)"))),
         };
-        let store = store.and_then(|path| match self.folder_path(&path) {
-            Some(Located::Shared(store)) => Some(store),
+        let store = store.and_then(|path| match self.resolve_folder_path(&path) {
+            Some(ResolvedPath::Shared(store)) => Some(store),
             _ => {
                 self.report_not_shared(&stated.store_path);
                 None
             }
         });
         self.check_server_name(&stated.server_name);
-        Intended {
+        IntendedConfig {
             resource: self.ids.resources[ssis],
             configuration_file,
-            sql: sql.map(|resource| SqlTarget::Clustered { resource, store: msdb.clustered[&resource] }),
+            sql: sql.map(|resource| SqlTarget::Clustered {
+                resource,
+                store: msdb.by_clustered_instance[&resource],
+            }),
             store,
             derivation: if derivation.is_empty() {
                 "stated".to_owned()
@@ -105,7 +108,12 @@ impl Lowering<'_, '_> {
         let servers = self.survey.sql_servers();
         if self.survey.find_sql_server(written.value).is_none() {
             let names: Vec<&str> = servers.iter().map(|(_, name, _)| name.as_str()).collect();
-            unknown_name(self.reader, "SQL Server failover cluster instance", written, names.iter().copied());
+            report_unknown_name(
+                self.reader,
+                "SQL Server failover cluster instance",
+                written,
+                names.iter().copied(),
+            );
         }
     }
 
@@ -115,9 +123,9 @@ impl Lowering<'_, '_> {
         let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let shared = self.survey.shared_configuration_files(ssis);
         let named = shared.iter().copied().find(|file| own_disk(file));
-        let lying_there =
+        let on_own_disk =
             self.survey.files.iter().find(|file| self.survey.is_configuration_on_own_disk(ssis, file));
-        named.or(lying_there).or(shared.first().copied())
+        named.or(on_own_disk).or(shared.first().copied())
     }
 
     /// Derives the intended package folder: `Packages` on a disk of the role, the only folder there, or the

@@ -30,7 +30,7 @@ pub struct Lesson {
 /// One step of a lesson: an explanation and an optional question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LessonStep {
-    /// The heading of the step.
+    /// The heading of the lesson step.
     pub heading: String,
     /// The explanation that is shown before the question. It may be empty.
     pub text: String,
@@ -49,8 +49,8 @@ pub struct Question {
     /// The wording of the question.
     pub text: String,
     /// The simulation to run, and the result that the question asks for.
-    pub asks: Asks,
-    /// The nodes, roles and resources that the timeline shows.
+    pub asks: QuestionKind,
+    /// The names of the nodes, roles and resources that the timeline shows with the answer.
     pub watch: Vec<String>,
     /// The ids of the documented rules that the explanation is based on.
     pub rules: Vec<String>,
@@ -60,40 +60,46 @@ pub struct Question {
 
 /// The simulation behind a lesson's question, and the result that the question asks for.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Asks {
-    /// The result of a client's last request.
+pub enum QuestionKind {
+    /// A question about the result of a client's last request in a scenario.
     Client {
         /// The path of the scenario file.
         scenario: String,
-        /// The client's name.
+        /// The name of the client whose request the question is about.
         client: String,
     },
-    /// The state of a node, group or resource.
+    /// A question about the state of a node, role or resource in a scenario.
     State {
         /// The path of the scenario file.
         scenario: String,
         /// The name of the node, role or resource.
         object: String,
-        /// The time at which the state is read. `None` means the end.
+        /// The simulated time at which the state is read. `None` means the end of the simulation.
         at: Option<SimTime>,
     },
-    /// The identity that the back service sees after a double hop, as decided by the KDC alone.
+    /// A question about the identity that the second server sees after a Kerberos double hop, as decided by
+    /// the domain controller alone.
     Arrival {
         /// The path of the file with the recorded delegation cases.
         table: String,
-        /// The id of the case in that file.
+        /// The id of the delegation case in the file of recorded cases.
         case: String,
     },
-    /// The verdict of the only chain of calls in an estate.
+    /// A question about whether the only chain of service calls in an estate succeeds.
     Chain {
-        /// The path of the estate.
+        /// The path of the estate file that describes the chain of calls.
         estate: String,
-        /// TOML text that is laid over the estate; may be empty.
+        /// TOML text whose keys override those of the estate file. It may be empty.
         change: String,
     },
 }
 
-/// One possible answer to a question.
+/// Former name of [`QuestionKind`].
+#[deprecated(note = "renamed: `QuestionKind`")]
+#[doc(hidden)]
+pub use self::QuestionKind as Asks;
+
+/// One possible answer to a lesson's multiple-choice question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Choice {
     /// The answer as the learner sees it.
@@ -104,7 +110,7 @@ pub struct Choice {
     pub because: Option<String>,
 }
 
-/// Whether a tree is a lesson rather than an estate or a scenario.
+/// Whether a parsed TOML file is a lesson rather than an estate or a scenario.
 pub fn is_lesson(tree: &Tree) -> bool {
     ["step", "title"].iter().all(|key| tree.get(key).is_some()) && tree.get("estate").is_none()
 }
@@ -114,124 +120,128 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Vec<Complaint>> {
     let mut sources = Sources::default();
     let source = sources.add(name, text);
     let (tree, mut complaints) = tree::parse(source, text);
-    let lesson = lower(name, Place::new(source, 0..0), tree, &mut complaints);
+    let lesson = lower_lesson(name, Place::new(source, 0..0), tree, &mut complaints);
     if complaints.is_empty() { Ok(lesson) } else { Err(complaints) }
 }
 
 /// Returns the errors in a parsed lesson file.
-pub(crate) fn complaints(name: &str, place: Place, tree: Tree) -> Vec<Complaint> {
+pub(crate) fn find_lesson_errors(name: &str, place: Place, tree: Tree) -> Vec<Complaint> {
     let mut complaints = Vec::new();
-    lower(name, place, tree, &mut complaints);
+    lower_lesson(name, place, tree, &mut complaints);
     complaints
 }
 
-fn lower(name: &str, whole: Place, tree: Tree, complaints: &mut Vec<Complaint>) -> Lesson {
+fn lower_lesson(name: &str, file_place: Place, tree: Tree, complaints: &mut Vec<Complaint>) -> Lesson {
     let (document, wrong) = decode::<LessonDocument>(tree);
     complaints.extend(wrong);
-    let mut reading = LessonReader { name, complaints };
+    let mut reader = LessonReader { file_name: name, complaints };
     let terms = document.term.iter().map(|term| {
-        let name = reading.text(&term.value.name, term.place, "name");
-        (name, reading.text(&term.value.says, term.place, "says"))
+        let name = reader.required_text(&term.value.name, term.place, "name");
+        (name, reader.required_text(&term.value.says, term.place, "says"))
     });
     let terms = terms.collect();
     if document.step.is_empty() {
-        reading.complain("SYN005", whole, "a lesson needs a `step`");
+        reader.report_error("SYN005", file_place, "a lesson needs a `step`");
     }
     Lesson {
-        title: reading.text(&document.title, whole, "title"),
-        about: reading.text(&document.about, whole, "about"),
-        sources: texts(&document.sources),
+        title: reader.required_text(&document.title, file_place, "title"),
+        about: reader.required_text(&document.about, file_place, "about"),
+        sources: to_strings(&document.sources),
         terms,
-        steps: document.step.iter().map(|step| reading.step(step)).collect(),
+        steps: document.step.iter().map(|step| reader.lower_step(step)).collect(),
     }
 }
 
-fn texts(located: &[Located<String>]) -> Vec<String> {
+fn to_strings(located: &[Located<String>]) -> Vec<String> {
     located.iter().map(|text| text.value.clone()).collect()
 }
 
 struct LessonReader<'a> {
-    name: &'a str,
+    file_name: &'a str,
     complaints: &'a mut Vec<Complaint>,
 }
 
 impl LessonReader<'_> {
-    fn complain(&mut self, code: &'static str, place: Place, message: &str) {
+    fn report_error(&mut self, code: &'static str, place: Place, message: &str) {
         let message = message.to_owned();
         self.complaints.push(Complaint { code, place, message, help: None, times: 1 });
     }
 
-    fn text(&mut self, field: &Field<String>, place: Place, key: &str) -> String {
+    fn required_text(&mut self, field: &Field<String>, place: Place, key: &str) -> String {
         match field.text() {
             Some(text) => text.to_owned(),
             None => {
-                self.complain("SYN005", place, &format!("`{key}` is missing"));
+                self.report_error("SYN005", place, &format!("`{key}` is missing"));
                 String::new()
             }
         }
     }
 
-    fn step(&mut self, step: &Located<StepDocument>) -> LessonStep {
+    fn lower_step(&mut self, step: &Located<StepDocument>) -> LessonStep {
         let question = step.value.question.located();
         LessonStep {
-            heading: self.text(&step.value.heading, step.place, "heading"),
+            heading: self.required_text(&step.value.heading, step.place, "heading"),
             text: step.value.text.text().unwrap_or_default().to_owned(),
-            question: question.map(|question| self.question(question.value, question.place)),
+            question: question.map(|question| self.lower_question(question.value, question.place)),
         }
     }
 
-    fn question(&mut self, question: &QuestionDocument, place: Place) -> Question {
-        let choices: Vec<Choice> = question.choice.iter().map(|choice| self.choice(choice)).collect();
+    fn lower_question(&mut self, question: &QuestionDocument, place: Place) -> Question {
+        let choices: Vec<Choice> = question.choice.iter().map(|choice| self.lower_choice(choice)).collect();
         let mut results: Vec<&str> = choices.iter().map(|choice| choice.means.as_str()).collect();
         results.sort_unstable();
         results.dedup();
         if choices.len() < 2 || choices.len() > 8 || results.len() < choices.len() {
-            self.complain("SYN003", place, "a question needs 2 to 8 choices, each with a different result");
+            self.report_error(
+                "SYN003",
+                place,
+                "a question needs 2 to 8 choices, each with a different result",
+            );
         }
         if choices.iter().filter(|choice| choice.because.is_some()).count() != 1 {
-            self.complain("SYN003", place, "exactly one choice must have `because`");
+            self.report_error("SYN003", place, "exactly one choice must have `because`");
         }
         Question {
-            text: self.text(&question.text, place, "text"),
-            asks: self.asks(question, place),
-            watch: texts(&question.watch),
-            rules: texts(&question.rules),
+            text: self.required_text(&question.text, place, "text"),
+            asks: self.lower_question_kind(question, place),
+            watch: to_strings(&question.watch),
+            rules: to_strings(&question.rules),
             choices,
         }
     }
 
-    fn choice(&mut self, choice: &Located<ChoiceDocument>) -> Choice {
+    fn lower_choice(&mut self, choice: &Located<ChoiceDocument>) -> Choice {
         Choice {
-            text: self.text(&choice.value.text, choice.place, "text"),
-            means: self.text(&choice.value.means, choice.place, "means"),
+            text: self.required_text(&choice.value.text, choice.place, "text"),
+            means: self.required_text(&choice.value.means, choice.place, "means"),
             because: choice.value.because.text().map(str::to_owned),
         }
     }
 
-    fn asks(&mut self, question: &QuestionDocument, place: Place) -> Asks {
-        let beside = |file: &str| resolve(self.name, file);
+    fn lower_question_kind(&mut self, question: &QuestionDocument, place: Place) -> QuestionKind {
+        let relative_to_lesson = |file: &str| resolve(self.file_name, file);
         let at = question.at.value().and_then(|at| at.time(Unit::Milliseconds)).map(|at| SimTime(at.0));
         let QuestionDocument { scenario, table, case, client, state_of, .. } = question;
         if let (Some(estate), None, None) = (question.estate.text(), scenario.text(), table.text()) {
             let change = question.change.text().unwrap_or_default().to_owned();
-            return Asks::Chain { estate: beside(estate), change };
+            return QuestionKind::Chain { estate: relative_to_lesson(estate), change };
         }
         match (scenario.text(), table.text(), case.text(), client.text(), state_of.text()) {
             (Some(scenario), None, None, Some(client), None) if question.at.value().is_none() => {
-                Asks::Client { scenario: beside(scenario), client: client.to_owned() }
+                QuestionKind::Client { scenario: relative_to_lesson(scenario), client: client.to_owned() }
             }
             (Some(scenario), None, None, None, Some(object))
                 if at.is_some() == question.at.value().is_some() =>
             {
-                Asks::State { scenario: beside(scenario), object: object.to_owned(), at }
+                QuestionKind::State { scenario: relative_to_lesson(scenario), object: object.to_owned(), at }
             }
             (None, Some(table), Some(case), None, None) => {
-                Asks::Arrival { table: beside(table), case: case.to_owned() }
+                QuestionKind::Arrival { table: relative_to_lesson(table), case: case.to_owned() }
             }
             _ => {
                 let message = "a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`";
-                self.complain("SYN003", place, message);
-                Asks::Arrival { table: String::new(), case: String::new() }
+                self.report_error("SYN003", place, message);
+                QuestionKind::Arrival { table: String::new(), case: String::new() }
             }
         }
     }
@@ -241,7 +251,7 @@ impl LessonReader<'_> {
 mod tests {
     use super::*;
 
-    fn errors_of(text: &str) -> Vec<String> {
+    fn error_messages(text: &str) -> Vec<String> {
         read("lessons/x.toml", text).unwrap_err().into_iter().map(|complaint| complaint.message).collect()
     }
 
@@ -253,7 +263,7 @@ mod tests {
     fn paths_in_a_lesson_are_relative_to_it() {
         let lesson = read("scenarios/lessons/x.toml", VALID_LESSON).unwrap();
         let question = lesson.steps[0].question.as_ref().unwrap();
-        let asks = Asks::Client { scenario: "scenarios/s.toml".to_owned(), client: "C".to_owned() };
+        let asks = QuestionKind::Client { scenario: "scenarios/s.toml".to_owned(), client: "C".to_owned() };
         assert_eq!(question.asks, asks);
     }
 
@@ -267,9 +277,9 @@ mod tests {
             ("means = '2'", "means = '2'\nbecause = 'c'"),
             ("client = 'C'", "state-of = 'R'\nat = 'soon'"),
         ] {
-            assert_eq!(errors_of(&VALID_LESSON.replace(from, to)).len(), 1, "{to}");
+            assert_eq!(error_messages(&VALID_LESSON.replace(from, to)).len(), 1, "{to}");
         }
-        assert_eq!(errors_of("title = 't'\nabout = 'a'\n"), ["a lesson needs a `step`"]);
-        assert!(!errors_of("[[step]\n").is_empty());
+        assert_eq!(error_messages("title = 't'\nabout = 'a'\n"), ["a lesson needs a `step`"]);
+        assert!(!error_messages("[[step]\n").is_empty());
     }
 }

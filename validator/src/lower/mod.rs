@@ -45,10 +45,11 @@ use crate::reader::Reader;
 use crate::source::Located;
 use crate::survey::Survey;
 use crate::survey::script::Script;
-use storage::Storage;
+use storage::InternedStorage;
 
-/// Maps the survey index of each object to its id in the model.
-pub(crate) struct Ids {
+/// The ids that nodes, roles, resources and other objects have in the simulator's model, by their index in
+/// the survey.
+pub(crate) struct ModelIds {
     nodes: Vec<NodeId>,
     networks: Vec<NetworkId>,
     groups: Vec<GroupId>,
@@ -74,7 +75,7 @@ fn assign_ids_in_order<I: Id>(order: &[usize]) -> Vec<I> {
 }
 
 /// Returns the survey indexes sorted by id. The ids must be consecutive.
-fn in_id_order<I: Id>(ids: &[I]) -> Vec<usize> {
+fn indexes_in_id_order<I: Id>(ids: &[I]) -> Vec<usize> {
     let first = ids.iter().map(|id| id.index()).min().unwrap_or(0);
     let mut order = vec![0; ids.len()];
     for (index, id) in ids.iter().enumerate() {
@@ -83,24 +84,24 @@ fn in_id_order<I: Id>(ids: &[I]) -> Vec<usize> {
     order
 }
 
-impl Ids {
+impl ModelIds {
     fn new(survey: &Survey) -> Self {
         let name = |text: &str| text.to_lowercase();
         let nodes: Vec<NodeId> =
             assign_ids_by(survey.nodes.len(), |index| (survey.nodes[index].number, index));
         let mut services = vec![Vec::new(); survey.nodes.len()];
         let mut next = 0;
-        for node in in_id_order(&nodes) {
+        for node in indexes_in_id_order(&nodes) {
             let known = &survey.nodes[node].services;
             let within: Vec<ServiceId> = assign_ids_by(known.len(), |index| name(&known[index].name.value));
             services[node] = within.iter().map(|id| ServiceId::from_index(next + id.index())).collect();
             next += known.len();
         }
-        Ids {
-            networks: assign_ids_in_order(&survey.network_names.ordered()),
-            groups: assign_ids_in_order(&survey.group_names.ordered()),
-            resources: assign_ids_in_order(&survey.resource_names.ordered()),
-            clients: assign_ids_in_order(&survey.client_names.ordered()),
+        ModelIds {
+            networks: assign_ids_in_order(&survey.network_names.indexes_sorted_by_name()),
+            groups: assign_ids_in_order(&survey.group_names.indexes_sorted_by_name()),
+            resources: assign_ids_in_order(&survey.resource_names.indexes_sorted_by_name()),
+            clients: assign_ids_in_order(&survey.client_names.indexes_sorted_by_name()),
             nodes,
             services,
         }
@@ -112,71 +113,78 @@ const MAX_TABLE_SIZE: usize = 2_000_000;
 /// The maximum number of objects of one kind, so that each can have an id.
 const MAX_IDS: usize = 60_000;
 
-/// Appends an item and returns its id. Past the limit it sets `full` and returns a dummy id; the estate is
-/// then rejected.
-fn intern<I: Id, T>(things: &mut IdVec<I, T>, thing: T, is_over_limit: &mut bool) -> I {
-    if things.len() < MAX_IDS {
-        return things.push(thing);
+/// Appends an item and returns its id. At the limit of [`MAX_IDS`] it sets `is_over_limit` and returns a
+/// dummy id, and the estate is then rejected.
+fn push_within_limit<I: Id, T>(items: &mut IdVec<I, T>, item: T, is_over_limit: &mut bool) -> I {
+    if items.len() < MAX_IDS {
+        return items.push(item);
     }
     *is_over_limit = true;
     I::from_index(0)
 }
 
-/// The state while a survey is lowered to the model.
+/// The context for converting a name-resolved estate ([`Survey`]) to the simulator's model.
 pub(crate) struct Lowering<'a, 'r> {
     survey: &'a Survey,
     reader: &'a mut Reader<'r>,
-    ids: Ids,
-    storage: Storage,
+    ids: ModelIds,
+    storage: InternedStorage,
 }
 
 /// Lowers an estate to the model, including the files, values and packages that `script` will create. Returns
 /// `None` if reported errors prevent that.
-pub(crate) fn estate(survey: &Survey, script: &Script, reader: &mut Reader<'_>) -> Option<(Estate, Lowered)> {
-    if survey.nodes.is_empty() { None } else { with_any_nodes(survey, script, reader) }
+pub(crate) fn lower_estate(
+    survey: &Survey,
+    script: &Script,
+    reader: &mut Reader<'_>,
+) -> Option<(Estate, LoweredIds)> {
+    if survey.nodes.is_empty() { None } else { lower_survey(survey, script, reader) }
 }
 
 /// Lowers an estate that describes no cluster. The model has no nodes, so the engine must never run it.
-pub(crate) fn without_cluster(survey: &Survey, reader: &mut Reader<'_>) -> Option<Estate> {
+pub(crate) fn lower_estate_without_cluster(survey: &Survey, reader: &mut Reader<'_>) -> Option<Estate> {
     if survey.has_cluster() {
         return None;
     }
-    with_any_nodes(survey, &Script::default(), reader).map(|(estate, _)| estate)
+    lower_survey(survey, &Script::default(), reader).map(|(estate, _)| estate)
 }
 
-fn with_any_nodes(survey: &Survey, script: &Script, reader: &mut Reader<'_>) -> Option<(Estate, Lowered)> {
+fn lower_survey(survey: &Survey, script: &Script, reader: &mut Reader<'_>) -> Option<(Estate, LoweredIds)> {
     let grouped = survey.resources.iter().all(|resource| resource.group.is_some());
     if !survey.is_sound() || !grouped || exceeds_size_limits(survey, reader) {
         return None;
     }
-    let mut lowering = Lowering { survey, ids: Ids::new(survey), storage: Storage::default(), reader };
-    let estate = lowering.estate(script);
+    let mut lowering =
+        Lowering { survey, ids: ModelIds::new(survey), storage: InternedStorage::default(), reader };
+    let estate = lowering.build_estate(script);
     let (ids, storage) = (lowering.ids, lowering.storage);
     let Some(mut estate) = estate else {
         report_too_large(survey, reader);
         return None;
     };
-    let lowered = Lowered { ids, storage };
-    estate.rates = rates::rates(survey, &estate, &lowered, reader);
-    (!is_blocked(reader)).then_some((estate, lowered))
+    let lowered = LoweredIds { ids, storage };
+    estate.rates = rates::lower_rates(survey, &estate, &lowered, reader);
+    (!has_blocking_error(reader)).then_some((estate, lowered))
 }
 
 /// The id mappings of a lowered estate, which are needed to lower its script and expectations.
-pub(crate) struct Lowered {
-    ids: Ids,
-    storage: Storage,
+pub(crate) struct LoweredIds {
+    ids: ModelIds,
+    storage: InternedStorage,
 }
 
-impl Lowered {
+impl LoweredIds {
     /// Returns the model id of the resource at a survey index.
-    pub(crate) fn resource(&self, index: usize) -> ResourceId {
+    pub(crate) fn resource_id(&self, index: usize) -> ResourceId {
         self.ids.resources[index]
     }
 }
 
-/// Whether a `SYN` error was reported, which prevents a simulation.
-pub(crate) fn is_blocked(reader: &Reader<'_>) -> bool {
-    reader.findings.any(|finding| finding.severity == Severity::Error && finding.code.starts_with("SYN"))
+/// Whether a syntax or structure error (code `SYN...`) was reported, which prevents a simulation.
+pub(crate) fn has_blocking_error(reader: &Reader<'_>) -> bool {
+    reader
+        .findings
+        .any_finding(|finding| finding.severity == Severity::Error && finding.code.starts_with("SYN"))
 }
 
 /// Whether the model would be too large, because some of its tables grow with the product of two counts.
@@ -185,8 +193,9 @@ fn exceeds_size_limits(survey: &Survey, reader: &mut Reader<'_>) -> bool {
     if survey.nodes.len() > NodeSet::CAPACITY {
         return true;
     }
-    let lends = |resource: &Located<ResourceDocument>| resource.value.use_network_name.0.is_some();
-    let names = survey.document.resource.iter().filter(|resource| lends(resource)).count();
+    let uses_network_name =
+        |resource: &Located<ResourceDocument>| resource.value.use_network_name.0.is_some();
+    let names = survey.document.resource.iter().filter(|resource| uses_network_name(resource)).count();
     let configurations = survey.files.iter().filter_map(|file| file.content.as_ref()?.configuration.as_ref());
     let folders: usize = configurations.map(|configuration| configuration.folders.len()).sum();
     let tables = [
@@ -194,11 +203,11 @@ fn exceeds_size_limits(survey: &Survey, reader: &mut Reader<'_>) -> bool {
         folders * (names + survey.nodes.len()),
         survey.checkpoints.len() * survey.nodes.iter().map(|node| node.registry.len()).max().unwrap_or(0),
     ];
-    let exceeds_size_limits = tables.into_iter().any(|size| size > MAX_TABLE_SIZE);
-    if exceeds_size_limits {
+    let is_too_large = tables.into_iter().any(|size| size > MAX_TABLE_SIZE);
+    if is_too_large {
         report_too_large(survey, reader);
     }
-    exceeds_size_limits
+    is_too_large
 }
 
 fn report_too_large(survey: &Survey, reader: &mut Reader<'_>) {
@@ -209,42 +218,43 @@ fn report_too_large(survey: &Survey, reader: &mut Reader<'_>) {
 }
 
 impl Lowering<'_, '_> {
-    fn estate(&mut self, script: &Script) -> Option<Estate> {
+    fn build_estate(&mut self, script: &Script) -> Option<Estate> {
         let document = &self.survey.document;
-        let assumptions = self.assumptions();
-        let services = self.services();
-        let resources = self.resources(&assumptions);
+        let assumptions = self.lower_assumptions();
+        let services = self.lower_services();
+        let resources = self.lower_resources(&assumptions);
         self.intern_files();
-        let msdb = self.msdb_stores(&services);
-        let default_files = self.default_files(&services);
+        let msdb = self.add_msdb_stores(&services);
+        let default_files = self.intern_default_files(&services);
         self.intern_folders(&services);
         self.intern_script_files(script);
         self.intern_recurring_packages();
-        let registry = self.registry(script, &services);
+        let registry = self.intern_registry(script, &services);
         if registry.is_over_limit || self.storage.is_over_limit {
             return None;
         }
-        let mut contents = self.contents(&services, &resources, &msdb);
-        let configuration_paths = registry.data.iter().map(|data| self.configuration_path(data)).collect();
-        let intended = self.intended(&msdb);
+        let mut contents = self.lower_configuration_files(&services, &resources, &msdb);
+        let configuration_paths =
+            registry.data.iter().map(|data| self.resolve_configuration_path(data)).collect();
+        let intended = self.lower_intended_configurations(&msdb);
         if self.storage.is_over_limit {
             return None;
         }
         self.mark_unlisted_files(&mut contents);
-        let cluster = self.cluster(&registry, &assumptions);
-        let group_sets = self.group_sets();
-        let affinity_rules = self.affinity_rules();
-        let groups = self.groups(&cluster, &resources, &group_sets);
-        let clients = self.clients();
-        let promises = self.promises();
+        let cluster = self.lower_cluster(&registry, &assumptions);
+        let group_sets = self.lower_group_sets();
+        let affinity_rules = self.lower_affinity_rules();
+        let groups = self.lower_groups(&cluster, &resources, &group_sets);
+        let clients = self.lower_clients();
+        let promises = self.lower_promises();
         if self.storage.is_over_limit {
             return None;
         }
-        let domain = self.domain();
-        let transfer = self.transfer();
+        let domain = self.lower_domain();
+        let transfer = self.lower_transfer();
         let mut resources = resources;
         for (id, checkpoint) in registry.checkpoints.pairs() {
-            if registry.stated.contains(&id) {
+            if registry.initial_checkpoints.contains(&id) {
                 resources[checkpoint.resource].checkpoints.push(id);
             }
         }
@@ -277,28 +287,28 @@ impl Lowering<'_, '_> {
             assumptions,
             domain,
             rates: Rates::default(),
-            stand_alone_sql: self.stand_alone_sql(&msdb),
-            unknown: self.unknown_facts(),
+            stand_alone_sql: self.lower_stand_alone_sql_target(&msdb),
+            unknown: self.lower_unknown_facts(),
             availability_groups: Vec::new(),
             replicas: IdVec::new(),
             listeners: Vec::new(),
             unplaced_availability_groups: Vec::new(),
-            calls: CallGraph::default(),
+            call_graph: CallGraph::default(),
         };
         self.add_availability_groups(&mut estate);
         self.mark_standby_addresses_persistent(&mut estate);
-        estate.calls = self.call_graph(&estate);
+        estate.call_graph = self.lower_call_graph(&estate);
         Some(estate)
     }
 
     /// Lowers the Windows services of all nodes, in id order.
-    fn services(&mut self) -> IdVec<ServiceId, Service> {
+    fn lower_services(&mut self) -> IdVec<ServiceId, Service> {
         let mut services = IdVec::default();
-        for node in in_id_order(&self.ids.nodes) {
-            for index in in_id_order(&self.ids.services[node]) {
+        for node in indexes_in_id_order(&self.ids.nodes) {
+            for index in indexes_in_id_order(&self.ids.services[node]) {
                 let service = &self.survey.nodes[node].services[index];
                 let document = &self.survey.document.node[node].value.service[index].value;
-                let start_type = self.word(
+                let start_type = self.keyword_or_default(
                     &document.start_type,
                     &[
                         ("Automatic", StartType::Automatic),
@@ -308,11 +318,11 @@ impl Lowering<'_, '_> {
                     StartType::Automatic,
                 );
                 let recovery =
-                    self.stated_duration(Key::RestartServiceAfter, &document.restart_service_after);
+                    self.explicit_duration(Key::RestartServiceAfter, &document.restart_service_after);
                 services.push(Service {
                     node: self.ids.nodes[node],
                     name: service.name.value.clone(),
-                    kind: self.service_kind(&service.name.value),
+                    kind: self.classify_service(&service.name.value),
                     start_type,
                     account: document.account.text().unwrap_or("NT AUTHORITY\\NETWORK SERVICE").to_owned(),
                     recovery,
@@ -325,7 +335,7 @@ impl Lowering<'_, '_> {
 
     /// Classifies a service by its name. If two SSIS releases share the name, the estate's release is
     /// preferred.
-    fn service_kind(&self, name: &str) -> ServiceKind {
+    fn classify_service(&self, name: &str) -> ServiceKind {
         let versions: Vec<_> = ssis_versions_of_service(name).collect();
         let own = versions.iter().find(|version| Some(**version) == self.survey.sql);
         if let Some(version) = own.or(versions.first()) {

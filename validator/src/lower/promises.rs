@@ -1,7 +1,7 @@
 //! Lowers `[[promise]]` entries: conditions that must hold within a time limit after faults.
 
 use callboard_sim::model::expectation::{ConfigurationPattern, StateExpectation, StatePattern, Subject};
-use callboard_sim::model::promise::{After, Condition, Promise};
+use callboard_sim::model::promise::{Condition, CoveredFaults, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
 use callboard_sim::model::time::Millis;
 
@@ -13,7 +13,8 @@ use crate::source::{Located, Place};
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::same_word;
 
-/// Each keyword of a promise's `can`, with its request and package store.
+/// Each keyword for the key `can` of a `[[promise]]`, with the client request and SSIS package store that it
+/// stands for.
 const CLIENT_REQUESTS: [(&str, RequestAction, StoreName); 6] = [
     ("list-msdb", RequestAction::List, StoreName::Msdb),
     ("load-msdb", RequestAction::Load, StoreName::Msdb),
@@ -24,31 +25,36 @@ const CLIENT_REQUESTS: [(&str, RequestAction, StoreName); 6] = [
 ];
 /// The state keyword for an SSIS resource that is Online with its intended configuration.
 const AS_INTENDED: &str = "as-intended";
-/// The maximum value of `within`, in hours.
+/// The longest time limit (`within`) that a `[[promise]]` can have, in hours.
 const MAX_WITHIN_HOURS: u64 = 24 * 366;
 
 impl Lowering<'_, '_> {
-    /// Lowers the promises in file order. Invalid ones are reported and skipped.
-    pub(super) fn promises(&mut self) -> Vec<Promise> {
+    /// Lowers the `[[promise]]` tables in file order. Invalid ones are reported and skipped.
+    pub(super) fn lower_promises(&mut self) -> Vec<Promise> {
         self.survey.document.promise.iter().filter_map(|promise| self.lower_promise(promise)).collect()
     }
 
     fn lower_promise(&mut self, written: &Located<PromiseDocument>) -> Option<Promise> {
         let document = &written.value;
-        let is = self.state_condition(document, written.place);
-        let can = self.client_condition(document, written.place);
-        let after = self.covered_faults(document, written.place);
+        let is = self.parse_state_condition(document, written.place);
+        let can = self.parse_client_condition(document, written.place);
+        let after = self.parse_covered_faults(document, written.place);
         let within = match document.within.located() {
             Some(_) => {
                 let longest = Millis::hours(MAX_WITHIN_HOURS).0;
-                Some(self.time(Key::PromiseWithin, &document.within, Unit::Milliseconds, 0..=longest)?)
+                Some(self.parse_duration_in_range(
+                    Key::PromiseWithin,
+                    &document.within,
+                    Unit::Milliseconds,
+                    0..=longest,
+                )?)
             }
             None => None,
         };
         let conditions: Vec<(String, Condition)> = is?.into_iter().chain(can?).collect();
         if conditions.is_empty() {
             let keys = "`client` and `can`, or `resource` or `group` and `is`";
-            self.report_missing_keys(keys, written.place);
+            self.report_missing_promise_keys(keys, written.place);
             return None;
         }
         let after = after?;
@@ -59,14 +65,14 @@ impl Lowering<'_, '_> {
         Some(Promise { text, conditions, within, after })
     }
 
-    fn report_missing_keys(&mut self, keys: &str, place: Place) {
+    fn report_missing_promise_keys(&mut self, keys: &str, place: Place) {
         let message = format!("a promise needs {keys}");
         self.reader.report("SYN005", "promise", place, message).help("see docs/sweep.md");
     }
 
     /// Parses a promise's condition on a role or resource. `Some(None)` if it has none, and `None` after an
     /// error.
-    fn state_condition(
+    fn parse_state_condition(
         &mut self,
         document: &PromiseDocument,
         place: Place,
@@ -82,7 +88,7 @@ impl Lowering<'_, '_> {
                 (Subject::Group(self.ids.groups[self.survey.group(name.value)?]), name)
             }
             _ => {
-                self.report_missing_keys("`is` with either `resource` or `group`", place);
+                self.report_missing_promise_keys("`is` with either `resource` or `group`", place);
                 return None;
             }
         };
@@ -109,7 +115,7 @@ impl Lowering<'_, '_> {
     }
 
     /// Parses a promise's condition on a client. `Some(None)` if it has none, and `None` after an error.
-    fn client_condition(
+    fn parse_client_condition(
         &mut self,
         document: &PromiseDocument,
         place: Place,
@@ -118,7 +124,7 @@ impl Lowering<'_, '_> {
             (None, None) if document.package.0.is_none() => return Some(None),
             (Some(client), Some(can)) => (client, can),
             _ => {
-                self.report_missing_keys("`client` and `can` together", place);
+                self.report_missing_promise_keys("`client` and `can` together", place);
                 return None;
             }
         };
@@ -127,24 +133,24 @@ impl Lowering<'_, '_> {
         let (word, action, store) = CLIENT_REQUESTS[known];
         let package = document.package.text();
         if package.is_none() && action != RequestAction::List {
-            self.report_missing_keys(&format!("a `package` to {word}"), place);
+            self.report_missing_promise_keys(&format!("a `package` to {word}"), place);
             return None;
         }
         let index = self.survey.client(client.value)?;
         let request =
-            Request { action, store, package: package.map(|package| self.storage.package(package)) };
+            Request { action, store, package: package.map(|package| self.storage.intern_package(package)) };
         let of_package = package.map_or(String::new(), |package| format!(" {package}"));
         let text = format!("{} can {word}{of_package}", client.value);
         Some(Some((text, Condition::Can { client: self.ids.clients[index], request })))
     }
 
-    fn covered_faults(&mut self, document: &PromiseDocument, place: Place) -> Option<After> {
+    fn parse_covered_faults(&mut self, document: &PromiseDocument, place: Place) -> Option<CoveredFaults> {
         let Some(written) = document.after.located() else {
-            self.report_missing_keys("`after`", place);
+            self.report_missing_promise_keys("`after`", place);
             return None;
         };
-        let words = After::WITH_SITES.map(|after| after.word);
-        self.keyword_index(written, &words).map(|index| After::WITH_SITES[index])
+        let words = CoveredFaults::ALL_WITH_SITES.map(|after| after.word);
+        self.keyword_index(written, &words).map(|index| CoveredFaults::ALL_WITH_SITES[index])
     }
 
     fn keyword_index(&mut self, written: Located<&String>, words: &[&str]) -> Option<usize> {
@@ -162,6 +168,6 @@ impl Lowering<'_, '_> {
 }
 
 /// Returns the longest `within` of the promises, which is how long a run must continue after its last fault.
-pub(super) fn longest_limit(promises: &[Promise]) -> Millis {
+pub(super) fn longest_time_limit(promises: &[Promise]) -> Millis {
     promises.iter().filter_map(|promise| promise.within).max().unwrap_or(Millis::ZERO)
 }

@@ -10,10 +10,10 @@ use callboard_sim::model::scenario::{Action, StartKind};
 use callboard_sim::model::time::{Millis, Timing};
 use callboard_sim::model::verb::{VERBS, Verb};
 
-use super::{Lowered, scenario};
+use super::{LoweredIds, scenario};
 use crate::document::estate::{FailureDocument, RatesDocument};
 use crate::document::scenario::ScriptDocument;
-use crate::document::values::{Share, Spread};
+use crate::document::values::{Probability, TimeDistribution};
 use crate::finding::Severity;
 use crate::reader::Reader;
 use crate::source::{Located, Place};
@@ -21,12 +21,12 @@ use crate::survey::Survey;
 use crate::survey::script;
 use crate::syntax::field::Field;
 
-/// The maximum number of failures in an estate.
+/// The maximum number of recurring failures in `[rates]`.
 const MAX_FAILURES: usize = 10_000;
 /// The maximum mean time to failure or repair.
 const MAX_MEAN_TIME: Millis = Millis::hours(24 * 366 * 10_000);
 
-/// The verbs that can be used as recurring failures.
+/// The script verbs that can be used as recurring failures.
 const FAILURE_VERBS: [Verb; 12] = [
     Verb::NodePowerOff,
     Verb::NetworkCut,
@@ -42,11 +42,16 @@ const FAILURE_VERBS: [Verb; 12] = [
     Verb::Fail,
 ];
 
-/// Lowers the rates of an estate that has been lowered.
-pub(super) fn rates(survey: &Survey, estate: &Estate, lowered: &Lowered, reader: &mut Reader<'_>) -> Rates {
+/// Lowers `[rates]`, the failure and repair rates. The rest of the estate must be lowered already.
+pub(super) fn lower_rates(
+    survey: &Survey,
+    estate: &Estate,
+    lowered: &LoweredIds,
+    reader: &mut Reader<'_>,
+) -> Rates {
     let document = &survey.document.rates;
     let mut lowering = RatesLowering { survey, estate, lowered, reader };
-    let mut failures = lowering.node_failures(document);
+    let mut failures = lowering.node_power_failures(document);
     if document.failure.len() > MAX_FAILURES {
         let message =
             format!("too many failures to sample ({}); the limit is {MAX_FAILURES}", document.failure.len());
@@ -55,36 +60,36 @@ pub(super) fn rates(survey: &Survey, estate: &Estate, lowered: &Lowered, reader:
     } else {
         failures.extend(document.failure.iter().filter_map(|failure| lowering.lower_failure(failure)));
     }
-    let usual = Rates::default();
+    let defaults = Rates::default();
     Rates {
         failures,
         crews: lowering.parse_crews(&document.crews),
         coverage: probability_or_certain(&document.coverage),
-        manual_restart: lowering.parse_mean_time(&document.manual_restart).unwrap_or(usual.manual_restart),
+        manual_restart: lowering.parse_mean_time(&document.manual_restart).unwrap_or(defaults.manual_restart),
         restart_success: probability_or_certain(&document.restart_success),
         package_runs: lowering.lower_package_runs(&document.package_run),
     }
 }
 
-fn probability_or_certain(field: &Field<Share>) -> Chance {
+fn probability_or_certain(field: &Field<Probability>) -> Chance {
     field.value().and_then(|share| Chance::of_millionths(share.0)).unwrap_or(Chance::CERTAIN)
 }
 
 struct RatesLowering<'a, 'r> {
     survey: &'a Survey,
     estate: &'a Estate,
-    lowered: &'a Lowered,
+    lowered: &'a LoweredIds,
     reader: &'a mut Reader<'r>,
 }
 
 impl RatesLowering<'_, '_> {
     /// Creates a power failure for each node, if `[rates]` has `mttf` and `mttr`.
-    fn node_failures(&mut self, document: &RatesDocument) -> Vec<Failure> {
+    fn node_power_failures(&mut self, document: &RatesDocument) -> Vec<Failure> {
         let (mttf, mttr) = (self.parse_mean_time(&document.mttf), self.parse_mean_time(&document.mttr));
         let place = document.mttf.place().or(document.mttr.place());
         let (Some(mttf), Some(mttr)) = (mttf, mttr) else {
             if let Some(place) = place.filter(|_| document.mttf.0.is_some() != document.mttr.0.is_some()) {
-                self.report_incomplete("nodes", place);
+                self.report_missing_mttf_or_mttr("nodes", place);
             }
             return Vec::new();
         };
@@ -100,7 +105,7 @@ impl RatesLowering<'_, '_> {
         nodes.map(failure).collect()
     }
 
-    fn report_incomplete(&mut self, object: &str, place: Place) {
+    fn report_missing_mttf_or_mttr(&mut self, object: &str, place: Place) {
         let message = format!("the rates of {object} have only one of `mttf` and `mttr`");
         let help = "set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)";
         self.reader.report("SYN005", object, place, message).help(help);
@@ -108,30 +113,32 @@ impl RatesLowering<'_, '_> {
 
     fn lower_failure(&mut self, written: &Located<FailureDocument>) -> Option<Failure> {
         let document = &written.value;
-        let strikes = self.fault_actions(written)?;
-        let verb = strikes.first()?.verb();
-        let name = document.name.text().map_or_else(|| default_name(document), str::to_owned);
-        let mends: Vec<Action> = strikes.iter().filter_map(Action::end).collect();
-        if strikes.iter().any(|fault| self.manual_restart_action(fault).is_some()) {
-            return self.crash_of_instance(written, name, strikes);
+        let faults = self.fault_actions(written)?;
+        let verb = faults.first()?.verb();
+        let name = document.name.text().map_or_else(|| default_failure_name(document), str::to_owned);
+        let repairs: Vec<Action> = faults.iter().filter_map(Action::end).collect();
+        if faults.iter().any(|fault| self.manual_restart_action(fault).is_some()) {
+            return self.lower_instance_crash(written, name, faults);
         }
         let (mttf, mttr) = (self.parse_mean_time(&document.mttf), self.parse_mean_time(&document.mttr));
-        match (mends.is_empty(), document.mttr.place()) {
+        match (repairs.is_empty(), document.mttr.place()) {
             (true, Some(place)) => {
                 let message = format!("`{}` needs no repair, because it ends immediately", verb.info().name);
                 self.reader.report("SYN002", &name, place, message).help("remove `mttr`");
             }
-            (false, None) if document.mttf.0.is_some() => self.report_incomplete(&name, written.place),
+            (false, None) if document.mttf.0.is_some() => {
+                self.report_missing_mttf_or_mttr(&name, written.place)
+            }
             _ => {}
         }
         if document.mttf.0.is_none() {
             self.report_missing_mttf(&name, written.place);
         }
-        let mttr = mttr.filter(|_| !mends.is_empty());
-        (mends.is_empty() || mttr.is_some()).then_some(Failure {
+        let mttr = mttr.filter(|_| !repairs.is_empty());
+        (repairs.is_empty() || mttr.is_some()).then_some(Failure {
             name,
-            strikes,
-            mends,
+            strikes: faults,
+            mends: repairs,
             mttf: mttf?,
             mttr,
             repair: self.parse_repair_mode(&document.repair),
@@ -145,7 +152,9 @@ impl RatesLowering<'_, '_> {
         let is_instance = match target {
             ServiceTarget::Resource(resource) => estate.resources[resource].is_availability_group(),
             ServiceTarget::Service(service) => {
-                estate.instances_on(estate.services[service].node).any(|instance| instance == service)
+                estate
+                    .stand_alone_instances_on(estate.services[service].node)
+                    .any(|instance| instance == service)
                     && estate.resources.iter().any(Resource::is_availability_group)
             }
         };
@@ -154,25 +163,28 @@ impl RatesLowering<'_, '_> {
 
     /// Builds the failure for a crashed replica instance. The cluster does not restart it, so a person does
     /// after `mttr` or `manual-restart`.
-    fn crash_of_instance(
+    fn lower_instance_crash(
         &mut self,
         written: &Located<FailureDocument>,
         name: String,
-        mut strikes: Vec<Action>,
+        mut faults: Vec<Action>,
     ) -> Option<Failure> {
         let document = &written.value;
         if document.mttf.0.is_none() {
             self.report_missing_mttf(&name, written.place);
         }
         // Each repair belongs to the fault at the same position.
-        strikes.sort_by_key(|fault| self.manual_restart_action(fault).is_none());
-        let mends = strikes.iter().filter_map(|fault| self.manual_restart_action(fault)).collect();
-        let by_hand = self.survey.document.rates.manual_restart.value().and_then(Spread::rate);
-        let mttr =
-            self.parse_mean_time(&document.mttr).or(by_hand).unwrap_or(Rates::default().manual_restart);
+        faults.sort_by_key(|fault| self.manual_restart_action(fault).is_none());
+        let repairs = faults.iter().filter_map(|fault| self.manual_restart_action(fault)).collect();
+        let manual_restart =
+            self.survey.document.rates.manual_restart.value().and_then(TimeDistribution::rate);
+        let mttr = self
+            .parse_mean_time(&document.mttr)
+            .or(manual_restart)
+            .unwrap_or(Rates::default().manual_restart);
         let (mttf, repair) =
             (self.parse_mean_time(&document.mttf)?, self.parse_repair_mode(&document.repair));
-        Some(Failure { name, strikes, mends, mttf, mttr: Some(mttr), repair })
+        Some(Failure { name, strikes: faults, mends: repairs, mttf, mttr: Some(mttr), repair })
     }
 
     fn report_missing_mttf(&mut self, name: &str, place: Place) {
@@ -202,16 +214,16 @@ impl RatesLowering<'_, '_> {
             ..ScriptDocument::default()
         };
         let lines = targets.into_iter().map(|target| Located { value: line(target), place: written.place });
-        let mut strikes = Vec::new();
+        let mut faults = Vec::new();
         for line in lines {
-            let step = script::step(&line, self.survey, self.reader)?;
-            let action = scenario::action(&step, self.estate, self.lowered);
+            let step = script::parse_step(&line, self.survey, self.reader)?;
+            let action = scenario::lower_action(&step, self.estate, self.lowered);
             if !FAILURE_VERBS.contains(&action.verb()) {
                 return self.report_not_a_failure(document);
             }
-            strikes.push(action);
+            faults.push(action);
         }
-        Some(strikes)
+        Some(faults)
     }
 
     fn parse_repair_mode(&mut self, field: &Field<String>) -> Repair {
@@ -248,7 +260,7 @@ impl RatesLowering<'_, '_> {
         Some(*written.value)
     }
 
-    fn parse_mean_time(&mut self, field: &Field<Spread>) -> Option<Timing> {
+    fn parse_mean_time(&mut self, field: &Field<TimeDistribution>) -> Option<Timing> {
         let written = field.located()?;
         let fits = |timing: &Timing| (Millis(1)..=MAX_MEAN_TIME).contains(&timing.nominal());
         let rate = written.value.rate().filter(fits);
@@ -262,7 +274,7 @@ impl RatesLowering<'_, '_> {
 }
 
 /// Returns the default name of a failure: its verb and targets.
-fn default_name(document: &FailureDocument) -> String {
+fn default_failure_name(document: &FailureDocument) -> String {
     let verb = document.verb.text().unwrap_or_default();
     let targets: Vec<&str> = match document.targets.is_empty() {
         true => document.target.text().into_iter().collect(),

@@ -8,7 +8,7 @@ use callboard_sim::model::registry::{Checkpoint, Entry, Values as Interned, is_a
 use callboard_sim::model::service::{Service, ServiceKind};
 use callboard_sim::model::storage::FilePath;
 
-use super::{Lowering, MAX_TABLE_SIZE, in_id_order, intern};
+use super::{Lowering, MAX_TABLE_SIZE, indexes_in_id_order, push_within_limit};
 use crate::survey::registry::{RegistryValue, RegistryValues};
 use crate::survey::script::{Script, Step};
 use crate::survey::{Survey, keys};
@@ -19,40 +19,45 @@ pub(super) struct InternedRegistry {
     pub(super) entries: IdVec<EntryId, Entry>,
     pub(super) data: IdVec<DataId, String>,
     pub(super) checkpoints: IdVec<CheckpointId, Checkpoint>,
-    /// The checkpoints that exist from the start.
-    pub(super) stated: BTreeSet<CheckpointId>,
-    /// Whether a size limit was exceeded.
+    /// The registry checkpoints that exist before the first script step.
+    pub(super) initial_checkpoints: BTreeSet<CheckpointId>,
+    /// Whether the registry values or checkpoints exceed a size limit, so that the estate is rejected.
     pub(super) is_over_limit: bool,
     /// The total number of values in all checkpoints, for the size limit.
-    combined: usize,
+    checkpoint_value_count: usize,
     /// The registry values of each node, by survey index.
-    pub(super) values: Vec<Interned>,
+    pub(super) values_by_node: Vec<Interned>,
     pub(super) configuration_entries: IdVec<ServiceId, Vec<EntryId>>,
     entry_ids: BTreeMap<(String, String), EntryId>,
     data_ids: BTreeMap<String, DataId>,
 }
 
 impl InternedRegistry {
-    fn entry(&mut self, key: &str, value: &str) -> EntryId {
+    fn intern_entry(&mut self, key: &str, value: &str) -> EntryId {
         let (entries, is_over_limit) = (&mut self.entries, &mut self.is_over_limit);
-        let new = || intern(entries, Entry { key: key.to_owned(), value: value.to_owned() }, is_over_limit);
+        let new = || {
+            push_within_limit(entries, Entry { key: key.to_owned(), value: value.to_owned() }, is_over_limit)
+        };
         *self.entry_ids.entry((key.to_lowercase(), value.to_lowercase())).or_insert_with(new)
     }
 
-    pub(super) fn known_entry(&self, key: &str, value: &str) -> Option<EntryId> {
+    pub(super) fn find_entry(&self, key: &str, value: &str) -> Option<EntryId> {
         self.entry_ids.get(&(key.to_lowercase(), value.to_lowercase())).copied()
     }
 
-    fn data_id(&mut self, text: &str) -> DataId {
+    fn intern_data(&mut self, text: &str) -> DataId {
         let (data, is_over_limit) = (&mut self.data, &mut self.is_over_limit);
-        *self.data_ids.entry(text.to_owned()).or_insert_with(|| intern(data, text.to_owned(), is_over_limit))
+        *self
+            .data_ids
+            .entry(text.to_owned())
+            .or_insert_with(|| push_within_limit(data, text.to_owned(), is_over_limit))
     }
 
-    fn values_of(&mut self, stated: &[RegistryValue]) -> Interned {
+    fn intern_values(&mut self, stated: &[RegistryValue]) -> Interned {
         let mut values: Interned = self.entries.iter().map(|_| None).collect();
         for value in stated {
-            if let Some(entry) = self.known_entry(&value.key, &value.name) {
-                values[entry] = Some(self.data_id(&value.data));
+            if let Some(entry) = self.find_entry(&value.key, &value.name) {
+                values[entry] = Some(self.intern_data(&value.data));
             }
         }
         values
@@ -60,7 +65,7 @@ impl InternedRegistry {
 }
 
 impl Lowering<'_, '_> {
-    pub(super) fn registry(
+    pub(super) fn intern_registry(
         &mut self,
         script: &Script,
         services: &IdVec<ServiceId, Service>,
@@ -71,7 +76,7 @@ impl Lowering<'_, '_> {
             .map(|service| match service.kind {
                 ServiceKind::Ssis(version) => {
                     let entries = Survey::configuration_entries(version);
-                    entries.iter().map(|(key, name)| registry.entry(key, name)).collect()
+                    entries.iter().map(|(key, name)| registry.intern_entry(key, name)).collect()
                 }
                 _ => Vec::new(),
             })
@@ -80,13 +85,13 @@ impl Lowering<'_, '_> {
         self.intern_entries(&mut registry, script, &checkpointed);
         self.intern_checkpoints(&mut registry, &checkpointed);
         let mut values = vec![Interned::new(); self.survey.nodes.len()];
-        for node in in_id_order(&self.ids.nodes) {
-            values[node] = registry.values_of(&self.survey.nodes[node].registry);
+        for node in indexes_in_id_order(&self.ids.nodes) {
+            values[node] = registry.intern_values(&self.survey.nodes[node].registry);
         }
-        registry.values = values;
+        registry.values_by_node = values;
         for line in &script.lines {
             if let Step::RegistryEdit { data: Some(data), .. } = &line.step {
-                registry.data_id(&data.value);
+                registry.intern_data(&data.value);
             }
         }
         registry
@@ -123,14 +128,14 @@ impl Lowering<'_, '_> {
         let copies =
             self.survey.checkpoints.iter().filter_map(|checkpoint| checkpoint.copy.as_ref()).flatten();
         let roots: HashSet<String> =
-            checkpointed.iter().map(|(_, key, _)| keys::normalized_root(key)).collect();
-        let covered = |value: &&RegistryValue| is_below_any(&value.key, &roots);
+            checkpointed.iter().map(|(_, key, _)| keys::normalize_checkpoint_key(key)).collect();
+        let covered = |value: &&RegistryValue| is_below_any_key(&value.key, &roots);
         for value in self.survey.nodes.iter().flat_map(|node| &node.registry).chain(copies).filter(covered) {
-            registry.entry(&value.key, &value.name);
+            registry.intern_entry(&value.key, &value.name);
         }
         for line in &script.lines {
             if let Step::RegistryEdit { key, value_name, .. } = &line.step {
-                registry.entry(key, value_name);
+                registry.intern_entry(key, value_name);
             }
         }
     }
@@ -150,45 +155,46 @@ impl Lowering<'_, '_> {
             }
         }
         for (resource, key, stated) in checkpointed {
-            let covers = covered_by(key, &by_key);
+            let covers = entries_below_key(key, &by_key);
             let copy = copies.get(&(*resource, key.as_str())).filter(|_| *stated).map(|copy| {
-                let values = registry.values_of(copy);
+                let values = registry.intern_values(copy);
                 covers.iter().map(|entry| values[*entry]).collect()
             });
-            registry.combined += covers.len() + copy.as_ref().map_or(0, |_| registry.entries.len());
-            if registry.is_over_limit || registry.combined > MAX_TABLE_SIZE {
+            registry.checkpoint_value_count +=
+                covers.len() + copy.as_ref().map_or(0, |_| registry.entries.len());
+            if registry.is_over_limit || registry.checkpoint_value_count > MAX_TABLE_SIZE {
                 registry.is_over_limit = true;
                 return;
             }
             let resource = self.ids.resources[*resource];
             let checkpoint = Checkpoint { resource, key: key.clone(), covers, copy };
-            let id = intern(&mut registry.checkpoints, checkpoint, &mut registry.is_over_limit);
+            let id = push_within_limit(&mut registry.checkpoints, checkpoint, &mut registry.is_over_limit);
             if *stated {
-                registry.stated.insert(id);
+                registry.initial_checkpoints.insert(id);
             }
         }
     }
 
     /// Interprets registry data as the path of a configuration file. `None` if it is blank.
-    pub(super) fn configuration_path(&mut self, data: &str) -> Option<FilePath> {
-        (!data.trim().is_empty()).then(|| self.file_path(data))
+    pub(super) fn resolve_configuration_path(&mut self, data: &str) -> Option<FilePath> {
+        (!data.trim().is_empty()).then(|| self.resolve_file_path(data))
     }
 }
 
 /// Whether a registry key equals or lies below one of the lowercase keys in `roots`.
-fn is_below_any(key: &str, roots: &HashSet<String>) -> bool {
+fn is_below_any_key(key: &str, roots: &HashSet<String>) -> bool {
     let folded = key.to_ascii_lowercase();
     let ends = folded.match_indices('\\').map(|(end, _)| end);
     ends.chain([folded.len()]).any(|end| roots.contains(&folded[..end]))
 }
 
-/// Returns the entries at or below `key`. `by_key` lists all entries, sorted by lowercase key.
-fn covered_by(key: &str, by_key: &[(String, EntryId)]) -> Vec<EntryId> {
-    let key = keys::normalized_root(key);
+/// Returns the registry entries at or below `key`. `by_key` lists all entries, sorted by lowercase key.
+fn entries_below_key(key: &str, by_key: &[(String, EntryId)]) -> Vec<EntryId> {
+    let key = keys::normalize_checkpoint_key(key);
     let from = by_key.partition_point(|(other, _)| *other < key);
-    let begins_so = by_key[from..].iter().take_while(|(other, _)| other.starts_with(&key));
+    let with_prefix = by_key[from..].iter().take_while(|(other, _)| other.starts_with(&key));
     let mut covers: Vec<EntryId> =
-        begins_so.filter(|(other, _)| is_at_or_below(other, &key)).map(|(_, id)| *id).collect();
+        with_prefix.filter(|(other, _)| is_at_or_below(other, &key)).map(|(_, id)| *id).collect();
     covers.sort();
     covers
 }

@@ -1,6 +1,6 @@
 //! Lowers availability groups with their replicas and listeners.
 
-use callboard_sim::model::availability_group::{AvailabilityGroup, Instance, Listener, Replica};
+use callboard_sim::model::availability_group::{AvailabilityGroup, Listener, Replica, ReplicaInstance};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
 use callboard_sim::model::resource::SqlHealth;
@@ -15,19 +15,19 @@ impl Lowering<'_, '_> {
     /// Adds the availability groups to an otherwise complete model.
     pub(super) fn add_availability_groups(&mut self, estate: &mut Estate) {
         let survey = self.survey;
-        let mut groups: Vec<usize> = survey.of_kind(ResourceType::AvailabilityGroup).collect();
+        let mut groups: Vec<usize> = survey.resources_of_type(ResourceType::AvailabilityGroup).collect();
         groups.sort_by_key(|index| self.ids.resources[*index]);
         for index in groups {
-            estate.listeners.extend(self.listeners(index));
-            match survey.primary_of(index) {
-                Some(primary) => self.add_with_replicas(estate, index, primary),
-                None if self.states_possible_owners(index) => {}
+            estate.listeners.extend(self.lower_listeners(index));
+            match survey.initial_primary(index) {
+                Some(primary) => self.add_group_with_replicas(estate, index, primary),
+                None if self.has_explicit_possible_owners(index) => {}
                 None => estate.unplaced_availability_groups.push(self.ids.resources[index]),
             }
         }
     }
 
-    fn states_possible_owners(&self, index: usize) -> bool {
+    fn has_explicit_possible_owners(&self, index: usize) -> bool {
         self.survey.document.resource[index]
             .value
             .possible_owners
@@ -35,35 +35,40 @@ impl Lowering<'_, '_> {
             .is_some_and(|owners| !owners.is_empty())
     }
 
-    fn add_with_replicas(&mut self, estate: &mut Estate, index: usize, primary: &ReplicaFacts) {
+    fn add_group_with_replicas(&mut self, estate: &mut Estate, index: usize, primary: &ReplicaFacts) {
         let (survey, resource) = (self.survey, self.ids.resources[index]);
-        let before = survey.replicas_of(index).take_while(|one| one.position != primary.position).count();
+        let before = survey
+            .replicas_of(index)
+            .take_while(|replica| replica.document_index != primary.document_index)
+            .count();
         let primary = ReplicaId::from_index(estate.replicas.len() + before);
-        let replicas =
-            survey.replicas_of(index).map(|one| estate.replicas.push(self.lower_replica(one))).collect();
+        let replicas = survey
+            .replicas_of(index)
+            .map(|replica| estate.replicas.push(self.lower_replica(replica)))
+            .collect();
         let mut group = self.lower_availability_group(index, replicas, primary);
         group.stated_possible_owners =
-            self.states_possible_owners(index).then_some(estate.resources[resource].possible_owners);
+            self.has_explicit_possible_owners(index).then_some(estate.resources[resource].possible_owners);
         let stated = group.stated_possible_owners.unwrap_or_default();
         estate.resources[resource].possible_owners =
             group.replicas.iter().fold(stated, |nodes, replica| nodes.union(estate.replica_nodes(*replica)));
         let document = &survey.document.resource[index].value;
-        estate.resources[resource].primary_health = Some(SqlHealth {
+        estate.resources[resource].primary_health_check = Some(SqlHealth {
             health_check_timeout: self
-                .stated_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
+                .explicit_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
                 .unwrap_or(Millis(30_000)),
-            failure_condition_level: self.count_u8_with_min(
+            failure_condition_level: self.u8_or_default_with_min(
                 Key::FailureConditionLevel,
                 &document.failure_condition_level,
                 1,
             ),
-            components: self.components(document),
+            components: self.lower_component_errors(document),
         });
         if survey.resources[index].group.is_some_and(|group| survey.groups[group].owner.is_none()) {
             estate.groups[estate.resources[resource].group].owner_node =
                 match estate.replicas[primary].instance {
-                    Instance::StandAlone(service) => estate.services[service].node,
-                    Instance::Clustered(sql) => estate.groups[estate.resources[sql].group].owner_node,
+                    ReplicaInstance::StandAlone(service) => estate.services[service].node,
+                    ReplicaInstance::Clustered(sql) => estate.groups[estate.resources[sql].group].owner_node,
                 };
         }
         estate.availability_groups.push(group);
@@ -87,8 +92,8 @@ impl Lowering<'_, '_> {
             resource: self.ids.resources[index],
             replicas,
             primary,
-            db_failover: self.is_on(Key::DbFailover, &document.db_failover),
-            required_synchronized_secondaries: self.count_u8(
+            db_failover: self.is_enabled(Key::DbFailover, &document.db_failover),
+            required_synchronized_secondaries: self.u8_or_default(
                 Key::RequiredSynchronizedSecondaries,
                 &document.required_synchronized_secondaries_to_commit,
             ),
@@ -98,7 +103,7 @@ impl Lowering<'_, '_> {
     }
 
     /// Returns the listeners of an availability group: the network names that it depends on.
-    fn listeners(&self, group: usize) -> Vec<Listener> {
+    fn lower_listeners(&self, group: usize) -> Vec<Listener> {
         let survey = self.survey;
         let providers =
             survey.resources[group].depends_on.providers().filter_map(|provider| provider.resource);
@@ -109,7 +114,7 @@ impl Lowering<'_, '_> {
             Listener {
                 resource: self.ids.resources[index],
                 availability_group: self.ids.resources[group],
-                register_all_providers_ip: self.flag(&document.register_all_providers_ip, true),
+                register_all_providers_ip: self.flag_or_default(&document.register_all_providers_ip, true),
                 host_record_ttl: Millis::seconds(
                     document.host_record_ttl.value().map_or(1200, |ttl| u64::from(*ttl)),
                 ),
@@ -122,24 +127,25 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_replica(&mut self, facts: &ReplicaFacts) -> Replica {
-        let document = &self.survey.document.replica[facts.position].value;
-        let session_timeout = self.duration(Key::SessionTimeout, &document.session_timeout);
+        let document = &self.survey.document.replica[facts.document_index].value;
+        let session_timeout = self.duration_or_default(Key::SessionTimeout, &document.session_timeout);
         Replica {
             availability_group: self.ids.resources[facts.availability_group],
             server_name: facts.name.value.clone(),
             instance: match facts.instance {
                 InstanceRef::StandAlone(node, service) => {
-                    Instance::StandAlone(self.ids.services[node][service])
+                    ReplicaInstance::StandAlone(self.ids.services[node][service])
                 }
-                InstanceRef::Clustered(sql) => Instance::Clustered(self.ids.resources[sql]),
+                InstanceRef::Clustered(sql) => ReplicaInstance::Clustered(self.ids.resources[sql]),
             },
             modes: facts.modes,
             session_timeout,
-            synchronization_state: facts.state,
+            synchronization_state: facts.synchronization_state,
             state_is_unknown: facts.state_is_unknown,
-            catch_up_time: self.stated_duration(Key::CatchUpTime, &document.catch_up_time),
-            estimated_data_loss: self.stated_duration(Key::EstimatedDataLoss, &document.estimated_data_loss),
-            account: facts.account.as_ref().map(|account| account.value.clone()),
+            catch_up_time: self.explicit_duration(Key::CatchUpTime, &document.catch_up_time),
+            estimated_data_loss: self
+                .explicit_duration(Key::EstimatedDataLoss, &document.estimated_data_loss),
+            account: facts.service_account.as_ref().map(|account| account.value.clone()),
             missing_permissions: facts.missing_permissions.clone(),
         }
     }

@@ -6,17 +6,19 @@ use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
-use callboard_sim::model::resource::{Defect, MaintenanceMode, Resource, ResourceKind, RestartAction};
+use callboard_sim::model::resource::{
+    ConfigurationDefect, MaintenanceMode, Resource, ResourceKind, RestartAction,
+};
 use callboard_sim::model::time::{Millis, Timing};
 use callboard_sim::model::version::WindowsVersion;
 
-use super::{Lowering, in_id_order};
+use super::{Lowering, indexes_in_id_order};
 use crate::document::estate::ResourceDocument;
 use crate::document::keys::{Key, NOT_SET};
 use crate::document::values::Quantity;
-use crate::document::values::Spread;
+use crate::document::values::TimeDistribution;
 use crate::finding::Severity;
-use crate::survey::unknown::Table;
+use crate::survey::unknown::TableRef;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::{Entries, Field};
 use crate::words::names::folded;
@@ -28,10 +30,10 @@ const RESTART_ACTIONS: [RestartAction; 3] =
     [RestartAction::DontRestart, RestartAction::RestartNoNotify, RestartAction::RestartNotify];
 
 impl Lowering<'_, '_> {
-    pub(super) fn resources(&mut self, assumptions: &Assumptions) -> IdVec<ResourceId, Resource> {
-        self.check_type_names();
+    pub(super) fn lower_resources(&mut self, assumptions: &Assumptions) -> IdVec<ResourceId, Resource> {
+        self.check_resource_type_names();
         self.check_unused_timings();
-        let order = in_id_order(&self.ids.resources);
+        let order = indexes_in_id_order(&self.ids.resources);
         let mut resources: IdVec<ResourceId, Resource> =
             order.into_iter().map(|index| self.lower_resource(index, assumptions)).collect();
         self.add_identifier_problems(&mut resources);
@@ -58,20 +60,20 @@ impl Lowering<'_, '_> {
         let survey = self.survey;
         let document = &survey.document.resource[index].value;
         let facts = &survey.resources[index];
-        let kind = self.resource_kind(index, document);
+        let kind = self.lower_resource_kind(index, document);
         let (restart_action, restart_action_is_assumed) =
-            self.restart_action(facts.kind, document, assumptions);
-        let intervals = self.intervals(facts.kind, document);
+            self.lower_restart_action(facts.kind, document, assumptions);
+        let intervals = self.lower_health_check_intervals(facts.kind, document);
         // Only availability groups with replicas use this key, but its range is checked for every resource.
-        self.count_u8(
+        self.u8_or_default(
             Key::RequiredSynchronizedSecondaries,
             &document.required_synchronized_secondaries_to_commit,
         );
         let timings = &survey.document.timings;
-        let online_time = self.stated_time(&document.online_time, &timings.online, document);
-        let offline_time = self.stated_time(&document.offline_time, &timings.offline, document);
+        let online_time = self.resource_or_type_timing(&document.online_time, &timings.online, document);
+        let offline_time = self.resource_or_type_timing(&document.offline_time, &timings.offline, document);
         let states = [("Online", (true, false)), ("Offline", (false, false)), ("Failed", (false, true))];
-        let (starts_online, starts_failed) = self.word(&document.state, &states, (true, false));
+        let (starts_online, starts_failed) = self.keyword_or_default(&document.state, &states, (true, false));
         Resource {
             name: facts.name.value.clone(),
             kind,
@@ -81,54 +83,55 @@ impl Lowering<'_, '_> {
             depends_on: self.lower_dependencies(index),
             dependents: Vec::new(),
             restart_action,
-            restart_threshold: self.count(Key::RestartThreshold, &document.restart_threshold),
+            restart_threshold: self.number_or_default(Key::RestartThreshold, &document.restart_threshold),
             restart_period: self
-                .stated_duration(Key::RestartPeriod, &document.restart_period)
+                .explicit_duration(Key::RestartPeriod, &document.restart_period)
                 .unwrap_or(survey.windows.unwrap_or(WindowsVersion::Ws2019).restart_period()),
-            restart_delay: self.duration(Key::RestartDelay, &document.restart_delay),
+            restart_delay: self.duration_or_default(Key::RestartDelay, &document.restart_delay),
             retry_period_on_failure: Some(
-                self.duration(Key::RetryPeriodOnFailure, &document.retry_period_on_failure),
+                self.duration_or_default(Key::RetryPeriodOnFailure, &document.retry_period_on_failure),
             )
             .filter(|period| period.0 != u64::from(NOT_SET)),
-            pending_timeout: self.duration(Key::PendingTimeout, &document.pending_timeout),
+            pending_timeout: self.duration_or_default(Key::PendingTimeout, &document.pending_timeout),
             deadlock_timeout: intervals.deadlock_timeout,
             reports_progress_every: self
-                .stated_duration(Key::ReportsProgressEvery, &document.reports_progress_every),
+                .explicit_duration(Key::ReportsProgressEvery, &document.reports_progress_every),
             looks_alive_poll_interval: intervals.looks_alive,
             is_alive_poll_interval: intervals.is_alive,
-            separate_monitor: self.is_on(Key::SeparateMonitor, &document.separate_monitor),
-            maintenance_mode: self.maintenance_mode(document),
-            locked: self.is_on(Key::Locked, &document.locked),
-            vetoes_moves: self.is_on(Key::VetoesMoves, &document.vetoes_moves),
+            separate_monitor: self.is_enabled(Key::SeparateMonitor, &document.separate_monitor),
+            maintenance_mode: self.lower_maintenance_mode(document),
+            locked: self.is_enabled(Key::Locked, &document.locked),
+            vetoes_moves: self.is_enabled(Key::VetoesMoves, &document.vetoes_moves),
             embedded_failure_action: self
-                .count_u8(Key::EmbeddedFailureAction, &document.embedded_failure_action),
+                .u8_or_default(Key::EmbeddedFailureAction, &document.embedded_failure_action),
             load: survey.load_of(index),
             times_are_assumed: online_time.is_none() || offline_time.is_none(),
             online_time: online_time.unwrap_or_else(|| default_online_time(facts.kind, survey.windows)),
             offline_time: offline_time.unwrap_or_else(|| default_offline_time(facts.kind)),
             starts_online,
             starts_failed,
-            defect: self.missing_dependency(index),
+            defect: self.missing_dependency_defect(index),
             shared_identifiers: Vec::new(),
-            persistent_state: self.flag(&document.persistent_state, starts_online || starts_failed),
+            persistent_state: self
+                .flag_or_default(&document.persistent_state, starts_online || starts_failed),
             checkpoints: Vec::new(),
             lease_timeout: (facts.kind == ResourceType::AvailabilityGroup)
-                .then(|| self.duration(Key::LeaseTimeout, &document.lease_timeout)),
+                .then(|| self.duration_or_default(Key::LeaseTimeout, &document.lease_timeout)),
             restart_action_is_assumed,
-            primary_health: None,
+            primary_health_check: None,
         }
     }
 
     /// Returns the defect for a missing required dependency (CLU016), unless the dependencies or their types
     /// were not read.
-    fn missing_dependency(&self, index: usize) -> Option<Defect> {
+    fn missing_dependency_defect(&self, index: usize) -> Option<ConfigurationDefect> {
         let survey = self.survey;
-        let kind = survey.missing_providers(index).next()?;
+        let kind = survey.missing_dependency_types(index).next()?;
         let mut providers =
             survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
-        let is_unread = survey.is_unknown(Table::Resource(index), "depends-on")
-            || providers.any(|provider| survey.is_unknown(Table::Resource(provider), "type"));
-        (!is_unread).then_some(Defect::MissingDependency(kind))
+        let is_unread = survey.is_unknown(TableRef::Resource(index), "depends-on")
+            || providers.any(|provider| survey.is_unknown(TableRef::Resource(provider), "type"));
+        (!is_unread).then_some(ConfigurationDefect::MissingDependency(kind))
     }
 
     fn lower_dependencies(&self, index: usize) -> DependencyExpression {
@@ -152,12 +155,12 @@ impl Lowering<'_, '_> {
     }
 
     /// Returns the network of an IP Address resource: the stated one, or the only client network.
-    fn network_of(&mut self, document: &ResourceDocument) -> Option<NetworkId> {
+    fn resolve_address_network(&mut self, document: &ResourceDocument) -> Option<NetworkId> {
         if let Some(written) = document.network.located() {
             let known = self.survey.network(written.value);
             if known.is_none() {
                 let names = self.survey.networks.iter().map(|network| network.name.value.as_str());
-                crate::reader::names::unknown_name(self.reader, "network", written, names);
+                crate::reader::names::report_unknown_name(self.reader, "network", written, names);
             }
             return known.map(|network| self.ids.networks[network]);
         }
@@ -171,10 +174,12 @@ impl Lowering<'_, '_> {
         networks.next().is_none().then(|| self.ids.networks[first])
     }
 
-    fn resource_kind(&mut self, index: usize, document: &ResourceDocument) -> ResourceKind {
+    fn lower_resource_kind(&mut self, index: usize, document: &ResourceDocument) -> ResourceKind {
         match self.survey.resources[index].kind {
             ResourceType::PhysicalDisk => ResourceKind::PhysicalDisk,
-            ResourceType::IpAddress => ResourceKind::IpAddress { network: self.network_of(document) },
+            ResourceType::IpAddress => {
+                ResourceKind::IpAddress { network: self.resolve_address_network(document) }
+            }
             ResourceType::NetworkName => {
                 ResourceKind::NetworkName { dns_name: self.survey.dns_name(index).unwrap_or_default() }
             }
@@ -186,14 +191,14 @@ impl Lowering<'_, '_> {
                     virtual_server_name: name.clone(),
                     identity: self.sql_identity(index, name, instance),
                     instance_name: instance.clone(),
-                    health: self.sql_health(document),
+                    health: self.lower_sql_health(document),
                     tcp_port: document.tcp_port.value().copied(),
                 }
             }
             ResourceType::SqlServerAgent => ResourceKind::SqlServerAgent,
             // Without the service name, it is not possible to check where the service is installed.
             ResourceType::GenericService
-                if self.survey.is_unknown(Table::Resource(index), "service-name") =>
+                if self.survey.is_unknown(TableRef::Resource(index), "service-name") =>
             {
                 ResourceKind::Other
             }
@@ -201,12 +206,12 @@ impl Lowering<'_, '_> {
                 let service_name = document.service_name.text().unwrap_or("").to_owned();
                 let mut installed: IdVec<NodeId, Option<ServiceId>> =
                     self.survey.nodes.iter().map(|_| None).collect();
-                for (node, service) in self.survey.installed(&service_name) {
+                for (node, service) in self.survey.installations_of(&service_name) {
                     installed[self.ids.nodes[*node]] = Some(self.ids.services[*node][*service]);
                 }
                 ResourceKind::GenericService {
                     installed,
-                    network_name: self.network_name_of(index, document),
+                    network_name: self.service_network_name(index, document),
                     service_name,
                 }
             }
@@ -216,8 +221,8 @@ impl Lowering<'_, '_> {
 
     /// Returns the network name that a service sees as its computer name. That needs `UseNetworkName` and a
     /// dependency on the name (`wsfc:W-GS-06`).
-    fn network_name_of(&self, index: usize, document: &ResourceDocument) -> Option<ResourceId> {
-        if !self.flag(&document.use_network_name, false) {
+    fn service_network_name(&self, index: usize, document: &ResourceDocument) -> Option<ResourceId> {
+        if !self.flag_or_default(&document.use_network_name, false) {
             return None;
         }
         let providers =
@@ -228,20 +233,25 @@ impl Lowering<'_, '_> {
         name.map(|name| self.ids.resources[name])
     }
 
-    fn restart_action(
+    fn lower_restart_action(
         &mut self,
         kind: ResourceType,
         document: &ResourceDocument,
         assumptions: &Assumptions,
     ) -> (RestartAction, bool) {
         if document.restart_action.0.is_some() {
-            return (self.variant(Key::RestartAction, &document.restart_action, &RESTART_ACTIONS), false);
+            return (
+                self.variant_or_default(Key::RestartAction, &document.restart_action, &RESTART_ACTIONS),
+                false,
+            );
         }
         if kind != ResourceType::SqlServerAgent {
             return (RestartAction::RestartNotify, false);
         }
-        let assumed =
-            Key::RestartAction.row().form.stored_number(&assumptions.text(Assumption::SqlAgentRestartAction));
+        let assumed = Key::RestartAction
+            .row()
+            .value_type
+            .stored_number(&assumptions.text(Assumption::SqlAgentRestartAction));
         (
             RESTART_ACTIONS
                 .into_iter()
@@ -251,8 +261,8 @@ impl Lowering<'_, '_> {
         )
     }
 
-    fn maintenance_mode(&mut self, document: &ResourceDocument) -> MaintenanceMode {
-        match self.count_u8(Key::MaintenanceMode, &document.maintenance_mode) {
+    fn lower_maintenance_mode(&mut self, document: &ResourceDocument) -> MaintenanceMode {
+        match self.u8_or_default(Key::MaintenanceMode, &document.maintenance_mode) {
             0 => MaintenanceMode::Off,
             1 => MaintenanceMode::HealthIgnored,
             2 => MaintenanceMode::OfflineInside,
@@ -261,19 +271,23 @@ impl Lowering<'_, '_> {
     }
 
     /// Returns the start or stop time stated on the resource, or else the one stated for its type.
-    fn stated_time(
+    fn resource_or_type_timing(
         &mut self,
-        own: &Field<Spread>,
-        of_types: &Entries<Spread>,
+        own: &Field<TimeDistribution>,
+        by_type: &Entries<TimeDistribution>,
         document: &ResourceDocument,
     ) -> Option<Timing> {
-        self.timing(own.located()).or_else(|| self.timing_of_type(of_types, document))
+        self.parse_timing(own.located()).or_else(|| self.resource_type_timing(by_type, document))
     }
 
-    fn timing_of_type(&mut self, timings: &Entries<Spread>, document: &ResourceDocument) -> Option<Timing> {
+    fn resource_type_timing(
+        &mut self,
+        timings: &Entries<TimeDistribution>,
+        document: &ResourceDocument,
+    ) -> Option<Timing> {
         let wanted = document.kind.text()?;
         let (_, timing) = timings.0.iter().find(|(kind, _)| same_name(&kind.value, wanted))?;
-        self.timing(Some(timing.as_ref()))
+        self.parse_timing(Some(timing.as_ref()))
     }
 
     /// Validates the timings of types that no resource has. Errors in them do not affect a run, so they are
@@ -284,7 +298,7 @@ impl Lowering<'_, '_> {
             document.resource.iter().filter_map(|resource| resource.value.kind.text()).map(folded).collect();
         for (kind, timing) in document.timings.online.0.iter().chain(&document.timings.offline.0) {
             if !used.contains(&folded(&kind.value)) {
-                self.checked_timing(timing.as_ref(), Severity::Warning);
+                self.parse_timing_with_severity(timing.as_ref(), Severity::Warning);
             }
         }
     }

@@ -5,95 +5,115 @@ use std::ops::RangeInclusive;
 use callboard_sim::model::time::Millis;
 
 use super::Lowering;
-use crate::document::keys::{Form, Key};
+use crate::document::keys::{Key, ValueType};
 use crate::document::values::{Flag, Quantity, Unit};
 use crate::source::Place;
 use crate::syntax::field::Field;
 
-fn default_of(key: Key) -> u32 {
+fn default_number(key: Key) -> u32 {
     key.row().default_number().expect("the row of the key has a fixed default")
 }
 
-fn time_form(key: Key) -> (Unit, u32, u32) {
-    let Form::Time(unit, min, max) = key.row().form else { unreachable!("`{key}` is no duration") };
+fn duration_unit_and_range(key: Key) -> (Unit, u32, u32) {
+    let ValueType::Time(unit, min, max) = key.row().value_type else {
+        unreachable!("`{key}` is no duration")
+    };
     (unit, min, max)
 }
 
-/// The default of a key that holds a duration.
+/// Returns the default value of an estate key that holds a duration.
 pub(super) fn default_duration(key: Key) -> Millis {
-    Quantity::Number(default_of(key).into()).time(time_form(key).0).expect("a default is within the range")
+    Quantity::Number(default_number(key).into())
+        .time(duration_unit_and_range(key).0)
+        .expect("a default is within the range")
 }
 
 impl Lowering<'_, '_> {
-    /// Whether the estate's Windows release has this key. If not, the key has no effect, and a stated value
-    /// gets a warning (SYN011).
+    /// Whether the estate's Windows Server release supports a key. If not, the key has no effect, and a
+    /// stated value gets a warning (SYN011).
     pub(super) fn check_key_supported(&mut self, key: Key, stated: Option<Place>) -> bool {
         key.row().since.is_none_or(|first| self.check_min_release(first, stated, key.name()))
     }
 
-    /// Returns the stated duration, or the key's default.
-    pub(super) fn duration(&mut self, key: Key, field: &Field<Quantity>) -> Millis {
-        self.stated_duration(key, field).unwrap_or_else(|| default_duration(key))
+    /// Returns the duration that the estate states for a key, or the key's default.
+    pub(super) fn duration_or_default(&mut self, key: Key, field: &Field<Quantity>) -> Millis {
+        self.explicit_duration(key, field).unwrap_or_else(|| default_duration(key))
     }
 
-    /// Returns the stated duration, if it is valid and the Windows release has the key.
-    pub(super) fn stated_duration(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
+    /// Returns the duration that the estate states for a key, if it is valid and the Windows Server release
+    /// supports the key.
+    pub(super) fn explicit_duration(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
         let exists = self.check_key_supported(key, Some(field.place()?));
         self.duration_in_any_release(key, field).filter(|_| exists)
     }
 
-    /// Returns the stated duration, even if the Windows release does not have the key.
+    /// Returns the duration that the estate states for a key, even if the Windows Server release does not
+    /// support the key.
     pub(super) fn duration_in_any_release(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
-        let (unit, min, max) = time_form(key);
-        self.time(key, field, unit, min.into()..=max.into())
+        let (unit, min, max) = duration_unit_and_range(key);
+        self.parse_duration_in_range(key, field, unit, min.into()..=max.into())
     }
 
-    /// Returns the stated number, or the key's default.
-    pub(super) fn count(&mut self, key: Key, field: &Field<u32>) -> u32 {
-        self.stated_count(key, field, u32::MAX).unwrap_or_else(|| default_of(key))
+    /// Returns the number that the estate states for a key, or the key's default.
+    pub(super) fn number_or_default(&mut self, key: Key, field: &Field<u32>) -> u32 {
+        self.explicit_number(key, field, u32::MAX).unwrap_or_else(|| default_number(key))
     }
 
-    /// Returns the stated number or the default, for a key whose range fits a `u8`.
-    pub(super) fn count_u8(&mut self, key: Key, field: &Field<u32>) -> u8 {
-        self.count_u8_with_min(key, field, 0)
+    /// Returns the stated or default number of an estate key whose range fits a `u8`.
+    pub(super) fn u8_or_default(&mut self, key: Key, field: &Field<u32>) -> u8 {
+        self.u8_or_default_with_min(key, field, 0)
     }
 
-    /// Returns the stated number or the default as a `u8`, for a resource type with a higher minimum than the
-    /// key table's.
-    pub(super) fn count_u8_with_min(&mut self, key: Key, field: &Field<u32>, min: u32) -> u8 {
-        let number = self.count_within(key, field, min..=u32::MAX).unwrap_or_else(|| default_of(key));
+    /// Returns the stated or default number of an estate key as a `u8`. `min` raises the key's minimum for
+    /// one resource type.
+    pub(super) fn u8_or_default_with_min(&mut self, key: Key, field: &Field<u32>, min: u32) -> u8 {
+        let number =
+            self.explicit_number_in_range(key, field, min..=u32::MAX).unwrap_or_else(|| default_number(key));
         u8::try_from(number).expect("the range of the key fits a byte")
     }
 
-    /// Returns the stated number, if it is valid and the release has the key. `limit` lowers the maximum for
-    /// older releases.
-    pub(super) fn stated_count(&mut self, key: Key, field: &Field<u32>, limit: u32) -> Option<u32> {
-        self.count_within(key, field, 0..=limit)
+    /// Returns the number that the estate states for a key, if it is valid and the Windows Server release
+    /// supports the key. `limit` lowers the maximum for older releases.
+    pub(super) fn explicit_number(&mut self, key: Key, field: &Field<u32>, limit: u32) -> Option<u32> {
+        self.explicit_number_in_range(key, field, 0..=limit)
     }
 
-    fn count_within(&mut self, key: Key, field: &Field<u32>, bounds: RangeInclusive<u32>) -> Option<u32> {
-        let (min, max) = match key.row().form {
-            Form::Number(min, max) => (min, max),
-            Form::Coded(codes) => (codes[0].0, codes[codes.len() - 1].0),
+    fn explicit_number_in_range(
+        &mut self,
+        key: Key,
+        field: &Field<u32>,
+        bounds: RangeInclusive<u32>,
+    ) -> Option<u32> {
+        let (min, max) = match key.row().value_type {
+            ValueType::Number(min, max) => (min, max),
+            ValueType::NumericEnum(codes) => (codes[0].0, codes[codes.len() - 1].0),
             _ => unreachable!("`{key}` is no number"),
         };
         let exists = self.check_key_supported(key, Some(field.place()?));
-        self.number(key, field, min.max(*bounds.start())..=max.min(*bounds.end())).filter(|_| exists)
+        self.number_in_range(key, field, min.max(*bounds.start())..=max.min(*bounds.end())).filter(|_| exists)
     }
 
-    /// Returns the stated flag or its default. It is false if the Windows release does not have the key.
-    pub(super) fn is_on(&mut self, key: Key, field: &Field<Flag>) -> bool {
-        self.check_key_supported(key, field.place()) && self.flag(field, default_of(key) == 1)
+    /// Returns the stated or default value of a boolean estate key. It is false if the Windows Server release
+    /// does not support the key.
+    pub(super) fn is_enabled(&mut self, key: Key, field: &Field<Flag>) -> bool {
+        self.check_key_supported(key, field.place()) && self.flag_or_default(field, default_number(key) == 1)
     }
 
-    /// Returns the stated enum variant, or the default. `variants` must be parallel to the codes in the key
-    /// table.
-    pub(super) fn variant<T: Copy>(&mut self, key: Key, field: &Field<Quantity>, variants: &[T]) -> T {
-        let Form::Coded(codes) = key.row().form else { unreachable!("`{key}` is no enumeration") };
+    /// Returns the enum variant that the estate states for a key, or the key's default. `variants` must be in
+    /// the order of the key's codes in the key table.
+    pub(super) fn variant_or_default<T: Copy>(
+        &mut self,
+        key: Key,
+        field: &Field<Quantity>,
+        variants: &[T],
+    ) -> T {
+        let ValueType::NumericEnum(codes) = key.row().value_type else {
+            unreachable!("`{key}` is no enumeration")
+        };
         let mut stated = None;
         if let Some(written) = field.located() {
             let text = written.value.to_string();
-            let code = text.parse().ok().or_else(|| key.row().form.code_of(&text));
+            let code = text.parse().ok().or_else(|| key.row().value_type.enum_code(&text));
             stated = codes.iter().position(|(known, _)| Some(*known) == code);
             if stated.is_none() {
                 let word =

@@ -2,7 +2,7 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
-use callboard_sim::model::network::Reach;
+use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::registry::is_at_or_below;
 use callboard_sim::model::scenario::{
     self as model, Action, Fault, Request, Scenario, ScriptStep, ServiceTarget,
@@ -10,7 +10,7 @@ use callboard_sim::model::scenario::{
 use callboard_sim::model::storage::Volume;
 use callboard_sim::model::time::{Millis, SimTime};
 
-use super::Lowered;
+use super::LoweredIds;
 use crate::document::scenario::ScenarioDocument;
 use crate::document::values::Unit;
 use crate::lower::settings::Reconfigurations;
@@ -24,18 +24,18 @@ use crate::survey::script::{FaultRef, Script, ServiceRef, Step};
 /// The maximum simulated time.
 pub(crate) const MAX_HORIZON: Millis = Millis::hours(24 * 365 * 100);
 /// How long a simulation continues by default after the last time that the scenario mentions.
-const DEFAULT_RUN_ON_TIME: Millis = Millis::minutes(10);
+const DEFAULT_EXTRA_TIME: Millis = Millis::minutes(10);
 /// The maximum number of steps in a script.
 const MAX_STEPS: usize = 30_000;
 
-/// Lowers a scenario whose estate has been lowered.
-pub(crate) fn scenario(
+/// Converts a scenario file to the simulator's model. Its estate must be lowered already.
+pub(crate) fn lower_scenario(
     document: &ScenarioDocument,
     survey: &Survey,
     script: &Script,
     estate: Estate,
     settings: Reconfigurations,
-    lowered: &Lowered,
+    lowered: &LoweredIds,
     reader: &mut Reader<'_>,
 ) -> Option<Scenario> {
     let title = document.title.text().unwrap_or("").trim().to_owned();
@@ -43,26 +43,30 @@ pub(crate) fn scenario(
         let message = format!("the script has {} steps; the limit is {MAX_STEPS}", script.lines.len());
         reader.report("SYN008", "script", script.lines[MAX_STEPS].place, message).help("split the scenario");
     }
-    let expect = super::expectations::read(&document.expect, survey, &lowered.ids, reader);
-    let mut steps = steps(script, &estate, &settings, lowered);
+    let expect = super::expectations::lower_expectations(&document.expect, survey, &lowered.ids, reader);
+    let mut steps = lower_steps(script, &estate, &settings, lowered);
     add_fault_ends(&mut steps, script);
-    let choices = super::choices::read(&document.choice, reader);
-    let mut last = steps.iter().map(|step| step.at).chain(expect.moments()).max().unwrap_or(SimTime::START);
+    let choices = super::choices::lower_choices(&document.choice, reader);
+    let mut last =
+        steps.iter().map(|step| step.at).chain(expect.mentioned_times()).max().unwrap_or(SimTime::START);
     if expect.expectations.promises.is_some() {
-        last = last + super::promises::longest_limit(&estate.promises);
+        last = last + super::promises::longest_time_limit(&estate.promises);
     }
     let horizon = parse_horizon(document, last, reader);
     if last > horizon
         && let Some(place) = document.horizon.place()
     {
-        let message =
-            format!("a step or expectation at {} is after the horizon ({})", last.spoken(), horizon.spoken());
+        let message = format!(
+            "a step or expectation at {} is after the horizon ({})",
+            last.human_readable(),
+            horizon.human_readable()
+        );
         reader
             .report("SYN003", "horizon", place, message)
             .help("set `horizon` to a time after the last step and expectation");
     }
-    let later = settings.later.into_iter().collect::<Option<Vec<_>>>()?;
-    (!super::is_blocked(reader)).then_some(Scenario {
+    let later = settings.later_estates.into_iter().collect::<Option<Vec<_>>>()?;
+    (!super::has_blocking_error(reader)).then_some(Scenario {
         title,
         estate,
         later,
@@ -73,26 +77,28 @@ pub(crate) fn scenario(
     })
 }
 
-/// Lowers the steps of a script, keeping their order.
-pub(crate) fn steps(
+/// Converts the steps of a script to the simulator's model, keeping their order.
+pub(crate) fn lower_steps(
     script: &Script,
     estate: &Estate,
     settings: &Reconfigurations,
-    lowered: &Lowered,
+    lowered: &LoweredIds,
 ) -> Vec<ScriptStep> {
     let lines = script.lines.iter().enumerate();
     let lowered = lines.map(|(number, line)| ScriptStep {
         at: line.at,
         action: match &line.step {
-            Step::Set(written) => Action::Set(lower_assignment(written, settings.next.get(&number), lowered)),
-            step => action(step, estate, lowered),
+            Step::Set(written) => {
+                Action::Set(lower_assignment(written, settings.transitions.get(&number), lowered))
+            }
+            step => lower_action(step, estate, lowered),
         },
     });
     lowered.collect()
 }
 
 fn parse_horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader<'_>) -> SimTime {
-    let Some(written) = document.horizon.located() else { return last + DEFAULT_RUN_ON_TIME };
+    let Some(written) = document.horizon.located() else { return last + DEFAULT_EXTRA_TIME };
     match written.value.time(Unit::Milliseconds) {
         Some(time) if time <= MAX_HORIZON => SimTime(time.0),
         Some(_) => {
@@ -113,27 +119,27 @@ fn parse_horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader
 /// Adds the steps that end temporary faults. At equal times they come after the script's own steps.
 fn add_fault_ends(steps: &mut Vec<ScriptStep>, script: &Script) {
     let lines = script.lines.iter().zip(&*steps);
-    let ends: Vec<ScriptStep> = lines.filter_map(|(line, step)| end(&line.step, step)).collect();
+    let ends: Vec<ScriptStep> = lines.filter_map(|(line, step)| fault_end_step(&line.step, step)).collect();
     steps.extend(ends);
     steps.sort_by_key(|step| step.at);
 }
 
 /// Returns the step that ends a fault, if the fault has a duration.
-pub(crate) fn end(written: &Step, step: &ScriptStep) -> Option<ScriptStep> {
+pub(crate) fn fault_end_step(written: &Step, step: &ScriptStep) -> Option<ScriptStep> {
     let (Step::Fault { lasts: Some(lasts), .. } | Step::Interruption { lasts, .. }) = written else {
         return None;
     };
     Some(ScriptStep { at: step.at + *lasts, action: step.action.end()? })
 }
 
-pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action {
+pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &LoweredIds) -> Action {
     let ids = &lowered.ids;
     let service = |service: &ServiceRef| match *service {
         ServiceRef::Resource(resource) => ServiceTarget::Resource(ids.resources[resource]),
         ServiceRef::OnNode(node, service) => ServiceTarget::Service(ids.services[node][service]),
     };
     let package =
-        |name: &str| lowered.storage.known_package(name).expect("every package of the script is interned");
+        |name: &str| lowered.storage.find_package(name).expect("every package of the script is interned");
     match step {
         Step::NodePowerOff(node) => Action::NodePowerOff(ids.nodes[*node]),
         Step::SiteLoss(site) => Action::SiteLoss(SiteId::from_index(*site)),
@@ -144,7 +150,7 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
         Step::NetworkHeal(cut) => Action::NetworkHeal(lower_cut(cut, ids)),
         Step::OneWayCut(cut) => Action::OneWayCut(lower_cut(cut, ids)),
         Step::ClusterServiceKill(node) => Action::ClusterServiceKill(ids.nodes[*node]),
-        Step::Interruption { fault, .. } => action(fault, estate, lowered),
+        Step::Interruption { fault, .. } => lower_action(fault, estate, lowered),
         Step::Pause(node) => Action::Pause(ids.nodes[*node]),
         Step::Resume { node, failback } => Action::Resume { node: ids.nodes[*node], failback: *failback },
         Step::Drain { node, to, force } => {
@@ -224,7 +230,7 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
 fn lower_assignment(
     written: &setting::PropertyAssignment,
     next: Option<&Vec<(EstateId, EstateId)>>,
-    Lowered { ids, .. }: &Lowered,
+    LoweredIds { ids, .. }: &LoweredIds,
 ) -> model::Setting {
     model::Setting {
         of: match written.of {
@@ -236,19 +242,19 @@ fn lower_assignment(
         property: written.property.value.clone(),
         value: written.text.clone(),
         next: next.cloned().unwrap_or_default(),
-        consequence: written.consequence,
+        side_effects: written.consequence,
     }
 }
 
-fn lower_cut(cut: &Cut, ids: &super::Ids) -> Reach {
+fn lower_cut(cut: &Cut, ids: &super::ModelIds) -> LinkSelection {
     let network = |network: usize| ids.networks[network];
     let side = |nodes: &[usize]| nodes.iter().map(|node| ids.nodes[*node]).collect();
     match cut {
-        Cut::Everything => Reach::Everything,
-        Cut::Network(of) => Reach::Network(network(*of)),
-        Cut::Adapters { node, on } => Reach::Adapters { node: ids.nodes[*node], on: on.map(network) },
+        Cut::Everything => LinkSelection::Everything,
+        Cut::Network(of) => LinkSelection::Network(network(*of)),
+        Cut::Adapters { node, on } => LinkSelection::Adapters { node: ids.nodes[*node], on: on.map(network) },
         Cut::Between { these, those, on } => {
-            Reach::Between { these: side(these), those: side(those), on: on.map(network) }
+            LinkSelection::Between { these: side(these), those: side(those), on: on.map(network) }
         }
     }
 }
@@ -274,7 +280,7 @@ fn checkpoint_id(estate: &Estate, resource: ResourceId, key: &str) -> Checkpoint
     estate.checkpoints.find(same).expect("every checkpoint of the script is interned")
 }
 
-fn file_id(estate: &Estate, ids: &super::Ids, at: FileLocation, path: &str) -> FileId {
+fn file_id(estate: &Estate, ids: &super::ModelIds, at: FileLocation, path: &str) -> FileId {
     let volume = match at {
         FileLocation::Local(node) => Volume::Local(ids.nodes[node]),
         FileLocation::Disk(disk) => Volume::Disk(ids.resources[disk]),

@@ -22,16 +22,16 @@ const MAX_SET_STEPS: usize = 8;
 /// The configurations that the `set` steps of a script can lead to.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Reconfigurations {
-    /// The configurations after the initial one, in id order. `None` for an invalid one.
-    pub(crate) later: Vec<Option<Estate>>,
+    /// The cluster configurations that `set` steps lead to, in id order. `None` marks an invalid one.
+    pub(crate) later_estates: Vec<Option<Estate>>,
     /// For the index of each `set` step, its transitions as (configuration before, configuration after).
-    pub(crate) next: BTreeMap<usize, Vec<(EstateId, EstateId)>>,
+    pub(crate) transitions: BTreeMap<usize, Vec<(EstateId, EstateId)>>,
     /// The survey after all `set` steps have been applied.
-    pub(crate) last: Option<Survey>,
+    pub(crate) final_survey: Option<Survey>,
 }
 
 /// Applies each `set` step to every configuration that can be active before it, and lowers the results.
-pub(crate) fn reconfigurations(
+pub(crate) fn lower_reconfigurations(
     tree: &Tree,
     source: SourceId,
     script: &Script,
@@ -40,7 +40,7 @@ pub(crate) fn reconfigurations(
 ) -> Reconfigurations {
     let mut settings = Reconfigurations::default();
     let mut trees = vec![tree.clone()];
-    for (count, (line, setting)) in settings_of(script).enumerate() {
+    for (count, (line, setting)) in set_steps(script).enumerate() {
         if count == MAX_SET_STEPS {
             let message = format!("the script has more than {MAX_SET_STEPS} `set` steps");
             reader.report("SYN008", "set", setting.property.place, message).help("split the scenario");
@@ -50,29 +50,34 @@ pub(crate) fn reconfigurations(
         for from in 0..before {
             let mut changed = trees[from].clone();
             setting.apply(&mut changed);
-            let (survey, estate) = read(changed.clone(), source, script, reader);
+            let (survey, estate) = lower_changed_estate(changed.clone(), source, script, reader);
             check_same_objects(setting, first, estate.as_ref(), reader);
             trees.push(changed);
-            settings.later.push(estate);
-            settings.last = Some(survey);
+            settings.later_estates.push(estate);
+            settings.final_survey = Some(survey);
         }
         let after = |from| (EstateId::from_index(from), EstateId::from_index(before + from));
-        settings.next.insert(line, (0..before).map(after).collect());
+        settings.transitions.insert(line, (0..before).map(after).collect());
     }
     settings
 }
 
-fn settings_of(script: &Script) -> impl Iterator<Item = (usize, &PropertyAssignment)> {
+fn set_steps(script: &Script) -> impl Iterator<Item = (usize, &PropertyAssignment)> {
     script.lines.iter().enumerate().filter_map(|(line, step)| match &step.step {
         Step::Set(setting) => Some((line, setting)),
         _ => None,
     })
 }
 
-fn read(tree: Tree, source: SourceId, script: &Script, reader: &mut Reader<'_>) -> (Survey, Option<Estate>) {
-    let document = reader.document::<EstateDocument>(tree);
+fn lower_changed_estate(
+    tree: Tree,
+    source: SourceId,
+    script: &Script,
+    reader: &mut Reader<'_>,
+) -> (Survey, Option<Estate>) {
+    let document = reader.deserialize_document::<EstateDocument>(tree);
     let survey = Survey::build(document, source, reader);
-    let estate = lower::estate(&survey, script, reader).map(|(estate, _)| estate);
+    let estate = lower::lower_estate(&survey, script, reader).map(|(estate, _)| estate);
     (survey, estate)
 }
 
@@ -93,7 +98,7 @@ fn check_same_objects(
             reader.report("SYN003", &property.value, property.place, message).help(help);
         }
         // The value was already reported with a more specific error.
-        None if lower::is_blocked(reader) => {}
+        None if lower::has_blocking_error(reader) => {}
         None => {
             let message = format!("Windows would reject this value of `{}`", property.value);
             let help = "a resource can depend only on other resources in its role, without cycles";
@@ -102,7 +107,7 @@ fn check_same_objects(
     }
 }
 
-/// Returns a comparable summary of all objects that have an id.
+/// Returns the names and counts of an estate's objects, to detect a `set` step that adds or removes one.
 fn object_summary(estate: &Estate) -> impl PartialEq {
     let nodes = estate.cluster.nodes.iter().map(|node| node.name.clone());
     let groups = estate.groups.iter().map(|group| group.name.clone());

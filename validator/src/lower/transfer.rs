@@ -8,25 +8,28 @@ use super::Lowering;
 use crate::document::keys::Key;
 use crate::document::values::Quantity;
 use crate::syntax::field::Field;
-use crate::words::times::scaled;
+use crate::words::times::scale_decimal;
 
 const SIZE_UNITS: [(&str, u64); 4] = [("B", 1), ("KB", 1 << 10), ("MB", 1 << 20), ("GB", 1 << 30)];
 const SPEED_UNITS: [(&str, u64); 4] =
     [("bps", 1), ("Kbps", 1_000), ("Mbps", 1_000_000), ("Gbps", 1_000_000_000)];
 
-/// Assumed defaults, because none are published: 5 MB over 1 Gbps, in ten round trips of 1 ms.
+/// The assumed size of an SSIS package: 5 MB. Microsoft publishes no figure for it, nor for the link speed
+/// and round trips.
 const DEFAULT_PACKAGE_SIZE: u64 = 5 << 20;
 const DEFAULT_LINK_SPEED: u64 = 1_000_000_000;
 const DEFAULT_ROUND_TRIPS: u64 = 10;
+/// The assumed time of one network round trip, in milliseconds.
 const DEFAULT_ROUND_TRIP_TIME: u64 = 1;
 
 impl Lowering<'_, '_> {
-    pub(super) fn transfer(&mut self) -> Transfer {
+    pub(super) fn lower_transfer(&mut self) -> Transfer {
         let document = &self.survey.document.transfer;
-        let size = self.read_amount(&document.package_size, &SIZE_UNITS, 1..=1 << 40);
-        let speed = self.read_amount(&document.link_speed, &SPEED_UNITS, 1_000..=10_000_000_000_000);
-        let trips = self.stated_count(Key::RoundTrips, &document.round_trips, u32::MAX).map(u64::from);
-        let trip = self.stated_duration(Key::RoundTripTime, &document.round_trip_time);
+        let size = self.parse_amount_in_range(&document.package_size, &SIZE_UNITS, 1..=1 << 40);
+        let speed =
+            self.parse_amount_in_range(&document.link_speed, &SPEED_UNITS, 1_000..=10_000_000_000_000);
+        let trips = self.explicit_number(Key::RoundTrips, &document.round_trips, u32::MAX).map(u64::from);
+        let trip = self.explicit_duration(Key::RoundTripTime, &document.round_trip_time);
         Transfer {
             package_size: Figure::or_assumed(size, DEFAULT_PACKAGE_SIZE),
             link_speed: Figure::or_assumed(speed, DEFAULT_LINK_SPEED),
@@ -36,7 +39,7 @@ impl Lowering<'_, '_> {
     }
 
     /// Parses a number, or a text with one of `units`, and reports it if it is invalid or out of range.
-    fn read_amount(
+    fn parse_amount_in_range(
         &mut self,
         field: &Field<Quantity>,
         units: &[(&str, u64)],
@@ -73,7 +76,7 @@ fn parse_amount(text: &str, units: &[(&str, u64)]) -> Option<u64> {
     let (number, unit) = text.split_at(digits);
     let unit = unit.to_lowercase().replace("bit/s", "bps").replace("bit", "bps");
     let (_, factor) = units.iter().find(|(name, _)| name.eq_ignore_ascii_case(unit.trim()))?;
-    scaled(number, *factor)
+    scale_decimal(number, *factor)
 }
 
 #[cfg(test)]

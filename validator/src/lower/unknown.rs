@@ -6,26 +6,27 @@ use callboard_sim::model::ssis::ServiceConfig;
 use callboard_sim::model::storage::Volume;
 use callboard_sim::model::unknown::UnknownFact;
 
-use super::{Lowering, in_id_order};
+use super::{Lowering, indexes_in_id_order};
 use crate::survey::files::FileLocation;
-use crate::survey::unknown::Table;
+use crate::survey::unknown::TableRef;
 
 impl Lowering<'_, '_> {
-    pub(super) fn unknown_facts(&self) -> Vec<UnknownFact> {
-        let object = |table: Table| match table {
-            Table::Top | Table::Cluster | Table::Quorum => Object::Cluster,
-            Table::Network(network) => Object::Network(self.ids.networks[network]),
-            Table::Node(node) => Object::Node(self.ids.nodes[node]),
-            Table::Group(group) => Object::Group(self.ids.groups[group]),
-            Table::Resource(resource) => Object::Resource(self.ids.resources[resource]),
+    pub(super) fn lower_unknown_facts(&self) -> Vec<UnknownFact> {
+        let object = |table: TableRef| match table {
+            TableRef::TopLevel | TableRef::Cluster | TableRef::Quorum => Object::Cluster,
+            TableRef::Network(network) => Object::Network(self.ids.networks[network]),
+            TableRef::Node(node) => Object::Node(self.ids.nodes[node]),
+            TableRef::Group(group) => Object::Group(self.ids.groups[group]),
+            TableRef::Resource(resource) => Object::Resource(self.ids.resources[resource]),
         };
-        self.survey.unknown.iter().map(|&(table, key)| UnknownFact { of: object(table), key }).collect()
+        self.survey.unknown_keys.iter().map(|&(table, key)| UnknownFact { of: object(table), key }).collect()
     }
 
     /// Marks referenced files as having unknown content, if they are on storage whose files the estate does
     /// not list.
     pub(super) fn mark_unlisted_files(&mut self, contents: &mut IdVec<ContentId, ServiceConfig>) {
-        let (nodes, resources) = (in_id_order(&self.ids.nodes), in_id_order(&self.ids.resources));
+        let (nodes, resources) =
+            (indexes_in_id_order(&self.ids.nodes), indexes_in_id_order(&self.ids.resources));
         let mut unknown = None;
         for (id, file) in self.storage.files.pairs() {
             let at = match file.volume {
@@ -33,7 +34,8 @@ impl Lowering<'_, '_> {
                 Volume::Disk(disk) => FileLocation::Disk(resources[disk.index()]),
                 Volume::Share => FileLocation::Share,
             };
-            if self.storage.file_contents[id].is_none() && self.survey.may_exist(at, &file.path) {
+            if self.storage.file_contents[id].is_none() && self.survey.may_have_unlisted_file(at, &file.path)
+            {
                 self.storage.file_contents[id] =
                     Some(*unknown.get_or_insert_with(|| contents.push(ServiceConfig::Unknown)));
             }

@@ -7,7 +7,7 @@ use callboard_sim::model::time::{Millis, Timing};
 
 use super::Lowering;
 use crate::document::keys::Key;
-use crate::document::values::{Flag, Quantity, Spread, Unit};
+use crate::document::values::{Flag, Quantity, TimeDistribution, Unit};
 use crate::finding::Severity;
 use crate::source::Located;
 use crate::syntax::field::Field;
@@ -16,7 +16,7 @@ use crate::words::keywords::{self, same_word};
 
 impl Lowering<'_, '_> {
     /// Parses a duration and checks its range. Both `range` and bare numbers are in `unit`.
-    pub(super) fn time(
+    pub(super) fn parse_duration_in_range(
         &mut self,
         key: Key,
         field: &Field<Quantity>,
@@ -52,18 +52,24 @@ impl Lowering<'_, '_> {
         plain: &Field<Quantity>,
         in_seconds: &Field<Quantity>,
     ) -> Millis {
-        let Some(written) = plain.located() else { return self.duration(key, in_seconds) };
+        let Some(written) = plain.located() else { return self.duration_or_default(key, in_seconds) };
         if in_seconds.located().is_some() {
             let message = "this timeout is also set with `-in-seconds` at the end of its key".to_owned();
             self.reader
                 .report("SYN003", written.value.to_string(), written.place, message)
                 .help("use one spelling");
         }
-        self.duration(key, plain)
+        self.duration_or_default(key, plain)
     }
 
-    /// Returns the stated number, or reports it if it is outside `range`.
-    pub(super) fn number(&mut self, key: Key, field: &Field<u32>, range: RangeInclusive<u32>) -> Option<u32> {
+    /// Returns the number that the estate states for a key. Reports it and returns `None` if it is outside
+    /// `range`.
+    pub(super) fn number_in_range(
+        &mut self,
+        key: Key,
+        field: &Field<u32>,
+        range: RangeInclusive<u32>,
+    ) -> Option<u32> {
         let written = field.located()?;
         if range.contains(written.value) {
             return Some(*written.value);
@@ -75,7 +81,12 @@ impl Lowering<'_, '_> {
     }
 
     /// Maps a keyword to its value in `words`. Returns `default` if it is missing, or invalid and reported.
-    pub(super) fn word<T: Copy>(&mut self, field: &Field<String>, words: &[(&str, T)], default: T) -> T {
+    pub(super) fn keyword_or_default<T: Copy>(
+        &mut self,
+        field: &Field<String>,
+        words: &[(&str, T)],
+        default: T,
+    ) -> T {
         let Some(written) = field.located() else { return default };
         let known = words.iter().find(|(word, _)| same_word(word, written.value));
         match known {
@@ -93,18 +104,22 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Returns the stated boolean, or `default`.
-    pub(super) fn flag(&self, field: &Field<Flag>, default: bool) -> bool {
+    /// Returns the value of a boolean field of the estate file, or `default` if it is left out.
+    pub(super) fn flag_or_default(&self, field: &Field<Flag>, default: bool) -> bool {
         field.value().map_or(default, |flag| flag.0)
     }
 
     /// Parses an optional duration or distribution, and reports an invalid one as an error.
-    pub(super) fn timing(&mut self, written: Option<Located<&Spread>>) -> Option<Timing> {
-        self.checked_timing(written?, Severity::Error)
+    pub(super) fn parse_timing(&mut self, written: Option<Located<&TimeDistribution>>) -> Option<Timing> {
+        self.parse_timing_with_severity(written?, Severity::Error)
     }
 
     /// Parses a duration or distribution, and reports an invalid one with `severity`.
-    pub(super) fn checked_timing(&mut self, written: Located<&Spread>, severity: Severity) -> Option<Timing> {
+    pub(super) fn parse_timing_with_severity(
+        &mut self,
+        written: Located<&TimeDistribution>,
+        severity: Severity,
+    ) -> Option<Timing> {
         const MAX_TIMING: Millis = Millis::hours(24 * 366);
         let timing = written.value.timing().filter(|timing| timing.nominal() <= MAX_TIMING);
         if timing.is_none() {
@@ -117,15 +132,8 @@ impl Lowering<'_, '_> {
 
     /// Sets the disk arbitration wait to twice `DiskArbInterval`, unless the estate states that assumption
     /// (`wsfc:W-Q-17m`).
-    fn follow_disk_arb_interval(&mut self, assumptions: &mut Assumptions) {
-        let name = Assumption::DiskChallengeWait.name();
-        let stated = self
-            .survey
-            .document
-            .assumptions
-            .0
-            .iter()
-            .any(|(assumption, _)| keywords::key(&assumption.value) == name);
+    fn derive_disk_challenge_wait(&mut self, assumptions: &mut Assumptions) {
+        let stated = self.survey.stated_assumption(Assumption::DiskChallengeWait).is_some();
         if !stated && self.survey.document.cluster.disk_arb_interval.0.is_some() {
             let wait = self.disk_arb_interval().times(2).0.to_string();
             assumptions.set(Assumption::DiskChallengeWait, &wait).expect("a number of milliseconds");
@@ -133,10 +141,10 @@ impl Lowering<'_, '_> {
     }
 
     /// Lowers `[assumptions]`, the overrides for values that Microsoft does not document.
-    pub(super) fn assumptions(&mut self) -> Assumptions {
+    pub(super) fn lower_assumptions(&mut self) -> Assumptions {
         let mut assumptions = Assumptions::default();
         for (name, value) in &self.survey.document.assumptions.0 {
-            let Some(assumption) = Assumption::named(&keywords::key(&name.value)) else {
+            let Some(assumption) = Assumption::named(&keywords::property_to_key(&name.value)) else {
                 let message = format!("no assumption is named `{}`", name.value);
                 let names: Vec<&str> = ASSUMPTIONS.iter().map(|info| info.name).collect();
                 let help = match nearest(&name.value, names.iter().copied()) {
@@ -150,7 +158,7 @@ impl Lowering<'_, '_> {
                 (AllowedValues::Time(_), Some(time)) => time.0.to_string(),
                 (AllowedValues::Words(words), _) => {
                     let written = value.value.to_string();
-                    keywords::one_of(&written, words).map_or(written, str::to_owned)
+                    keywords::find_keyword(&written, words).map_or(written, str::to_owned)
                 }
                 (AllowedValues::Time(_), None) => value.value.to_string(),
             };
@@ -161,7 +169,7 @@ impl Lowering<'_, '_> {
                     .help(format!("use {expected}"));
             }
         }
-        self.follow_disk_arb_interval(&mut assumptions);
+        self.derive_disk_challenge_wait(&mut assumptions);
         assumptions
     }
 }

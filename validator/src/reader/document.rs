@@ -3,7 +3,7 @@
 use serde::de::DeserializeOwned;
 
 use super::Reader;
-use crate::document::spelling::normalize;
+use crate::document::spelling::normalize_table;
 use crate::finding::{Finding, Severity};
 use crate::source::Located;
 use crate::syntax::decode::decode_with_rejected_keys;
@@ -11,14 +11,14 @@ use crate::syntax::tree::{Node, Tree};
 
 impl Reader<'_> {
     /// Normalizes the spelling of a tree's values, deserializes it, and reports any errors.
-    pub(crate) fn document<T: DeserializeOwned + Default>(&mut self, mut tree: Tree) -> T {
+    pub(crate) fn deserialize_document<T: DeserializeOwned + Default>(&mut self, mut tree: Tree) -> T {
         let mut invisible = Vec::new();
-        normalize("", &mut tree, &mut invisible);
+        normalize_table("", &mut tree, &mut invisible);
         invisible.into_iter().for_each(|character| self.report_invisible_character(character));
         self.prune_unknown_keys(&mut tree);
         let (document, mut complaints) = decode_with_rejected_keys(tree);
         self.rejected_keys.append(&mut complaints.rejected_keys);
-        self.complain(complaints.into_list());
+        self.report_complaints(complaints.into_list());
         document
     }
 
@@ -29,13 +29,15 @@ impl Reader<'_> {
             self.tables_with_files.insert(tree.place);
         }
         if let Some(Tree { node: Node::Array(keys), place }) = tree.get("unknown") {
-            let is_open =
+            let is_still_unknown =
                 |key: &&Tree| match key.text().and_then(|key| tree.get(key)).map(|value| &value.node) {
                     Some(Node::Array(items)) => items.iter().any(|item| matches!(item.node, Node::Table(_))),
                     stated => stated.is_none() || key.text() == Some("directory"),
                 };
-            let open =
-                Tree { place: *place, node: Node::Array(keys.iter().filter(is_open).cloned().collect()) };
+            let open = Tree {
+                place: *place,
+                node: Node::Array(keys.iter().filter(is_still_unknown).cloned().collect()),
+            };
             tree.put(Located::new("unknown".to_owned(), open.place), open);
         }
         let mut descend = |inner: &mut Tree| {

@@ -34,18 +34,18 @@ pub struct Reader<'a> {
     pub sources: Sources,
     /// The findings that were reported so far.
     pub findings: Ledger,
-    /// The rules that were skipped so far.
+    /// The validation rules that were skipped so far.
     pub not_checked: Vec<NotChecked>,
-    /// The date against which expiry dates are checked, if the user gave one.
+    /// The date against which the expiry of acknowledged warnings is checked, if the user gave one.
     pub today: Option<Date>,
-    texts: BTreeMap<String, Option<SourceId>>,
-    registry_values: BTreeMap<String, Option<RegistryValues>>,
+    loaded_files: BTreeMap<String, Option<SourceId>>,
+    registry_cache: BTreeMap<String, Option<RegistryValues>>,
     bytes_left: usize,
     rejected_keys: BTreeSet<&'static str>,
-    /// The tables that have a `file` or `folder` key. After deserialization an empty list looks like a
-    /// missing one.
+    /// The source locations of the TOML tables that have a `file` or `folder` key. They are recorded because
+    /// an empty list looks like a missing one after deserialization.
     pub(crate) tables_with_files: BTreeSet<Place>,
-    configurations: BTreeMap<String, Option<ConfigurationFile>>,
+    configuration_cache: BTreeMap<String, Option<ConfigurationFile>>,
 }
 
 impl<'a> Reader<'a> {
@@ -57,12 +57,12 @@ impl<'a> Reader<'a> {
             findings: Ledger::default(),
             not_checked: Vec::new(),
             today: None,
-            texts: BTreeMap::new(),
-            registry_values: BTreeMap::new(),
+            loaded_files: BTreeMap::new(),
+            registry_cache: BTreeMap::new(),
             bytes_left: MAX_TOTAL_BYTES,
             rejected_keys: BTreeSet::new(),
             tables_with_files: BTreeSet::new(),
-            configurations: BTreeMap::new(),
+            configuration_cache: BTreeMap::new(),
         }
     }
 
@@ -74,16 +74,21 @@ impl<'a> Reader<'a> {
         place: impl Into<Option<Place>>,
         message: impl Into<String>,
     ) -> &mut Finding {
-        self.findings.push(Finding::under(codes::of(code), object.into(), place.into(), message.into()))
+        self.findings.push(Finding::with_defaults(
+            codes::syntax_rule_defaults(code),
+            object.into(),
+            place.into(),
+            message.into(),
+        ))
     }
 
     /// Reports syntax and type errors as findings.
-    pub fn complain(&mut self, complaints: Vec<Complaint>) {
+    pub fn report_complaints(&mut self, complaints: Vec<Complaint>) {
         for complaint in complaints {
             let name = self.sources.get(complaint.place.source).name.clone();
             if complaint.times > 1 {
-                let code = codes::of(complaint.code);
-                let like = Finding::under(code, name, Some(complaint.place), complaint.message);
+                let code = codes::syntax_rule_defaults(complaint.code);
+                let like = Finding::with_defaults(code, name, Some(complaint.place), complaint.message);
                 self.findings.count_dropped(like, complaint.times);
                 continue;
             }
@@ -92,18 +97,25 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Former name of [`Self::report_complaints`].
+    #[deprecated(note = "renamed: `report_complaints`")]
+    #[doc(hidden)]
+    pub fn complain(&mut self, complaints: Vec<Complaint>) {
+        self.report_complaints(complaints)
+    }
+
     /// Loads a file as text, or reports why that failed. `asked_at` is the location in another file that
     /// refers to it.
     pub fn text(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
-        if let Some(known) = self.texts.get(name) {
+        if let Some(known) = self.loaded_files.get(name) {
             return *known;
         }
-        let source = self.decode(name, asked_at);
-        self.texts.insert(name.to_owned(), source);
+        let source = self.load_and_decode(name, asked_at);
+        self.loaded_files.insert(name.to_owned(), source);
         source
     }
 
-    fn decode(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
+    fn load_and_decode(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
         let origin = if asked_at.is_some() { Origin::Named } else { Origin::Typed };
         let bytes = match input::bytes(self.files, name, origin) {
             Ok(bytes) => bytes,
@@ -121,7 +133,7 @@ impl<'a> Reader<'a> {
                 return None;
             }
         };
-        let share = bytes.len() / (FileFormat::of("", &text::start(&bytes)).limit() / MAX_FILE_SIZE);
+        let share = bytes.len() / (FileFormat::of("", &text::decode_header(&bytes)).limit() / MAX_FILE_SIZE);
         self.bytes_left = match self.bytes_left.checked_sub(share) {
             Some(left) => left,
             None => {
@@ -144,7 +156,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Parses a TOML file.
+    /// Loads and parses a TOML file. Reports its errors, and returns `None` if it is not valid TOML or, when
+    /// another file refers to it, not an estate.
     pub fn toml(&mut self, name: &str, asked_at: Option<Place>) -> Option<Tree> {
         let source = self.text(name, asked_at)?;
         let text = &self.sources.get(source).text;
@@ -167,13 +180,13 @@ impl<'a> Reader<'a> {
         // `[change]`.
         let has_foreign_parts =
             || !complaints.is_empty() || !decode::<EstateDocument>(tree.clone()).1.is_empty();
-        if asked_at.is_some() && !recognition::is_estate(&tree) && has_foreign_parts() {
+        if asked_at.is_some() && !recognition::looks_like_estate(&tree) && has_foreign_parts() {
             self.report("SYN001", name, asked_at, format!("`{name}` is not an estate"))
                 .help("use a TOML file with `windows-server` and `[[node]]`");
             return None;
         }
         let readable = complaints.iter().all(|complaint| complaint.code != "SYN001");
-        self.complain(complaints);
+        self.report_complaints(complaints);
         readable.then_some(tree)
     }
 
@@ -181,7 +194,7 @@ impl<'a> Reader<'a> {
     pub fn registry(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
         let source = self.text(name, asked_at)?;
         let text = &self.sources.get(source).text;
-        if !recognition::is_export(text) {
+        if !recognition::looks_like_registry_export(text) {
             let instead = match text.trim_start() {
                 "" => ": it is empty",
                 start if start.starts_with("HKEY_") => ": it looks like the output of `reg query`",
@@ -200,32 +213,37 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses a registry export and returns its values. The result is cached.
-    pub(crate) fn registry_values(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryValues> {
-        if let Some(known) = self.registry_values.get(name) {
+    pub(crate) fn load_registry_values(
+        &mut self,
+        name: &str,
+        asked_at: Option<Place>,
+    ) -> Option<RegistryValues> {
+        if let Some(known) = self.registry_cache.get(name) {
             return known.clone();
         }
         let values = self.registry(name, asked_at).as_ref().map(values);
-        self.registry_values.insert(name.to_owned(), values.clone());
+        self.registry_cache.insert(name.to_owned(), values.clone());
         values
     }
 
     /// Parses an SSIS configuration file. Its problems are stored in the result instead of being reported.
     pub fn configuration(&mut self, name: &str, asked_at: Option<Place>) -> Option<ConfigurationFile> {
-        if let Some(known) = self.configurations.get(name) {
+        if let Some(known) = self.configuration_cache.get(name) {
             return known.clone();
         }
         let file = self.text(name, asked_at).map(|id| {
             let source = self.sources.get(id);
             match asked_at {
                 Some(place)
-                    if !source.text.trim().is_empty() && !recognition::is_configuration(&source.text) =>
+                    if !source.text.trim().is_empty()
+                        && !recognition::looks_like_ssis_configuration(&source.text) =>
                 {
                     ConfigurationFile::not_a_configuration(name, id, place)
                 }
-                _ => ConfigurationFile::of(id, source),
+                _ => ConfigurationFile::from_source(id, source),
             }
         });
-        self.configurations.insert(name.to_owned(), file.clone());
+        self.configuration_cache.insert(name.to_owned(), file.clone());
         file
     }
 

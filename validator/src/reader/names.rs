@@ -3,17 +3,18 @@
 use super::Reader;
 use crate::source::Located;
 use crate::syntax::field::Field;
-use crate::syntax::nearest::listed;
+use crate::syntax::nearest::join_names;
 
-/// Parses a keyword with `named`. An invalid one is reported with the list of `known` values.
-pub(crate) fn choice<T>(
+/// Parses the keyword in a field with `parse`. An invalid keyword is reported with the list of `known`
+/// values.
+pub(crate) fn parse_keyword_field<T>(
     reader: &mut Reader<'_>,
     field: &Field<String>,
-    named: impl Fn(&str) -> Option<T>,
+    parse: impl Fn(&str) -> Option<T>,
     known: &[&str],
 ) -> Option<T> {
     let written = field.located()?;
-    let value = named(written.value);
+    let value = parse(written.value);
     if value.is_none() {
         let message = format!("`{}` is not a valid value for this key", written.value);
         let finding = reader.report("SYN003", written.value, written.place, message);
@@ -23,18 +24,18 @@ pub(crate) fn choice<T>(
 }
 
 /// Reports an unknown name, and suggests the most similar known one.
-pub(crate) fn unknown_name<'a>(
+pub(crate) fn report_unknown_name<'a>(
     reader: &mut Reader<'_>,
     kind: &str,
     name: Located<&String>,
     known: impl Iterator<Item = &'a str> + Clone,
 ) {
-    let near = reader.findings.nearest("SYN006", name, known.clone());
-    report_unknown(reader, kind, name, near, &mut { known });
+    let near = reader.findings.suggest_name("SYN006", name, known.clone());
+    report_unknown_name_dyn(reader, kind, name, near, &mut { known });
 }
 
-/// The non-generic body of [`unknown_name`], so that it is compiled only once.
-fn report_unknown(
+/// The non-generic body of [`report_unknown_name`], so that it is compiled only once.
+fn report_unknown_name_dyn(
     reader: &mut Reader<'_>,
     kind: &str,
     name: Located<&String>,
@@ -44,7 +45,7 @@ fn report_unknown(
     let message = format!("no {kind} is named `{}`", name.value);
     let help = match near {
         Some(near) => format!("did you mean `{near}`?"),
-        None => format!("known: {}", listed(known)),
+        None => format!("known: {}", join_names(known)),
     };
     reader.report("SYN006", name.value, name.place, message).help(help);
 }

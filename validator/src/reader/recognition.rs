@@ -2,7 +2,7 @@
 //! to any local file, so the content of unrelated files must never appear in a message.
 
 use crate::syntax::tree::Tree;
-use crate::words::names::after;
+use crate::words::names::strip_prefix_ignore_case;
 
 /// Top-level keys that identify an estate file. Every estate has at least one.
 const ESTATE_KEYS: [&str; 12] = [
@@ -27,7 +27,7 @@ pub(crate) fn has_estate_key(tree: &Tree) -> bool {
 
 /// Whether a file that another one refers to is an estate. This is stricter than [`has_estate_key`],
 /// because `[client]` also occurs in database password files.
-pub(super) fn is_estate(tree: &Tree) -> bool {
+pub(super) fn looks_like_estate(tree: &Tree) -> bool {
     ["windows-server", "sql-server", "node", "resource", "quorum", "ssis", "call"]
         .iter()
         .any(|key| tree.get(key).is_some())
@@ -35,21 +35,21 @@ pub(super) fn is_estate(tree: &Tree) -> bool {
 
 /// Whether a text has the XML tags of an SSIS configuration file. Merely mentioning their names is not
 /// enough.
-pub(crate) fn is_configuration(text: &str) -> bool {
-    let is_ours = |tag: &str| {
+pub(crate) fn looks_like_ssis_configuration(text: &str) -> bool {
+    let is_ssis_tag = |tag: &str| {
         ["DtsService", "TopLevelFolders", "StopExecutingPackages"]
             .iter()
-            .any(|name| after(tag, name).is_some())
+            .any(|name| strip_prefix_ignore_case(tag, name).is_some())
     };
-    text.split('<').skip(1).any(is_ours)
+    text.split('<').skip(1).any(is_ssis_tag)
 }
 
 /// Whether a text has the header or a key line of a registry export.
-pub(crate) fn is_export(text: &str) -> bool {
-    let is_ours = |line: &str| {
+pub(crate) fn looks_like_registry_export(text: &str) -> bool {
+    let is_export_line = |line: &str| {
         ["Windows Registry Editor", "REGEDIT", "[HK", "[-HK"]
             .iter()
-            .any(|start| after(line.trim_start(), start).is_some())
+            .any(|start| strip_prefix_ignore_case(line.trim_start(), start).is_some())
     };
-    text.lines().any(is_ours)
+    text.lines().any(is_export_line)
 }

@@ -1,10 +1,10 @@
-//! The accounts that every case finds in the directory, in their base state, as `tests/kdc-lab/README.md` lists them.
+//! The default accounts of every recorded test case, as `tests/kdc-lab/README.md` lists them.
 
 use callboard_sim::delegation::account::{Account, AccountKind, UserAccountControl};
 use callboard_sim::delegation::directory::Directory;
 use callboard_sim::delegation::encryption::EncTypes;
 
-const NAMES: [&str; 12] = [
+const ACCOUNT_NAMES: [&str; 12] = [
     "alice",
     "bob",
     "carol",
@@ -18,26 +18,26 @@ const NAMES: [&str; 12] = [
     "SSISVIRT$",
     "SQLVIRT$",
 ];
-const SENSITIVE: [&str; 2] = ["bob", "dave"];
-const PROTECTED: [&str; 2] = ["carol", "dave"];
+const SENSITIVE_USERS: [&str; 2] = ["bob", "dave"];
+const PROTECTED_USERS: [&str; 2] = ["carol", "dave"];
 
-/// The directory before a case changes it.
-pub(super) fn directory() -> Directory {
-    Directory { accounts: NAMES.into_iter().map(account).collect() }
+/// Returns the accounts that every test case starts with.
+pub(super) fn default_directory() -> Directory {
+    Directory { accounts: ACCOUNT_NAMES.into_iter().map(default_account).collect() }
 }
 
-fn account(name: &str) -> Account {
-    let mut account = bare(name);
+fn default_account(name: &str) -> Account {
+    let mut account = blank_account(name);
     account.enc_types = Some(EncTypes::AES);
-    account.protected = PROTECTED.contains(&name);
-    if SENSITIVE.contains(&name) {
+    account.protected = PROTECTED_USERS.contains(&name);
+    if SENSITIVE_USERS.contains(&name) {
         account.flags = account.flags.with(UserAccountControl::NOT_DELEGATED);
     }
     account
 }
 
-/// An account without flags, names and rights; a computer's name ends in `$`.
-pub(super) fn bare(name: &str) -> Account {
+/// Creates an account without flags, SPNs or delegation rights. A name that ends in `$` makes it a computer.
+pub(super) fn blank_account(name: &str) -> Account {
     let kind = if name.ends_with('$') { AccountKind::Computer } else { AccountKind::User };
     Account::new(name, kind)
 }

@@ -1,10 +1,12 @@
-//! From what a case says to what it means.
+//! Converts a parsed test case to the simulator's types.
 
 use callboard_sim::delegation::account::{Account, UserAccountControl};
 use callboard_sim::delegation::directory::Directory;
 use callboard_sim::delegation::encryption::EncTypes;
-use callboard_sim::delegation::hop::{Client, FirstHop, Hop, Mechanism, MiddleService, TargetService};
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::hop::{
+    ClientSettings, FirstHop, Hop, Mechanism, MiddleService, TargetService,
+};
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::delegation::step::StepKind;
 
@@ -15,25 +17,29 @@ use crate::syntax::Complaint;
 use crate::syntax::field::{Entries, Field};
 use crate::syntax::nearest::nearest;
 
-/// Lowers one case; what is wrong with it is complained about, and then there is none.
-pub(super) fn lower(
+/// Converts one parsed test case to the simulator's types, and reports its errors in `complaints`. Returns
+/// `None` if a required part is missing.
+pub(super) fn lower_case(
     case: &Located<CaseDocument>,
     complaints: &mut Vec<Complaint>,
     notes: &mut Vec<Complaint>,
 ) -> Option<Case> {
-    let mut lowering = CaseReader { place: case.place, complaints };
+    let mut reader = CaseReader { place: case.place, complaints };
     let document = &case.value;
-    let id = lowering.text(&document.id, "id");
-    let directory = lowering.directory(&document.accounts);
+    let id = reader.required_text(&document.id, "id");
+    let directory = reader.read_directory(&document.accounts);
     let hop = match document.hop.value() {
-        Some(hop) => lowering.hop(hop),
-        None => lowering.missing("hop"),
+        Some(hop) => reader.read_hop(hop),
+        None => reader.report_missing_key("hop"),
     };
-    let policy = document.kdc.value().map(|kdc| lowering.policy(kdc)).unwrap_or_default();
-    let mut recorded = lowering.observed(&document.observed, notes);
+    let policy = document.kdc.value().map(|kdc| reader.read_policy(kdc)).unwrap_or_default();
+    let mut recorded = reader.read_observations(&document.observed, notes);
     if let Some(windows) = document.windows.located() {
         recorded.extend(
-            lowering.at(windows.place).windows(windows.value).map(|windows| (Mode::Windows, windows)),
+            reader
+                .at_place(windows.place)
+                .read_windows_result(windows.value)
+                .map(|windows| (KdcMode::Windows, windows)),
         );
     }
     Some(Case { id: id?.to_owned(), place: case.place, directory, hop: Hop { policy, ..hop? }, recorded })
@@ -45,46 +51,46 @@ struct CaseReader<'a> {
 }
 
 impl CaseReader<'_> {
-    fn at(&mut self, place: Place) -> CaseReader<'_> {
+    fn at_place(&mut self, place: Place) -> CaseReader<'_> {
         CaseReader { place, complaints: self.complaints }
     }
 
-    fn complain(&mut self, place: Place, message: String, help: Option<String>) {
+    fn push_error(&mut self, place: Place, message: String, help: Option<String>) {
         self.complaints.push(Complaint { code: "SYN003", place, message, help, times: 1 });
     }
 
-    fn missing<T>(&mut self, key: &str) -> Option<T> {
-        self.complain(self.place, format!("the key `{key}` is missing"), None);
+    fn report_missing_key<T>(&mut self, key: &str) -> Option<T> {
+        self.push_error(self.place, format!("the key `{key}` is missing"), None);
         None
     }
 
-    fn text<'b>(&mut self, field: &'b Field<String>, key: &str) -> Option<&'b str> {
-        field.text().or_else(|| self.missing(key))
+    fn required_text<'b>(&mut self, field: &'b Field<String>, key: &str) -> Option<&'b str> {
+        field.text().or_else(|| self.report_missing_key(key))
     }
 
-    /// A word of a fixed set.
-    fn word<T: Copy>(&mut self, said: Located<&str>, known: &[(&str, T)]) -> Option<T> {
-        let found = known.iter().find(|(word, _)| *word == said.value).map(|(_, meaning)| *meaning);
+    /// Looks up a keyword in `known`, and reports an error if it is not there.
+    fn parse_keyword<T: Copy>(&mut self, keyword: Located<&str>, known: &[(&str, T)]) -> Option<T> {
+        let found = known.iter().find(|(word, _)| *word == keyword.value).map(|(_, meaning)| *meaning);
         if found.is_none() {
             let words: Vec<&str> = known.iter().map(|(word, _)| *word).collect();
-            let help = match nearest(said.value, words.iter().copied()) {
+            let help = match nearest(keyword.value, words.iter().copied()) {
                 Some(near) => format!("did you mean `{near}`?"),
                 None => format!("allowed here: {}", words.join(", ")),
             };
-            self.complain(said.place, format!("unknown name `{}`", said.value), Some(help));
+            self.push_error(keyword.place, format!("unknown name `{}`", keyword.value), Some(help));
         }
         found
     }
 
-    fn word_in<T: Copy>(&mut self, field: &Field<String>, known: &[(&str, T)]) -> Option<T> {
-        let said = field.located()?;
-        self.word(said.map(String::as_str), known)
+    fn parse_keyword_field<T: Copy>(&mut self, field: &Field<String>, known: &[(&str, T)]) -> Option<T> {
+        let keyword = field.located()?;
+        self.parse_keyword(keyword.map(String::as_str), known)
     }
 
-    fn policy(&mut self, kdc: &KdcDocument) -> DomainPolicy {
+    fn read_policy(&mut self, kdc: &KdcDocument) -> DomainPolicy {
         let kdc_update = kdc.windows_update.located().and_then(|written| {
             let message = format!("`{}` is not an update", written.value);
-            written.value.parse().map_err(|help| self.complain(written.place, message, Some(help))).ok()
+            written.value.parse().map_err(|help| self.push_error(written.place, message, Some(help))).ok()
         });
         DomainPolicy {
             kdc_update,
@@ -94,26 +100,26 @@ impl CaseReader<'_> {
         }
     }
 
-    fn directory(&mut self, accounts: &Entries<AccountDocument>) -> Directory {
-        let mut directory = base::directory();
+    fn read_directory(&mut self, accounts: &Entries<AccountDocument>) -> Directory {
+        let mut directory = base::default_directory();
         for (name, state) in &accounts.0 {
             let known = |account: &Account| account.name.eq_ignore_ascii_case(&name.value);
             let index = directory.accounts.iter().position(known).unwrap_or_else(|| {
-                directory.accounts.push(base::bare(&name.value));
+                directory.accounts.push(base::blank_account(&name.value));
                 directory.accounts.len() - 1
             });
-            self.account(&mut directory.accounts[index], &state.value);
+            self.apply_account_settings(&mut directory.accounts[index], &state.value);
         }
         directory
     }
 
-    fn account(&mut self, account: &mut Account, state: &AccountDocument) {
+    fn apply_account_settings(&mut self, account: &mut Account, state: &AccountDocument) {
         let values = |all: &[Located<String>]| all.iter().map(|one| one.value.clone()).collect::<Vec<_>>();
         if let Some(flags) = state.flags.value() {
-            account.flags = base::bare(&account.name).flags;
+            account.flags = base::blank_account(&account.name).flags;
             for flag in flags {
-                let said = Located::new(flag.value.as_str(), flag.place);
-                if let Some(bit) = self.word(said, &UserAccountControl::NAMED) {
+                let keyword = Located::new(flag.value.as_str(), flag.place);
+                if let Some(bit) = self.parse_keyword(keyword, &UserAccountControl::NAMED) {
                     account.flags = account.flags.with(bit);
                 }
             }
@@ -127,13 +133,13 @@ impl CaseReader<'_> {
         account.allowed_to_act = values(&state.allowed_to_act);
     }
 
-    fn hop(&mut self, hop: &HopDocument) -> Option<Hop> {
-        let user = self.text(&hop.user, "user");
-        let front_account = self.text(&hop.front_account, "front_account");
-        let front_spn = self.text(&hop.front_spn, "front_spn");
-        let back_account = self.text(&hop.back_account, "back_account");
-        let back_spn = self.text(&hop.back_spn, "back_spn");
-        let client = self.client(user?, hop);
+    fn read_hop(&mut self, hop: &HopDocument) -> Option<Hop> {
+        let user = self.required_text(&hop.user, "user");
+        let front_account = self.required_text(&hop.front_account, "front_account");
+        let front_spn = self.required_text(&hop.front_spn, "front_spn");
+        let back_account = self.required_text(&hop.back_account, "back_account");
+        let back_spn = self.required_text(&hop.back_spn, "back_spn");
+        let client = self.read_client(user?, hop);
         let mut front = MiddleService::new(front_account?, front_spn?);
         if let Some(keys) = hop.front_keys.value() {
             front.keys = keys.iter().map(|key| key.value.clone()).collect();
@@ -144,40 +150,45 @@ impl CaseReader<'_> {
         front.s4u2self_spn = hop.s4u2self_spn.text().map(str::to_owned);
         front.resource_based = hop.rbcd_bit.value().copied().unwrap_or(true);
         let back = TargetService::sql_server(back_account?, back_spn?);
-        Some(Hop { method: self.method(hop), negotiates: false, ..Hop::new(client, front, back) })
+        Some(Hop { method: self.read_mechanism(hop), negotiates: false, ..Hop::new(client, front, back) })
     }
 
-    fn client(&mut self, user: &str, hop: &HopDocument) -> Client {
+    fn read_client(&mut self, user: &str, hop: &HopDocument) -> ClientSettings {
         let known = [("kerberos", FirstHop::Kerberos), ("ntlm", FirstHop::Ntlm)];
-        Client {
-            first_hop: self.word_in(&hop.client_auth, &known).unwrap_or(FirstHop::Kerberos),
+        ClientSettings {
+            first_hop: self.parse_keyword_field(&hop.client_auth, &known).unwrap_or(FirstHop::Kerberos),
             asks_forwardable: hop.client_forwardable.value().copied().unwrap_or(true),
             asks_forwardable_ticket: hop.evidence_forwardable.value().copied(),
-            ..Client::new(user)
+            ..ClientSettings::new(user)
         }
     }
 
-    fn method(&mut self, hop: &HopDocument) -> Option<Mechanism> {
+    fn read_mechanism(&mut self, hop: &HopDocument) -> Option<Mechanism> {
         let mut known = vec![("auto", None)];
         known.extend(Mechanism::ALL.map(|mechanism| (mechanism.name(), Some(mechanism))));
-        let method = self.word_in(&hop.method, &known)??;
+        let method = self.parse_keyword_field(&hop.method, &known)??;
         let by_ntlm = hop.client_auth.text() == Some("ntlm");
         if let (Mechanism::ForwardedTgt, true, Some(place)) = (method, by_ntlm, hop.method.place()) {
-            self.complain(place, "a client that logged on with NTLM has no TGT to forward".to_owned(), None);
+            self.push_error(
+                place,
+                "a client that logged on with NTLM has no TGT to forward".to_owned(),
+                None,
+            );
         }
         Some(method)
     }
 
-    fn observed(
+    fn read_observations(
         &mut self,
         observed: &Entries<ObservedDocument>,
         notes: &mut Vec<Complaint>,
-    ) -> Vec<(Mode, Recorded)> {
+    ) -> Vec<(KdcMode, Recorded)> {
         let mut recorded = Vec::new();
         for (kdc, observed) in &observed.0 {
-            match Mode::named(&kdc.value).filter(|mode| mode.is_samba()) {
-                Some(mode) => recorded
-                    .extend(self.at(observed.place).observation(&observed.value).map(|what| (mode, what))),
+            match KdcMode::named(&kdc.value).filter(|mode| mode.is_samba()) {
+                Some(mode) => recorded.extend(
+                    self.at_place(observed.place).read_observation(&observed.value).map(|what| (mode, what)),
+                ),
                 None => notes.push(Complaint {
                     code: "SYN006",
                     place: kdc.place,
@@ -190,50 +201,57 @@ impl CaseReader<'_> {
         recorded
     }
 
-    fn outcome(&mut self, outcome: &Field<String>, known: &[(&str, Option<bool>)]) -> Option<Option<bool>> {
-        self.text(outcome, "outcome")?;
-        self.word_in(outcome, known)
+    fn read_outcome(
+        &mut self,
+        outcome: &Field<String>,
+        known: &[(&str, Option<bool>)],
+    ) -> Option<Option<bool>> {
+        self.required_text(outcome, "outcome")?;
+        self.parse_keyword_field(outcome, known)
     }
 
-    fn step(&mut self, step: &Field<String>) -> Option<StepKind> {
-        self.word_in(step, &StepKind::ALL.map(|kind| (kind.name(), kind)))
+    fn read_step_kind(&mut self, step: &Field<String>) -> Option<StepKind> {
+        self.parse_keyword_field(step, &StepKind::ALL.map(|kind| (kind.name(), kind)))
     }
 
-    fn observation(&mut self, observed: &ObservedDocument) -> Option<Recorded> {
+    fn read_observation(&mut self, observed: &ObservedDocument) -> Option<Recorded> {
         let known = [("ok", Some(true)), ("fail", Some(false))];
-        let ok = self.outcome(&observed.outcome, &known)??;
+        let ok = self.read_outcome(&observed.outcome, &known)??;
         let mechanisms = Mechanism::ALL.map(|mechanism| (mechanism.name(), mechanism));
-        let steps = observed.steps.iter().filter_map(|step| self.at(step.place).observed_step(&step.value));
+        let steps = observed
+            .steps
+            .iter()
+            .filter_map(|step| self.at_place(step.place).read_observed_step(&step.value));
         let steps = steps.collect();
-        let error = observed.error.value().and_then(|error| self.text(&error.name, "name"));
+        let error = observed.error.value().and_then(|error| self.required_text(&error.name, "name"));
         Some(Recorded::Observed(Observed {
             ok,
-            mechanism: self.word_in(&observed.mechanism, &mechanisms),
-            failed_step: self.step(&observed.failed_step),
+            mechanism: self.parse_keyword_field(&observed.mechanism, &mechanisms),
+            failed_step: self.read_step_kind(&observed.failed_step),
             error: error.map(str::to_owned),
             sql_sees: observed.sql_sees.text().map(str::to_owned),
             steps,
         }))
     }
 
-    fn observed_step(&mut self, step: &StepDocument) -> Option<ObservedStep> {
-        self.text(&step.step, "step")?;
-        self.text(&step.result, "result")?;
-        let kind = self.step(&step.step)?;
-        let ok = self.word_in(&step.result, &[("ok", true), ("error", false)])?;
+    fn read_observed_step(&mut self, step: &StepDocument) -> Option<ObservedStep> {
+        self.required_text(&step.step, "step")?;
+        self.required_text(&step.result, "result")?;
+        let kind = self.read_step_kind(&step.step)?;
+        let ok = self.parse_keyword_field(&step.result, &[("ok", true), ("error", false)])?;
         let flags = |ticket: &TicketDocument| ticket.flags.iter().map(|flag| flag.value.clone()).collect();
         let cipher = step.ticket.value().and_then(|ticket| ticket.enctype.text()).map(str::to_owned);
         Some(ObservedStep { kind, ok, flags: step.ticket.value().map(flags), cipher })
     }
 
-    fn windows(&mut self, windows: &WindowsDocument) -> Option<Recorded> {
+    fn read_windows_result(&mut self, windows: &WindowsDocument) -> Option<Recorded> {
         let known = [("ok", Some(true)), ("fail", Some(false)), ("unknown", None)];
-        let Some(ok) = self.outcome(&windows.outcome, &known)? else { return Some(Recorded::Unknown) };
+        let Some(ok) = self.read_outcome(&windows.outcome, &known)? else { return Some(Recorded::Unknown) };
         let established = windows.error_code_established.value().copied().unwrap_or(true);
         let text = |field: &Field<String>| field.text().map(str::to_owned);
         Some(Recorded::Published(Published {
             ok,
-            failed_step: self.step(&windows.failed_step),
+            failed_step: self.read_step_kind(&windows.failed_step),
             error: text(&windows.error).filter(|_| established),
             ntstatus: text(&windows.ntstatus),
             sql_sees: text(&windows.sql_sees),

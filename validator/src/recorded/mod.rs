@@ -1,5 +1,4 @@
-//! Recorded delegation cases: a table is read, each case is simulated, and what comes is compared with what was
-//! recorded.
+//! Reads recorded Kerberos delegation test cases, simulates each, and compares the result with the recording.
 
 mod base;
 mod judge;
@@ -8,7 +7,7 @@ mod read;
 
 use callboard_sim::delegation::directory::Directory;
 use callboard_sim::delegation::hop::{Hop, Mechanism};
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::step::StepKind;
 
 use crate::source::{Place, Sources};
@@ -17,16 +16,16 @@ use crate::syntax::Complaint;
 pub use judge::{Difference, Mismatch, Tally, Verified, verify};
 pub use read::read;
 
-/// A table that was read.
+/// The recorded test cases of one file, with the errors found while reading it.
 #[derive(Debug, Default)]
 pub struct CaseTable {
-    /// The file.
+    /// The source text of the file, for showing the positions of errors.
     pub sources: Sources,
     /// The errors in the file. If there are any, `cases` is empty.
     pub complaints: Vec<Complaint>,
-    /// Harmless remarks about parts that were not read.
+    /// Warnings about parts of the file that were ignored.
     pub notes: Vec<Complaint>,
-    /// The cases, in the order of the file.
+    /// The test cases, in file order.
     pub cases: Vec<Case>,
 }
 
@@ -35,19 +34,19 @@ pub struct CaseTable {
 #[doc(hidden)]
 pub type Table = CaseTable;
 
-/// A case.
+/// One recorded Kerberos delegation test case.
 #[derive(Debug, Clone)]
 pub struct Case {
     /// The unique name of the case.
     pub id: String,
     /// The position of the case in its file.
     pub place: Place,
-    /// The directory as the case sets it up.
+    /// The domain accounts as the test case sets them up.
     pub directory: Directory,
     /// The connection that the case attempts.
     pub hop: Hop,
     /// The recorded result for each KDC.
-    pub recorded: Vec<(Mode, Recorded)>,
+    pub recorded: Vec<(KdcMode, Recorded)>,
 }
 
 /// The expected result of a case.
@@ -57,55 +56,55 @@ pub enum Recorded {
     Unknown,
     /// The result was observed on a real KDC.
     Observed(Observed),
-    /// Derived from the published rules.
+    /// The result is derived from Microsoft's published rules.
     Published(Published),
 }
 
-/// The answers of a real KDC.
+/// The result of a test case, as observed on a real KDC.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Observed {
-    /// Whether the hop works.
+    /// Whether the double hop succeeded.
     pub ok: bool,
-    /// The way the front service went on.
+    /// The delegation mechanism that the middle service used.
     pub mechanism: Option<Mechanism>,
-    /// The step that failed.
+    /// The step that failed, if any.
     pub failed_step: Option<StepKind>,
-    /// The name of its error.
+    /// The name of the error at the failed step.
     pub error: Option<String>,
-    /// The name in the ticket at the back service.
+    /// The account in the ticket that reached SQL Server.
     pub sql_sees: Option<String>,
-    /// The exchanges.
+    /// The Kerberos exchanges that were observed, in order.
     pub steps: Vec<ObservedStep>,
 }
 
-/// An exchange.
+/// One Kerberos exchange, as observed on a real KDC.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ObservedStep {
     /// The kind of exchange.
     pub kind: StepKind,
-    /// Whether it went well.
+    /// Whether the exchange succeeded.
     pub ok: bool,
-    /// The flags of the ticket it gave.
+    /// The flags of the ticket that the exchange returned, if any.
     pub flags: Option<Vec<String>>,
-    /// The encryption type of that ticket, if it was recorded.
+    /// The encryption type of the returned ticket, if it was recorded.
     pub cipher: Option<String>,
 }
 
 /// The result that follows from Microsoft's documents.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Published {
-    /// Whether the hop works.
+    /// Whether the double hop succeeds.
     pub ok: bool,
-    /// The step that fails.
+    /// The step that fails, if any.
     pub failed_step: Option<StepKind>,
-    /// The name of its error, where it is established.
+    /// The name of the error at the failed step, if the documents state it.
     pub error: Option<String>,
     /// The extended error, if the documents state one.
     pub ntstatus: Option<String>,
-    /// The name in the ticket at the back service.
+    /// The account in the ticket that reaches SQL Server.
     pub sql_sees: Option<String>,
-    /// Whether the ticket from S4U2Self is forwardable, where they say.
+    /// Whether the S4U2Self ticket is forwardable, if the documents state it.
     pub s4u2self_forwardable: Option<bool>,
-    /// The encryption type of the last ticket, if they state it.
+    /// The encryption type of the last ticket, if the documents state it.
     pub cipher: Option<String>,
 }

@@ -1,8 +1,8 @@
-//! From bytes to a table.
+//! Parses a JSON file of recorded Kerberos test cases.
 
 use std::collections::BTreeMap;
 
-use super::lower::lower;
+use super::lower::lower_case;
 use super::{Case, CaseTable};
 use crate::document::recorded::RecordedDocument;
 use crate::source::Place;
@@ -10,10 +10,10 @@ use crate::source::text::{self, Undecodable};
 use crate::syntax::decode::decode;
 use crate::syntax::{Complaint, json};
 
-/// The maximum number of complaints about one file.
+/// The maximum number of errors, and of warnings, reported for one file.
 const MAX_SYNTAX_ERRORS: usize = 50;
 
-/// Reads a table. Whatever is wrong with it is a complaint with a place.
+/// Parses a JSON file of recorded test cases. Each error in it is reported in the result, with its position.
 pub fn read(name: &str, bytes: Vec<u8>) -> Result<CaseTable, Undecodable> {
     let decoded = text::decode(bytes)?;
     let mut table = CaseTable::default();
@@ -29,9 +29,9 @@ pub fn read(name: &str, bytes: Vec<u8>) -> Result<CaseTable, Undecodable> {
         table.cases = document
             .cases
             .iter()
-            .filter_map(|case| lower(case, &mut table.complaints, &mut table.notes))
+            .filter_map(|case| lower_case(case, &mut table.complaints, &mut table.notes))
             .collect();
-        complain_of_doubles(&table.cases, &mut table.complaints);
+        report_duplicate_ids(&table.cases, &mut table.complaints);
     }
     table.complaints.truncate(MAX_SYNTAX_ERRORS);
     table.notes.truncate(MAX_SYNTAX_ERRORS);
@@ -41,7 +41,7 @@ pub fn read(name: &str, bytes: Vec<u8>) -> Result<CaseTable, Undecodable> {
     Ok(table)
 }
 
-fn complain_of_doubles(cases: &[Case], complaints: &mut Vec<Complaint>) {
+fn report_duplicate_ids(cases: &[Case], complaints: &mut Vec<Complaint>) {
     let mut known: BTreeMap<&str, Place> = BTreeMap::new();
     for case in cases {
         if known.insert(&case.id, case.place).is_some() {

@@ -1,9 +1,9 @@
 //! Redacts an SSIS configuration file. It does not use the XML parser, because a damaged file must stay
 //! damaged.
 
-use super::line_breaks;
+use super::only_line_breaks;
 use super::pieces::NameKind;
-use super::stand_ins::StandIns;
+use super::stand_ins::Pseudonyms;
 use super::windows_names::is_typo_of;
 use crate::source::Source;
 use crate::source::text::Encoding;
@@ -20,18 +20,18 @@ const XML_WORDS: [&str; 23] = [
     "xsi", "type", "nil", "http", "www.w3.org", "2001", "XMLSchema", "XMLSchema-instance",
 ];
 
-pub(super) fn redact(source: &Source, stand_ins: &mut StandIns) -> String {
+pub(super) fn redact_configuration(source: &Source, stand_ins: &mut Pseudonyms) -> String {
     let mut copy = String::new();
     let (mut rest, mut last_tag) = (source.text.as_str(), "");
     while !rest.is_empty() {
         if let Some(inside) = rest.strip_prefix("<!--") {
             let (comment, close, after) = split_at_delimiter(inside, "-->");
             let forbidden = if comment.contains("--") { "-- " } else { "" };
-            copy.push_str(&format!("<!-- {forbidden}{}{close}", line_breaks(comment)));
+            copy.push_str(&format!("<!-- {forbidden}{}{close}", only_line_breaks(comment)));
             rest = after;
         } else if let Some(inside) = rest.strip_prefix("<![CDATA[") {
             let (text, close, after) = split_at_delimiter(inside, "]]>");
-            copy.push_str(&format!("<![CDATA[{}{close}", redact_content(last_tag, text, stand_ins)));
+            copy.push_str(&format!("<![CDATA[{}{close}", redact_element_text(last_tag, text, stand_ins)));
             rest = after;
         } else if let Some(inside) = rest.strip_prefix('<') {
             let (tag, close, after) = split_at_delimiter(inside, ">");
@@ -41,10 +41,10 @@ pub(super) fn redact(source: &Source, stand_ins: &mut StandIns) -> String {
         } else {
             let (text, after) = rest.split_at(rest.find('<').unwrap_or(rest.len()));
             copy.push_str(&match quick_xml::escape::unescape(text) {
-                Ok(text) => redact_content(last_tag, &text, stand_ins),
+                Ok(text) => redact_element_text(last_tag, &text, stand_ins),
                 Err(_) => text
                     .split('&')
-                    .map(|part| redact_content(last_tag, part, stand_ins))
+                    .map(|part| redact_element_text(last_tag, part, stand_ins))
                     .collect::<Vec<_>>()
                     .join("&"),
             });
@@ -63,45 +63,45 @@ fn split_at_delimiter<'a>(text: &'a str, end: &'a str) -> (&'a str, &'a str, &'a
     text.split_once(end).map_or((text, "", ""), |(inside, after)| (inside, end, after))
 }
 
-fn redact_content(element: &str, text: &str, stand_ins: &mut StandIns) -> String {
+fn redact_element_text(element: &str, text: &str, stand_ins: &mut Pseudonyms) -> String {
     match text.trim() {
         _ if is_typo_of(element, "ServerName") => redact_server_name(text, stand_ins),
         _ if is_typo_of(element, "StorePath") || is_typo_of(element, "Name") => {
-            stand_ins.text(text, NameKind::Path)
+            stand_ins.redact_text(text, NameKind::Path)
         }
-        word if is_format_word(word) || matches!(word, "0" | "1" | "\\") => text.to_owned(),
-        word => text.replacen(word, &(stand_ins.secret(word) + &line_breaks(word)), 1),
+        word if is_known_xml_word(word) || matches!(word, "0" | "1" | "\\") => text.to_owned(),
+        word => text.replacen(word, &(stand_ins.redact_secret(word) + &only_line_breaks(word)), 1),
     }
 }
 
 /// Redacts a `ServerName`. Anything after a semicolon is removed, because users paste connection strings with
 /// passwords.
-fn redact_server_name(text: &str, stand_ins: &mut StandIns) -> String {
+fn redact_server_name(text: &str, stand_ins: &mut Pseudonyms) -> String {
     let (server, semicolon, options) = split_at_delimiter(text, ";");
-    stand_ins.text(server, NameKind::Endpoint)
+    stand_ins.redact_text(server, NameKind::Endpoint)
         + semicolon
-        + &stand_ins.secret(options)
-        + &line_breaks(options)
+        + &stand_ins.redact_secret(options)
+        + &only_line_breaks(options)
 }
 
 /// Redacts the text between `<` and `>`.
-fn redact_markup(tag: &str, stand_ins: &mut StandIns) -> String {
+fn redact_markup(tag: &str, stand_ins: &mut Pseudonyms) -> String {
     let is_punctuation = |c: char| c.is_whitespace() || "<!?/=:\"'\u{201c}\u{201d}\\[]".contains(c);
     let is_encoding =
         |word: &str| tag.starts_with("?xml") && encoding_rs::Encoding::for_label(word.as_bytes()).is_some();
     let mut redacted = String::new();
     for part in tag.split_inclusive(is_punctuation) {
         let (word, punctuation) = part.split_at(part.trim_end_matches(is_punctuation).len());
-        if is_format_word(word) || is_encoding(word) {
+        if is_known_xml_word(word) || is_encoding(word) {
             redacted.push_str(part);
         } else {
-            redacted.push_str(&(stand_ins.secret(word) + punctuation));
+            redacted.push_str(&(stand_ins.redact_secret(word) + punctuation));
         }
     }
     redacted
 }
 
-fn is_format_word(word: &str) -> bool {
+fn is_known_xml_word(word: &str) -> bool {
     XML_WORDS.iter().any(|known| known.eq_ignore_ascii_case(word))
         || SSIS_XML_NAMES.iter().any(|known| is_typo_of(word, known))
 }

@@ -12,12 +12,12 @@ use jiff::civil::Date;
 use serde_json::Value;
 
 use crate::document::estate::EstateDocument;
-use crate::document::keys::{Form, Key};
+use crate::document::keys::{Key, ValueType};
 use crate::rules;
-use crate::words::names::after;
+use crate::words::names::strip_prefix_ignore_case;
 use crate::words::{keywords, releases, times};
 
-/// Further allowed keywords, which the schema's descriptions do not mention in quotes.
+/// The keywords that redaction keeps although the JSON Schema's descriptions do not mention them in quotes.
 #[rustfmt::skip]
 const EXTRA_KEYWORDS: [&str; 14] = [
     "PartialOnline", "Partially Online", "Failed", "Pending", "OnlinePending", "OfflinePending", "Synchronize",
@@ -29,19 +29,19 @@ const UNITS: [&str; 10] = ["", "%", "B", "KB", "MB", "GB", "bps", "Kbps", "Mbps"
 #[derive(Default)]
 struct Allowlist {
     keys: HashSet<String>,
-    keys_of_numbers: HashSet<String>,
+    numeric_keys: HashSet<String>,
     /// The allowed keywords, normalized with [`keywords::letters`].
-    words: HashSet<String>,
+    allowed_keywords: HashSet<String>,
 }
 
 static ALLOWLIST: LazyLock<Allowlist> = LazyLock::new(|| {
     let mut allowlist = Allowlist::default();
-    allowlist.read(schemars::schema_for!(EstateDocument).as_value());
+    allowlist.add_from_schema(schemars::schema_for!(EstateDocument).as_value());
     let mut words = keywords::RIGHTS.concat();
     for key in Key::ALL {
-        match key.row().form {
-            Form::Word(synonyms) => words.extend(synonyms.iter().map(|words| words[0])),
-            Form::Coded(codes) => words.extend(codes.iter().map(|(_, words)| words[0])),
+        match key.row().value_type {
+            ValueType::NamedEnum(synonyms) => words.extend(synonyms.iter().map(|words| words[0])),
+            ValueType::NumericEnum(codes) => words.extend(codes.iter().map(|(_, words)| words[0])),
             _ => {}
         }
     }
@@ -52,63 +52,65 @@ static ALLOWLIST: LazyLock<Allowlist> = LazyLock::new(|| {
     words.extend(UserAccountControl::NAMED.map(|(name, _)| name));
     for assumption in ASSUMPTIONS {
         allowlist.keys.insert(assumption.name.to_owned());
-        allowlist.keys_of_numbers.insert(assumption.name.to_owned());
+        allowlist.numeric_keys.insert(assumption.name.to_owned());
         if let AllowedValues::Words(allowed) = assumption.domain {
             words.extend(allowed);
         }
     }
-    allowlist.words.extend(words.into_iter().map(letters));
+    allowlist.allowed_keywords.extend(words.into_iter().map(normalize_keyword));
     allowlist
 });
 
 impl Allowlist {
-    fn read(&mut self, schema: &Value) {
+    fn add_from_schema(&mut self, schema: &Value) {
         for (key, property) in schema["properties"].as_object().into_iter().flatten() {
             self.keys.insert(key.clone());
             if ["\"integer\"", "\"number\"", "\"enum\""]
                 .iter()
                 .any(|kind| property.to_string().contains(kind))
             {
-                self.keys_of_numbers.insert(key.clone());
+                self.numeric_keys.insert(key.clone());
             }
             let quoted = property["description"].as_str().unwrap_or_default().split('"').skip(1).step_by(2);
             // Quoted text with digits or punctuation is an example value, which could match a real name.
             let is_word = |text: &&str| text.chars().all(|c| c.is_ascii_alphabetic() || " -_".contains(c));
-            self.words.extend(quoted.filter(is_word).map(letters));
+            self.allowed_keywords.extend(quoted.filter(is_word).map(normalize_keyword));
         }
         match schema {
-            Value::Object(parts) => parts.values().for_each(|part| self.read(part)),
-            Value::Array(parts) => parts.iter().for_each(|part| self.read(part)),
+            Value::Object(parts) => parts.values().for_each(|part| self.add_from_schema(part)),
+            Value::Array(parts) => parts.iter().for_each(|part| self.add_from_schema(part)),
             _ => {}
         }
     }
 }
 
-fn letters(word: &str) -> String {
-    keywords::letters(word).collect()
+fn normalize_keyword(word: &str) -> String {
+    keywords::normalized_letters(word).collect()
 }
 
-/// Whether some table has this key, also in Microsoft's spelling.
-pub(super) fn is_key(key: &str) -> bool {
-    ALLOWLIST.keys.contains(&keywords::key(key))
+/// Returns true if any table of an estate has this key, in callboard's or Microsoft's spelling.
+pub(super) fn is_estate_key(key: &str) -> bool {
+    ALLOWLIST.keys.contains(&keywords::property_to_key(key))
 }
 
 /// Whether a normalized value is a keyword, number or date that is safe to keep, and not a user-chosen name.
 pub(super) fn is_safe_value(key: &str, text: &str) -> bool {
     let is_sql_release = |text| releases::sql_server(text).is_some() && text.len() <= "2008 R2".len();
-    match Key::in_any_table(key) {
+    match Key::find_in_any_table(key) {
         Some(Key::WindowsServer) => releases::windows(text).is_some_and(|release| release.name() == text),
         Some(Key::SqlServerRelease) => is_sql_release(text),
-        Some(Key::Profile) if after(text, "sql").is_some_and(is_sql_release) => true,
+        Some(Key::Profile) if strip_prefix_ignore_case(text, "sql").is_some_and(is_sql_release) => true,
         Some(Key::AcknowledgedRule) => {
             rules::by_code(text.trim()).or_else(|| rules::by_name(text.trim())).is_some()
         }
         Some(Key::KdcUpdate) => text.parse::<KdcUpdate>().is_ok(),
         // This key takes a NodeID or a node name, and a name could look like a keyword.
         Some(Key::DefaultOwner) => text.parse::<u32>().is_ok(),
-        None if key == "unknown" => is_key(text),
-        _ if ALLOWLIST.keys_of_numbers.contains(&keywords::key(key)) && is_quantity(text) => true,
-        _ => text.is_ascii() && ALLOWLIST.words.contains(&letters(text)) || is_date(text),
+        None if key == "unknown" => is_estate_key(text),
+        _ if ALLOWLIST.numeric_keys.contains(&keywords::property_to_key(key)) && is_quantity(text) => true,
+        _ => {
+            text.is_ascii() && ALLOWLIST.allowed_keywords.contains(&normalize_keyword(text)) || is_date(text)
+        }
     }
 }
 
@@ -118,7 +120,7 @@ fn is_quantity(text: &str) -> bool {
     let has_unit = UNITS.iter().any(|known| known.eq_ignore_ascii_case(unit));
     has_unit && number.trim().replace(',', ".").parse::<f64>().is_ok()
         || keywords::number(text).is_some()
-        || keywords::yes_or_no(text).is_some()
+        || keywords::parse_bool(text).is_some()
         || times::parse_time(text).is_some()
 }
 

@@ -1,15 +1,15 @@
 //! Chooses the redaction strategy for each estate key.
 
 use super::pieces::NameKind;
-use crate::document::keys::{Form, Key, Meaning};
+use crate::document::keys::{Key, StringKind, ValueType};
 
 /// The kind of value that a key holds, which decides how it is redacted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Strategy {
+pub(super) enum RedactionStrategy {
     /// Text that is redacted part by part, because parts such as a host or domain also occur elsewhere.
-    Pieces(NameKind),
+    PartByPart(NameKind),
     /// The name of an object in the estate, which is replaced as a whole.
-    Reference,
+    ObjectName,
     /// A dependency expression, or one name of a list.
     Dependencies,
     /// A drive letter or a mount point.
@@ -17,52 +17,56 @@ pub(super) enum Strategy {
     /// A key below `HKEY_LOCAL_MACHINE`.
     RegistryKey,
     /// Free text that the user wrote.
-    Prose,
+    FreeText,
     /// A command line, which may contain a password.
     CommandLine,
     /// The path of a file that the estate refers to, with the extension for its copy.
     File { ending: &'static str },
-    /// The class of an SPN, which stays if it is one of Windows.
+    /// The service class of an SPN, such as `HTTP`, which is kept if Windows defines it.
     ServiceClass,
     /// A subnet mask, which is kept because it reveals no address.
-    Mask,
+    SubnetMask,
     /// A number or keyword, which is kept. Any other text is replaced like a name.
-    Setting,
+    NumberOrKeyword,
 }
 
-impl Strategy {
-    pub(super) fn of(key: Key) -> Strategy {
-        let form = key.row().form;
-        let Some(meaning) = form.meaning() else { return Strategy::Setting };
+impl RedactionStrategy {
+    pub(super) fn for_key(key: Key) -> RedactionStrategy {
+        let form = key.row().value_type;
+        let Some(meaning) = form.string_kind() else { return RedactionStrategy::NumberOrKeyword };
         match meaning {
-            _ if form == Form::Dependencies => Strategy::Dependencies,
-            Meaning::Prose => Strategy::Prose,
-            Meaning::Secret => Strategy::CommandLine,
-            Meaning::RegistryFile => Strategy::File { ending: ".reg" },
-            Meaning::ConfigurationFile => Strategy::File { ending: ".ini.xml" },
-            Meaning::RegistryKey => Strategy::RegistryKey,
-            Meaning::Volume => Strategy::Volume,
-            Meaning::ServiceClass => Strategy::ServiceClass,
-            Meaning::SubnetMask => Strategy::Mask,
-            Meaning::Node => Strategy::Pieces(NameKind::Node),
-            Meaning::Host | Meaning::NetworkName | Meaning::IpAddress => Strategy::Pieces(NameKind::Host),
-            Meaning::Endpoint => Strategy::Pieces(NameKind::Endpoint),
-            Meaning::Account | Meaning::Accounts => Strategy::Pieces(NameKind::Account),
-            Meaning::Path => Strategy::Pieces(NameKind::Path),
-            Meaning::ResourceType => Strategy::Pieces(NameKind::Type),
-            Meaning::Domain => Strategy::Pieces(NameKind::Domain),
-            Meaning::Site => Strategy::Pieces(NameKind::Site),
-            Meaning::Instance => Strategy::Pieces(NameKind::Instance),
-            Meaning::Package => Strategy::Pieces(NameKind::Package),
-            Meaning::Role | Meaning::Resource | Meaning::Network | Meaning::Name | Meaning::Service => {
-                Strategy::Reference
+            _ if form == ValueType::Dependencies => RedactionStrategy::Dependencies,
+            StringKind::FreeText => RedactionStrategy::FreeText,
+            StringKind::Secret => RedactionStrategy::CommandLine,
+            StringKind::RegistryFile => RedactionStrategy::File { ending: ".reg" },
+            StringKind::ConfigurationFile => RedactionStrategy::File { ending: ".ini.xml" },
+            StringKind::RegistryKey => RedactionStrategy::RegistryKey,
+            StringKind::Volume => RedactionStrategy::Volume,
+            StringKind::ServiceClass => RedactionStrategy::ServiceClass,
+            StringKind::SubnetMask => RedactionStrategy::SubnetMask,
+            StringKind::Node => RedactionStrategy::PartByPart(NameKind::Node),
+            StringKind::Host | StringKind::NetworkName | StringKind::IpAddress => {
+                RedactionStrategy::PartByPart(NameKind::Host)
             }
-            Meaning::AccountFlag
-            | Meaning::Right
-            | Meaning::WindowsRelease
-            | Meaning::SqlRelease
-            | Meaning::Verb
-            | Meaning::Other => Strategy::Setting,
+            StringKind::Endpoint => RedactionStrategy::PartByPart(NameKind::Endpoint),
+            StringKind::Account | StringKind::AccountList => RedactionStrategy::PartByPart(NameKind::Account),
+            StringKind::Path => RedactionStrategy::PartByPart(NameKind::Path),
+            StringKind::ResourceType => RedactionStrategy::PartByPart(NameKind::Type),
+            StringKind::Domain => RedactionStrategy::PartByPart(NameKind::Domain),
+            StringKind::Site => RedactionStrategy::PartByPart(NameKind::Site),
+            StringKind::Instance => RedactionStrategy::PartByPart(NameKind::Instance),
+            StringKind::Package => RedactionStrategy::PartByPart(NameKind::Package),
+            StringKind::Role
+            | StringKind::Resource
+            | StringKind::Network
+            | StringKind::ObjectName
+            | StringKind::Service => RedactionStrategy::ObjectName,
+            StringKind::AccountFlag
+            | StringKind::FolderRight
+            | StringKind::WindowsRelease
+            | StringKind::SqlRelease
+            | StringKind::Verb
+            | StringKind::Other => RedactionStrategy::NumberOrKeyword,
         }
     }
 }

@@ -11,8 +11,8 @@ use crate::words::names::folded;
 
 /// How closely a redacted copy behaves like its original.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Likeness {
-    /// How many findings the original has.
+pub struct CopyFidelity {
+    /// The number of findings in the original estate.
     pub findings: usize,
     /// The codes of the rules whose findings differ in number or severity.
     pub rules_that_differ: Vec<&'static str>,
@@ -20,8 +20,8 @@ pub struct Likeness {
     pub has_same_order: bool,
 }
 
-impl Likeness {
-    pub(super) fn of(original: &Report, copy: &Report, list: &PrivateList) -> Likeness {
+impl CopyFidelity {
+    pub(super) fn compare(original: &Report, copy: &Report, list: &PrivateList) -> CopyFidelity {
         let mut surplus = BTreeMap::new();
         for (report, weight) in [(original, 1), (copy, -1)] {
             for finding in &report.findings {
@@ -33,14 +33,14 @@ impl Likeness {
         rules_that_differ.dedup();
         let has_same_order =
             original.estate.as_ref().zip(copy.estate.as_ref()).is_none_or(|(original, copy)| {
-                folded(&names_in_order(original))
-                    == folded(&list.restore(&names_in_order(copy), &str::to_owned))
+                folded(&names_in_sort_order(original))
+                    == folded(&list.restore(&names_in_sort_order(copy), &str::to_owned))
             });
-        Likeness { findings: original.findings.len(), rules_that_differ, has_same_order }
+        CopyFidelity { findings: original.findings.len(), rules_that_differ, has_same_order }
     }
 }
 
-fn names_in_order(estate: &Estate) -> String {
+fn names_in_sort_order(estate: &Estate) -> String {
     let mut names: Vec<&str> = estate.groups.iter().map(|role| role.name.trim()).collect();
     names.extend(estate.resources.iter().map(|resource| resource.name.trim()));
     names.extend(estate.cluster.networks.iter().map(|network| network.name.trim()));

@@ -19,7 +19,11 @@ mod windows_names;
 
 use std::collections::HashMap;
 
-pub use likeness::Likeness;
+/// Former name of [`CopyFidelity`].
+#[deprecated(note = "renamed: `CopyFidelity`")]
+#[doc(hidden)]
+pub use likeness::CopyFidelity as Likeness;
+pub use likeness::CopyFidelity;
 pub use private_list::{PrivateList, Replacement};
 
 use crate::check;
@@ -31,8 +35,8 @@ use crate::source::{Source, SourceId};
 use crate::survey::paths::file_name;
 use crate::syntax::tree::Tree;
 use crate::words::names;
-use keys::Strategy;
-use stand_ins::StandIns;
+use keys::RedactionStrategy;
+use stand_ins::Pseudonyms;
 
 /// The file name of the estate in a redacted copy.
 pub const ESTATE: &str = "estate.toml";
@@ -45,7 +49,7 @@ pub struct Redaction {
     /// The mapping from pseudonyms to original names, which must not be shared.
     pub private_list: PrivateList,
     /// How closely the findings and name order of the copy match the original.
-    pub likeness: Likeness,
+    pub likeness: CopyFidelity,
 }
 
 /// Redacts an estate, even one with findings. Returns the validation report if the file is not a readable
@@ -53,28 +57,28 @@ pub struct Redaction {
 pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
     let original = check::estate(files, name);
     let mut reader = Reader::new(files);
-    let Some(tree) = estate_tree(name, &mut reader) else { return Err(Box::new(original)) };
-    let values = estate::values(&tree);
+    let Some(tree) = read_estate_tree(name, &mut reader) else { return Err(Box::new(original)) };
+    let values = estate::collect_values(&tree);
     let attached: Vec<(&str, &str, Option<SourceId>)> = values
         .iter()
         .filter_map(|value| {
-            let Strategy::File { ending } = value.content() else { return None };
+            let RedactionStrategy::File { ending } = value.strategy() else { return None };
             let path = names::path(value.tree.text()?);
             Some((path, ending, reader.text(&resolve(name, path), Some(value.tree.place))))
         })
         .collect();
 
-    let mut stand_ins = StandIns::avoiding(&reader.sources);
-    stand_ins.note(ESTATE, file_name(name));
-    stand_ins.keep_networks_of(&tree);
-    order::assign(&tree, &mut stand_ins);
+    let mut stand_ins = Pseudonyms::avoiding_words_in(&reader.sources);
+    stand_ins.record_replacement(ESTATE, file_name(name));
+    stand_ins.preserve_networks(&tree);
+    order::assign_ordered_pseudonyms(&tree, &mut stand_ins);
     let mut by_location = HashMap::new();
     let mut file_names = HashMap::new();
     let mut to_copy = Vec::new();
     for (path, ending, source) in attached {
         let new_name = by_location.entry(resolve(name, path)).or_insert_with(|| {
-            let new_name = stand_ins.unused("file") + ending;
-            stand_ins.note(&new_name, path);
+            let new_name = stand_ins.next_unused("file") + ending;
+            stand_ins.record_replacement(&new_name, path);
             to_copy.extend(source.map(|source| (new_name.clone(), source)));
             new_name
         });
@@ -83,28 +87,31 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
 
     let mut copy = MemoryFiles::default();
     let text = &reader.sources.get(tree.place.source).text;
-    copy.0.insert(ESTATE.to_owned(), estate::redact(text, &values, &file_names, &mut stand_ins).into_bytes());
+    copy.0.insert(
+        ESTATE.to_owned(),
+        estate::redact_estate_text(text, &values, &file_names, &mut stand_ins).into_bytes(),
+    );
     for (new_name, source) in to_copy {
-        copy.0.insert(new_name, artefact(source, reader.sources.get(source), &mut stand_ins));
+        copy.0.insert(new_name, redact_attached_file(source, reader.sources.get(source), &mut stand_ins));
     }
-    let private_list = stand_ins.into_list();
-    let likeness = Likeness::of(&original, &check::estate(&copy, ESTATE), &private_list);
+    let private_list = stand_ins.into_private_list();
+    let likeness = CopyFidelity::compare(&original, &check::estate(&copy, ESTATE), &private_list);
     Ok(Redaction { files: copy, private_list, likeness })
 }
 
-fn estate_tree(name: &str, reader: &mut Reader<'_>) -> Option<Tree> {
+fn read_estate_tree(name: &str, reader: &mut Reader<'_>) -> Option<Tree> {
     let tree = reader.toml(name, None)?;
     let is_estate = recognition::has_estate_key(&tree) && !check::is_scenario(&tree);
-    (is_estate && size::is_within_limit(&tree, reader)).then_some(tree)
+    (is_estate && size::check_estate_size(&tree, reader)).then_some(tree)
 }
 
 /// Redacts a registry export or SSIS configuration file. The encoding is kept, because it decides whether
 /// SSIS can read the file.
-fn artefact(id: SourceId, source: &Source, stand_ins: &mut StandIns) -> Vec<u8> {
-    let text = if recognition::is_export(&source.text) {
-        registry::redact(id, &source.text, stand_ins)
-    } else if recognition::is_configuration(&source.text) {
-        configuration::redact(source, stand_ins)
+fn redact_attached_file(id: SourceId, source: &Source, stand_ins: &mut Pseudonyms) -> Vec<u8> {
+    let text = if recognition::looks_like_registry_export(&source.text) {
+        registry::redact_registry_export(id, &source.text, stand_ins)
+    } else if recognition::looks_like_ssis_configuration(&source.text) {
+        configuration::redact_configuration(source, stand_ins)
     } else if source.text.trim().is_empty() {
         String::new()
     } else {
@@ -114,6 +121,6 @@ fn artefact(id: SourceId, source: &Source, stand_ins: &mut StandIns) -> Vec<u8> 
 }
 
 /// Returns only the line breaks of a text, so that dropping it preserves line numbers.
-fn line_breaks(text: &str) -> String {
+fn only_line_breaks(text: &str) -> String {
     text.matches(['\r', '\n']).collect()
 }

@@ -1,38 +1,39 @@
 //! Generates pseudonyms that sort in the same order as the original names.
 //!
-//! The simulator breaks ties between roles, resources, networks, sites, services and clients by name. In a pseudonym
-//! such as `d07-disk`, the letter fixes its position among the unchanged names, and the number among the
-//! replaced ones.
+//! The simulator breaks ties between roles, resources, networks, sites, services and clients by name. In a
+//! pseudonym such as `d07-disk`, the letter fixes its position among the unchanged names, and the number
+//! among the replaced ones.
 
 use std::collections::BTreeMap;
 
-use super::pieces::{NameKind, Piece, SEPARATORS, is_standard_name, pieces};
-use super::stand_ins::StandIns;
+use super::pieces::{NameKind, SEPARATORS, TextPart, is_standard_name, split_into_parts};
+use super::stand_ins::Pseudonyms;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::folded;
 use crate::words::resource_types::ResourceType;
 
 /// A name to replace, and the word for its kind, such as "disk".
-type UserChosen<'a> = (&'a str, &'static str);
+type NameToReplace<'a> = (&'a str, &'static str);
 
 /// All names, sorted by their lowercase form. The value is `None` for a name that is kept.
-type SortedNames<'a> = BTreeMap<String, Option<UserChosen<'a>>>;
+type SortedNames<'a> = BTreeMap<String, Option<NameToReplace<'a>>>;
 
 /// Assigns a pseudonym to each name whose sort order affects a simulation.
-pub(super) fn assign(estate: &Tree, stand_ins: &mut StandIns) {
+pub(super) fn assign_ordered_pseudonyms(estate: &Tree, stand_ins: &mut Pseudonyms) {
     let sorted = sorted_names(estate);
     let digits = sorted.len().to_string().len();
     let sorted: Vec<_> = sorted.into_iter().collect();
     let (mut lower, mut rank) = ("", 0);
     for run in sorted.split_inclusive(|(_, chosen)| chosen.is_none()) {
         let upper = run.last().filter(|(_, chosen)| chosen.is_none()).map(|(name, _)| name.as_str());
-        let start = prefix_between(lower, upper);
+        let start = sort_prefix_between(lower, upper);
         for (name, word) in run.iter().filter_map(|(_, chosen)| *chosen) {
             rank += 1;
             let mut candidates =
                 (0..).map(|extra| format!("{start}{rank:0digits$}{}-{word}", "x".repeat(extra)));
-            let stand_in = candidates.find(|one| !stand_ins.is_taken(one)).expect("there is no end to them");
-            stand_ins.assign(name, stand_in);
+            let stand_in =
+                candidates.find(|one| !stand_ins.is_reserved(one)).expect("there is no end to them");
+            stand_ins.assign_pseudonym(name, stand_in);
         }
         lower = upper.unwrap_or_default();
     }
@@ -43,17 +44,17 @@ fn sorted_names(estate: &Tree) -> SortedNames<'_> {
     for (key, word) in
         [("group", "role"), ("network", "network"), ("client", "client"), ("service", "service")]
     {
-        names.extend(tables(estate, key).iter().map(|thing| (thing.get("name"), word)));
+        names.extend(array_of_tables(estate, key).iter().map(|thing| (thing.get("name"), word)));
     }
-    for resource in tables(estate, "resource") {
+    for resource in array_of_tables(estate, "resource") {
         names.extend([
-            (resource.get("name"), stand_in_word_for(resource)),
+            (resource.get("name"), resource_pseudonym_word(resource)),
             (resource.get("service-name"), "service"),
         ]);
     }
-    for node in tables(estate, "node") {
+    for node in array_of_tables(estate, "node") {
         names.push((node.get("site"), "site"));
-        names.extend(tables(node, "service").iter().map(|service| (service.get("name"), "service")));
+        names.extend(array_of_tables(node, "service").iter().map(|service| (service.get("name"), "service")));
     }
 
     let mut sorted = SortedNames::new();
@@ -75,14 +76,14 @@ fn sorted_names(estate: &Tree) -> SortedNames<'_> {
     sorted
 }
 
-fn tables<'a>(parent: &'a Tree, key: &str) -> &'a [Tree] {
+fn array_of_tables<'a>(parent: &'a Tree, key: &str) -> &'a [Tree] {
     match parent.get(key).map(|list| &list.node) {
         Some(Node::Array(tables)) => tables,
         _ => &[],
     }
 }
 
-fn stand_in_word_for(resource: &Tree) -> &'static str {
+fn resource_pseudonym_word(resource: &Tree) -> &'static str {
     match ResourceType::named(resource.get("type").and_then(Tree::text).unwrap_or_default()) {
         ResourceType::PhysicalDisk => "disk",
         ResourceType::IpAddress => "address",
@@ -98,15 +99,17 @@ fn stand_in_word_for(resource: &Tree) -> &'static str {
 fn split_setup_name(name: &str) -> Option<(&str, &str)> {
     let (start, rest) = name.split_at(name.find(['(', '$'])? + 1);
     let own = if start.ends_with('(') { rest.strip_suffix(')')? } else { rest };
-    let is_one_piece =
-        matches!(pieces(own, NameKind::Other)[..], [Piece::UserChosen(..) | Piece::Standard(_)]);
+    let is_one_piece = matches!(
+        split_into_parts(own, NameKind::Other)[..],
+        [TextPart::UserChosen(..) | TextPart::Standard(_)]
+    );
     (is_one_piece && own.contains(char::is_alphanumeric) && is_standard_name(start, NameKind::Other))
         .then_some((start, own))
 }
 
 /// Finds the shortest prefix that sorts between two kept names, whatever digits follow it. It reveals nothing
 /// about replaced names.
-fn prefix_between(lower: &str, upper: Option<&str>) -> String {
+fn sort_prefix_between(lower: &str, upper: Option<&str>) -> String {
     let stem = lower.split(SEPARATORS).next().unwrap_or_default();
     let fits = |start: &String| {
         *lower < *format!("{start}0") && upper.is_none_or(|upper| *format!("{start}:") < *upper)
@@ -115,6 +118,6 @@ fn prefix_between(lower: &str, upper: Option<&str>) -> String {
     let with_letter = stems().flat_map(|stem| ('a'..='z').map(move |letter| format!("{stem}{letter}")));
     let with_sign =
         stems().skip(1).flat_map(|stem| ["-", "_", " ", " #"].map(|sign| format!("{stem}{sign}")));
-    // If no prefix fits, `Likeness` reports that the order differs.
+    // If no prefix fits, `CopyFidelity` reports that the order differs.
     with_letter.chain(with_sign).chain(["0".to_owned()]).find(fits).unwrap_or_default()
 }

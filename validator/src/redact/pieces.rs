@@ -23,7 +23,7 @@ pub(super) enum NameKind {
     Package,
     Type,
     Account,
-    /// A host with a protocol, a service class, an instance or a port.
+    /// A host name that may come with a protocol, an SPN service class, an instance or a port.
     Endpoint,
     Path,
     Other,
@@ -31,7 +31,7 @@ pub(super) enum NameKind {
 
 /// A part of a text, classified by whether it must be replaced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Piece<'a> {
+pub(super) enum TextPart<'a> {
     /// Punctuation or a standard Windows name, which is kept.
     Standard(&'a str),
     /// A user-chosen name, with the word that its pseudonym starts with.
@@ -40,30 +40,31 @@ pub(super) enum Piece<'a> {
 }
 
 /// Splits a text into parts to keep and parts to replace.
-pub(super) fn pieces(text: &str, kind: NameKind) -> Vec<Piece<'_>> {
+pub(super) fn split_into_parts(text: &str, kind: NameKind) -> Vec<TextPart<'_>> {
     let mut pieces = Vec::new();
     let mut at = 0;
     while let Some(first) = text[at..].chars().next() {
         let (before, rest) = text.split_at(at);
-        let piece = if let Some(address) = address(rest) {
+        let piece = if let Some(address) = parse_leading_address(rest) {
             address
         } else if SEPARATORS.contains(&first) || first.is_whitespace() {
-            Piece::Standard(&rest[..first.len_utf8()])
+            TextPart::Standard(&rest[..first.len_utf8()])
         } else {
             let name = rest[..rest.find(SEPARATORS).unwrap_or(rest.len())].trim_end();
             let after = &rest[name.len()..];
-            let is_prefix_length = matches!(pieces[..], [.., Piece::Address(..), Piece::Standard("/")])
+            let is_prefix_length = matches!(pieces[..], [.., TextPart::Address(..), TextPart::Standard("/")])
                 && name.parse::<u8>().is_ok();
             if is_prefix_length
-                || windows_names::contains(name)
+                || windows_names::is_standard_part(name)
                 || kind.is_standard_in_context(before, name, after)
             {
-                Piece::Standard(name)
+                TextPart::Standard(name)
             } else {
-                Piece::UserChosen(name, kind.word(before, after))
+                TextPart::UserChosen(name, kind.pseudonym_prefix(before, after))
             }
         };
-        let (Piece::Standard(taken) | Piece::UserChosen(taken, _) | Piece::Address(taken, _)) = piece;
+        let (TextPart::Standard(taken) | TextPart::UserChosen(taken, _) | TextPart::Address(taken, _)) =
+            piece;
         at += taken.len();
         pieces.push(piece);
     }
@@ -73,12 +74,12 @@ pub(super) fn pieces(text: &str, kind: NameKind) -> Vec<Piece<'_>> {
 /// Whether a text consists only of standard Windows names and punctuation.
 pub(super) fn is_standard_name(text: &str, kind: NameKind) -> bool {
     text.contains(char::is_alphanumeric)
-        && pieces(text, kind).iter().all(|piece| matches!(piece, Piece::Standard(_)))
+        && split_into_parts(text, kind).iter().all(|piece| matches!(piece, TextPart::Standard(_)))
 }
 
 /// Parses an IP address at the start of a text. Masks and loopback addresses identify nobody, so they are
 /// kept.
-fn address(text: &str) -> Option<Piece<'_>> {
+fn parse_leading_address(text: &str) -> Option<TextPart<'_>> {
     const MAX_ADDRESS_LEN: usize = 45;
     let is_part = |byte: &u8| byte.is_ascii_hexdigit() || b".:".contains(byte);
     let run = &text[..text.bytes().take(MAX_ADDRESS_LEN).take_while(is_part).count()];
@@ -89,11 +90,11 @@ fn address(text: &str) -> Option<Piece<'_>> {
         return None;
     }
     let is_anonymous = address.is_loopback() || address.is_unspecified() || written.starts_with("255.");
-    Some(if is_anonymous { Piece::Standard(written) } else { Piece::Address(written, address) })
+    Some(if is_anonymous { TextPart::Standard(written) } else { TextPart::Address(written, address) })
 }
 
-/// Whether a text is the start of `MSOLAPSvc.3` or `MSOLAPDisco.3`.
-fn is_among_classes_with_version(start: &str) -> bool {
+/// Returns true for `MSOLAPSvc.` and `MSOLAPDisco.`, the SPN service classes that a version number follows.
+fn is_versioned_class_prefix(start: &str) -> bool {
     ["MSOLAPSvc.", "MSOLAPDisco."].iter().any(|class| class.eq_ignore_ascii_case(start))
 }
 
@@ -107,10 +108,9 @@ impl NameKind {
                 matches!(name.as_bytes(), [drive] if drive.is_ascii_alphabetic())
             }
             // The folder and registry key of an instance have the form `MSSQL15.SALES`.
-            (NameKind::Path, Some('.')) if before != r"\\" => {
-                names::after(name, "MSSQL").is_some_and(|release| release.parse::<u8>().is_ok())
-            }
-            (NameKind::Endpoint, Some('/')) if name == "3" => is_among_classes_with_version(before),
+            (NameKind::Path, Some('.')) if before != r"\\" => names::strip_prefix_ignore_case(name, "MSSQL")
+                .is_some_and(|release| release.parse::<u8>().is_ok()),
+            (NameKind::Endpoint, Some('/')) if name == "3" => is_versioned_class_prefix(before),
             (NameKind::Endpoint, Some('/')) => {
                 before.is_empty() && (is_among(&["HOST", "ldap"]) || is_among(&ALIASES_OF_HOST))
             }
@@ -126,7 +126,7 @@ impl NameKind {
         }
     }
 
-    fn word(self, before: &str, after: &str) -> &'static str {
+    fn pseudonym_prefix(self, before: &str, after: &str) -> &'static str {
         match self {
             NameKind::Account if after.starts_with('\\') || before.ends_with('@') => "domain",
             NameKind::Node | NameKind::Host | NameKind::Endpoint if before.ends_with('.') => "domain",

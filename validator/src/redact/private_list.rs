@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use serde::{Deserialize, Serialize};
 
 /// The maximum length of a pseudonym. It is far above real ones, and bounds the work for a hand-edited list.
-const MAX_STAND_IN_LEN: usize = 80;
+const MAX_PSEUDONYM_LEN: usize = 80;
 
 /// The mapping from the pseudonyms of a redacted copy to the original names. It must not be shared.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,7 +26,7 @@ pub struct Replacement {
 }
 
 impl PrivateList {
-    pub(super) fn of(replacements: Vec<Replacement>) -> PrivateList {
+    pub(super) fn new(replacements: Vec<Replacement>) -> PrivateList {
         PrivateList { schema: "private-list/1".to_owned(), replacements }
     }
 
@@ -34,13 +34,13 @@ impl PrivateList {
     /// the text's format.
     pub fn restore(&self, text: &str, escape: &dyn Fn(&str) -> String) -> String {
         let usable =
-            self.replacements.iter().filter(|one| (1..=MAX_STAND_IN_LEN).contains(&one.stand_in.len()));
+            self.replacements.iter().filter(|one| (1..=MAX_PSEUDONYM_LEN).contains(&one.stand_in.len()));
         let originals: HashMap<String, String> =
             usable.map(|one| (one.stand_in.to_ascii_lowercase(), escape(&one.original))).collect();
         let lengths: BTreeSet<usize> = originals.keys().map(String::len).collect();
         let lower = text.to_ascii_lowercase();
         let (mut restored, mut done) = (String::new(), 0);
-        for start in (0..text.len()).filter(|start| begins_word(&lower.as_bytes()[..*start])) {
+        for start in (0..text.len()).filter(|start| is_word_boundary(&lower.as_bytes()[..*start])) {
             let ends = lengths.iter().rev().map(|length| start + length);
             let mut words =
                 ends.filter(|end| !lower.as_bytes().get(*end).is_some_and(u8::is_ascii_alphanumeric));
@@ -58,6 +58,6 @@ impl PrivateList {
 }
 
 /// Whether there is a word boundary after these bytes. The JSON escape `\n` counts as one.
-fn begins_word(before: &[u8]) -> bool {
+fn is_word_boundary(before: &[u8]) -> bool {
     !before.last().is_some_and(u8::is_ascii_alphanumeric) || before.ends_with(br"\n")
 }

@@ -3,41 +3,41 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::identifiers::{self, Addresses};
-use super::pieces::{NameKind, Piece, pieces};
+use super::identifiers::{self, AddressAllocator};
+use super::pieces::{NameKind, TextPart, split_into_parts};
 use super::private_list::{PrivateList, Replacement};
 use crate::source::Sources;
 use crate::syntax::tree::{Node, Tree};
-use crate::words::names::{after, folded};
+use crate::words::names::{folded, strip_prefix_ignore_case};
 use crate::words::subnets::Subnet;
 
-/// The pseudonyms that were assigned so far.
+/// The pseudonyms that one redaction has assigned so far, and the state for allocating more.
 #[derive(Default)]
-pub(super) struct StandIns {
+pub(super) struct Pseudonyms {
     /// Maps each lowercase name to its pseudonym.
     by_name: HashMap<String, String>,
     by_free_text: HashMap<String, String>,
     secret_numbers: HashMap<Vec<u8>, usize>,
-    addresses: Addresses,
+    addresses: AddressAllocator,
     /// Words in the original files that look like pseudonyms. Using one as a pseudonym would leak it.
-    taken: HashSet<String>,
-    counts: HashMap<&'static str, usize>,
+    reserved_words: HashSet<String>,
+    counts_by_prefix: HashMap<&'static str, usize>,
     replacements: Vec<Replacement>,
 }
 
-impl StandIns {
-    pub(super) fn avoiding(originals: &Sources) -> StandIns {
-        let mut stand_ins = StandIns::default();
+impl Pseudonyms {
+    pub(super) fn avoiding_words_in(originals: &Sources) -> Pseudonyms {
+        let mut stand_ins = Pseudonyms::default();
         for source in originals.iter() {
             let words = source.text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-');
-            stand_ins.taken.extend(words.filter(|word| word.contains('-')).map(folded));
+            stand_ins.reserved_words.extend(words.filter(|word| word.contains('-')).map(folded));
             stand_ins.addresses.reserve_subnets_in(&source.text);
         }
         stand_ins
     }
 
     /// Keeps addresses inside or outside the networks of an estate, so that the copy has the same findings.
-    pub(super) fn keep_networks_of(&mut self, estate: &Tree) {
+    pub(super) fn preserve_networks(&mut self, estate: &Tree) {
         let Some(Node::Array(networks)) = estate.get("network").map(|networks| &networks.node) else {
             return;
         };
@@ -47,16 +47,16 @@ impl StandIns {
     }
 
     /// Replaces each user-chosen name and address in a text.
-    pub(super) fn text(&mut self, text: &str, kind: NameKind) -> String {
+    pub(super) fn redact_text(&mut self, text: &str, kind: NameKind) -> String {
         let mut redacted = String::new();
-        for piece in pieces(text, kind) {
+        for piece in split_into_parts(text, kind) {
             match piece {
-                Piece::Standard(given) => redacted.push_str(given),
-                Piece::UserChosen(name, word) => redacted.push_str(&self.name(name, word)),
-                Piece::Address(written, address) => {
-                    redacted.push_str(&self.known(written).unwrap_or_else(|| {
-                        let stand_in = self.addresses.stand_in(address).to_string();
-                        self.assign(written, stand_in)
+                TextPart::Standard(given) => redacted.push_str(given),
+                TextPart::UserChosen(name, word) => redacted.push_str(&self.pseudonym_for(name, word)),
+                TextPart::Address(written, address) => {
+                    redacted.push_str(&self.existing_pseudonym(written).unwrap_or_else(|| {
+                        let stand_in = self.addresses.allocate_replacement(address).to_string();
+                        self.assign_pseudonym(written, stand_in)
                     }));
                 }
             }
@@ -65,40 +65,42 @@ impl StandIns {
     }
 
     /// Redacts a text that may be the name of a role or resource, which is replaced as a whole.
-    pub(super) fn reference(&mut self, text: &str) -> String {
-        if let Some(stand_in) = self.known(text) {
+    pub(super) fn redact_object_name(&mut self, text: &str) -> String {
+        if let Some(stand_in) = self.existing_pseudonym(text) {
             return stand_in;
         }
         let exact = ["role:", "group:", "resource:"]
             .into_iter()
-            .find_map(|kind| Some((kind, after(text.trim(), kind)?)));
+            .find_map(|kind| Some((kind, strip_prefix_ignore_case(text.trim(), kind)?)));
         let (prefix, name) = exact.unwrap_or(("", text));
-        prefix.to_owned() + &self.known(name).unwrap_or_else(|| self.text(name, NameKind::Other))
+        prefix.to_owned()
+            + &self.existing_pseudonym(name).unwrap_or_else(|| self.redact_text(name, NameKind::Other))
     }
 
     /// Redacts a registry key. A component that is a known name, such as a service's, is replaced as a whole.
-    pub(super) fn registry_key(&mut self, key: &str) -> String {
-        let parts =
-            key.split('\\').map(|part| self.known(part).unwrap_or_else(|| self.text(part, NameKind::Path)));
+    pub(super) fn redact_registry_key(&mut self, key: &str) -> String {
+        let parts = key.split('\\').map(|part| {
+            self.existing_pseudonym(part).unwrap_or_else(|| self.redact_text(part, NameKind::Path))
+        });
         parts.collect::<Vec<_>>().join("\\")
     }
 
     /// Returns the pseudonym of a name. A new one starts with `word`.
-    pub(super) fn name(&mut self, name: &str, word: &'static str) -> String {
-        self.known(name).unwrap_or_else(|| {
-            let stand_in = self.unused(identifiers::form_of(name).unwrap_or(word));
-            self.assign(name, stand_in)
+    pub(super) fn pseudonym_for(&mut self, name: &str, word: &'static str) -> String {
+        self.existing_pseudonym(name).unwrap_or_else(|| {
+            let stand_in = self.next_unused(identifiers::sid_or_guid_prefix(name).unwrap_or(word));
+            self.assign_pseudonym(name, stand_in)
         })
     }
 
     /// Replaces free text by a single pseudonym. Blank text stays empty, because that can be a finding.
-    pub(super) fn prose(&mut self, text: &str) -> String {
+    pub(super) fn redact_free_text(&mut self, text: &str) -> String {
         if text.trim().is_empty() {
             return String::new();
         }
         self.by_free_text.get(text).cloned().unwrap_or_else(|| {
-            let stand_in = self.unused("text");
-            self.note(&stand_in, text);
+            let stand_in = self.next_unused("text");
+            self.record_replacement(&stand_in, text);
             self.by_free_text.insert(text.to_owned(), stand_in.clone());
             stand_in
         })
@@ -111,7 +113,7 @@ impl StandIns {
         *self.secret_numbers.entry(data.to_vec()).or_insert(next)
     }
 
-    pub(super) fn secret(&mut self, text: &str) -> String {
+    pub(super) fn redact_secret(&mut self, text: &str) -> String {
         if text.is_empty() {
             String::new()
         } else {
@@ -119,39 +121,39 @@ impl StandIns {
         }
     }
 
-    pub(super) fn known(&self, name: &str) -> Option<String> {
+    pub(super) fn existing_pseudonym(&self, name: &str) -> Option<String> {
         self.by_name.get(&folded(name)).cloned()
     }
 
-    pub(super) fn is_taken(&self, stand_in: &str) -> bool {
-        self.taken.contains(&folded(stand_in))
+    pub(super) fn is_reserved(&self, stand_in: &str) -> bool {
+        self.reserved_words.contains(&folded(stand_in))
     }
 
     /// Returns the next unused pseudonym of the form `node-1`, `node-2` and so on.
-    pub(super) fn unused(&mut self, word: &'static str) -> String {
-        let digits = if word == identifiers::GUID { 12 } else { 1 };
+    pub(super) fn next_unused(&mut self, word: &'static str) -> String {
+        let digits = if word == identifiers::GUID_PREFIX { 12 } else { 1 };
         loop {
-            let count = self.counts.entry(word).or_default();
+            let count = self.counts_by_prefix.entry(word).or_default();
             *count += 1;
             let stand_in = format!("{word}-{count:0digits$}");
-            if !self.is_taken(&stand_in) {
+            if !self.is_reserved(&stand_in) {
                 return stand_in;
             }
         }
     }
 
-    pub(super) fn assign(&mut self, name: &str, stand_in: String) -> String {
-        self.note(&stand_in, name);
+    pub(super) fn assign_pseudonym(&mut self, name: &str, stand_in: String) -> String {
+        self.record_replacement(&stand_in, name);
         self.by_name.insert(folded(name), stand_in.clone());
         stand_in
     }
 
     /// Records a pseudonym and its original in the private list.
-    pub(super) fn note(&mut self, stand_in: &str, original: &str) {
+    pub(super) fn record_replacement(&mut self, stand_in: &str, original: &str) {
         self.replacements.push(Replacement { stand_in: stand_in.to_owned(), original: original.to_owned() });
     }
 
-    pub(super) fn into_list(self) -> PrivateList {
-        PrivateList::of(self.replacements)
+    pub(super) fn into_private_list(self) -> PrivateList {
+        PrivateList::new(self.replacements)
     }
 }

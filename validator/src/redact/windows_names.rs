@@ -6,9 +6,9 @@ use std::sync::LazyLock;
 use callboard_sim::model::version::LITERALS;
 
 use super::pieces::SEPARATORS;
-use crate::words::accounts::{AUTHORITIES, BUILT_IN, DOMAIN_USERS};
+use crate::words::accounts::{BUILT_IN_ACCOUNTS, BUILT_IN_DOMAINS, DOMAIN_USERS_NAMES};
 use crate::words::names::folded;
-use crate::words::resource_types::{OTHER_NAMES, ResourceType};
+use crate::words::resource_types::{ResourceType, TYPE_NAME_SYNONYMS};
 
 #[rustfmt::skip]
 const CLUSTER_NAMES: &[&str] = &[
@@ -20,14 +20,14 @@ const CLUSTER_NAMES: &[&str] = &[
 ];
 
 #[rustfmt::skip]
-const SERVICES: &[&str] = &[
+const SERVICE_NAMES: &[&str] = &[
     "ClusSvc", "MSSQL", "MSSQLSERVER", "SQLAgent", "SQLSERVERAGENT", "SQLBrowser", "SQLTELEMETRY", "MSOLAP",
     "MSSQLServerOLAPService", "MSSQLSvc", "RestrictedKrbHost", "MSServerCluster", "MSClusterVirtualServer", "TERMSRV", "WSMAN",
     "MSServerClusterMgmtAPI", "Integration Services", "SQL Server Integration Services", "MSDB", "File System", "local", "localhost",
     "MSOLAPSvc", "MSOLAPDisco",
 ];
 
-const ACCOUNTS: &[&str] = &[
+const ACCOUNT_NAMES: &[&str] = &[
     "NT SERVICE",
     "Protected Users",
     "Domain Admins",
@@ -64,26 +64,26 @@ const NUMBERED_PREFIXES: [&str; 7] = [
 ];
 
 /// Names whose misspellings are kept, because rules report them.
-const OFTEN_MISTYPED: [&str; 3] = ["ServiceConfigFile", "Microsoft SQL Server", "MsDtsSrvr"];
+const OFTEN_MISTYPED_NAMES: [&str; 3] = ["ServiceConfigFile", "Microsoft SQL Server", "MsDtsSrvr"];
 
-static NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
-    let mut names = [CLUSTER_NAMES, SERVICES, ACCOUNTS, PATH_NAMES, REGISTRY_NAMES].concat();
-    names.extend(OTHER_NAMES.concat());
+static STANDARD_NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
+    let mut names = [CLUSTER_NAMES, SERVICE_NAMES, ACCOUNT_NAMES, PATH_NAMES, REGISTRY_NAMES].concat();
+    names.extend(TYPE_NAME_SYNONYMS.concat());
     names.extend(ResourceType::NAMED.map(|(_, name)| name));
     names.extend(LITERALS.iter().flat_map(|row| [row.number, row.service_name, row.configuration_key]));
-    let accounts = [&BUILT_IN.concat()[..], &AUTHORITIES, &DOMAIN_USERS].concat();
+    let accounts = [&BUILT_IN_ACCOUNTS.concat()[..], &BUILT_IN_DOMAINS, &DOMAIN_USERS_NAMES].concat();
     let pieces = names.iter().chain(&accounts).flat_map(|name| name.split(SEPARATORS)).map(folded);
     pieces.chain(accounts.iter().map(|name| folded(name).replace(' ', ""))).collect()
 });
 
 /// Whether a part of a text is a standard Windows or SQL Server name.
-pub(super) fn contains(piece: &str) -> bool {
+pub(super) fn is_standard_part(piece: &str) -> bool {
     let piece = folded(piece);
     let is_count = |digits: &str| digits.len() <= 3 && digits.parse::<u16>().is_ok();
-    NAMES.contains(&piece)
+    STANDARD_NAMES.contains(&piece)
         || NUMBERED_PREFIXES.iter().any(|start| piece.strip_prefix(start).is_some_and(is_count))
         || ["s-1-5-32-", "s-1-5-", "s-1-3-"].iter().any(|sid| piece.strip_prefix(sid).is_some_and(is_count))
-        || OFTEN_MISTYPED.iter().any(|name| is_typo_of(&piece, name))
+        || OFTEN_MISTYPED_NAMES.iter().any(|name| is_typo_of(&piece, name))
         || LITERALS.iter().any(|row| is_typo_of(&piece, row.service_name))
 }
 

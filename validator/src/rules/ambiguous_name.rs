@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:054"],
     page: include_str!("ambiguous_name.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/a-resource-without-a-name.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_unique_names)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_unique_names(survey: &Survey, findings: &mut Findings<'_>) {
     for problem in &survey.name_problems {
         match problem.first {
             None => {
@@ -29,7 +29,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 findings
                     .report(&problem.name, problem.place, message)
                     .help("rename one of them")
-                    .also(first, "the first one");
+                    .add_related(first, "the first one");
             }
         }
     }

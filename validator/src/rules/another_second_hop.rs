@@ -15,10 +15,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:038", "ssis:S-16", "ssis:F-06", "delegation:D-51"],
     page: include_str!("another_second_hop.md"),
     harm: Harm::Scenario("scenarios/validation/another-second-hop.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_remote_package_folders)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_remote_package_folders(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let name = &survey.resources[resource].name.value;
         let mut applies = false;
@@ -28,7 +28,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 let host = unc_host(&path.value).unwrap_or_default();
                 // SSIS016 reports a share on a cluster node.
                 let is_node = survey.node_of_share(&path.value).is_some();
-                if !remote || is_node || is_own_name(survey, resource, &host) {
+                if !remote || is_node || is_network_name_of_role(survey, resource, &host) {
                     continue;
                 }
                 applies = true;
@@ -52,11 +52,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Whether `host` is a network name in the role of SSIS, and so always on the same node.
-fn is_own_name(survey: &Survey, ssis: usize, host: &str) -> bool {
+/// Returns whether `host` is a network name in the role of SSIS, and so always on the same node.
+fn is_network_name_of_role(survey: &Survey, ssis: usize, host: &str) -> bool {
     let host = host.split('.').next().unwrap_or(host);
     survey
-        .of_kind(ResourceType::NetworkName)
+        .resources_of_type(ResourceType::NetworkName)
         .filter(|name| survey.shares_group(*name, ssis))
         .any(|name| survey.dns_name(name).is_some_and(|dns| same_name(&dns, host)))
 }

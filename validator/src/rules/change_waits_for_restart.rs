@@ -15,17 +15,17 @@ pub(super) static RULE: Rule = Rule {
     sources: &["tension:T14", "ssis:S-15"],
     page: include_str!("change_waits_for_restart.md"),
     harm: Harm::Scenario("scenarios/ssis/configuration-file/s26-edited-not-restarted.toml"),
-    checks: &[Check::Steps(check)],
+    checks: &[Check::Steps(check_restart_after_change)],
 };
 
-fn check(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
+fn check_restart_after_change(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
     for ssis in survey.ssis_resources() {
         let name = &survey.resources[ssis].name.value;
-        let mut at = ResourceTracker::of(survey, ssis);
+        let mut tracker = ResourceTracker::new(survey, ssis);
         for (position, line) in script.lines.iter().enumerate() {
-            at.follow(survey, &line.step);
-            let Some(what) = changed_configuration(survey, ssis, at.owner, &line.step) else { continue };
-            if at.is_online && !is_restarted_later(survey, ssis, &script.lines[position + 1..]) {
+            tracker.apply_step(survey, &line.step);
+            let Some(what) = changed_configuration(survey, ssis, tracker.owner, &line.step) else { continue };
+            if tracker.is_online && !is_restarted_later(survey, ssis, &script.lines[position + 1..]) {
                 let message = format!(
                     "`{what}` changes while `{name}` runs, and takes effect only at the next restart or failover"
                 );
@@ -37,7 +37,7 @@ fn check(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
     }
 }
 
-/// The configuration file or registry entry that a step changes for this resource.
+/// Returns the configuration file or registry entry that a step changes for an SSIS resource, if any.
 fn changed_configuration(survey: &Survey, ssis: usize, owner: Option<usize>, step: &Step) -> Option<String> {
     match step {
         Step::FileEdit { path, .. } => {
@@ -53,8 +53,8 @@ fn changed_configuration(survey: &Survey, ssis: usize, owner: Option<usize>, ste
     }
 }
 
-/// Whether a later step restarts, stops or moves the resource on purpose. Faults do not count, because the
-/// warning is about them.
+/// Returns whether a later step restarts, stops or moves the SSIS resource on purpose. Faults do not count,
+/// because the warning is that a fault would activate the change.
 fn is_restarted_later(survey: &Survey, ssis: usize, after: &[Line]) -> bool {
     let group = survey.resources[ssis].group;
     after.iter().any(|line| match line.step {

@@ -13,12 +13,14 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:041"],
     page: include_str!("client_on_server.md"),
     harm: Harm::None("the finding is only information"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_clients_on_nodes)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_clients_on_nodes(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
-        let Some(sql) = survey.sql_for(resource).filter(|sql| !survey.shares_group(*sql, resource)) else {
+        let Some(sql) =
+            survey.sql_server_for_ssis(resource).filter(|sql| !survey.shares_group(*sql, resource))
+        else {
             continue;
         };
         for client in &survey.clients {

@@ -16,11 +16,11 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-NODE-03"],
     page: include_str!("cluster_service_not_automatic.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/splits/a-disabled-cluster-service.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_cluster_service_startup)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for &(node, service) in survey.installed(CLUSTER_SERVICE) {
+fn check_cluster_service_startup(survey: &Survey, findings: &mut Findings<'_>) {
+    for &(node, service) in survey.installations_of(CLUSTER_SERVICE) {
         let Some(start_type) = survey.document.node[node].value.service[service].value.start_type.located()
         else {
             continue;

@@ -14,11 +14,12 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-GS-07"],
     page: include_str!("clustered_service_starts_by_itself.md"),
     harm: Harm::None("the effect of two running copies depends on the service"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_service_startup_type)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for resource in survey.of_kind(ResourceType::GenericService).filter(|resource| !survey.is_ssis(*resource))
+fn check_service_startup_type(survey: &Survey, findings: &mut Findings<'_>) {
+    for resource in
+        survey.resources_of_type(ResourceType::GenericService).filter(|resource| !survey.is_ssis(*resource))
     {
         for (index, service) in survey.service_on_owners(resource) {
             let node = index;

@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:005", "seed:006", "ssis:S-01"],
     page: include_str!("clustered_ssis_service.md"),
     harm: Harm::Scenario("scenarios/ssis/failover/s01-same-group-failover.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_is_clustered)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_is_clustered(survey: &Survey, findings: &mut Findings<'_>) {
     let ssis = survey.ssis_resources();
     if ssis.is_empty() {
         findings.not_checked("ssis", SkipReason::NotApplicable, "no resource runs the SSIS service");

@@ -16,12 +16,12 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:064", "seed:067", "seed:030", "ssis:S-11", "ssis:F-06"],
     page: include_str!("configuration_file_off_group_disk.md"),
     harm: Harm::Scenario("scenarios/ssis/configuration-file/s12a-file-on-a-local-disk.toml"),
-    checks: &[Check::Estate(check), Check::NeedsEstateForRegistry],
+    checks: &[Check::Estate(check_configuration_location), Check::NeedsEstateForRegistry],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_configuration_location(survey: &Survey, findings: &mut Findings<'_>) {
     if survey.ssis_resources().is_empty() {
-        check_stand_alone(survey, findings);
+        check_unclustered_ssis(survey, findings);
     }
     for resource in survey.ssis_resources() {
         let Some(version) = survey.intended_version(resource) else { continue };
@@ -33,25 +33,31 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 "the path of the configuration file is not known for any node",
             );
         }
-        let mut judged: Vec<String> = Vec::new();
+        let mut checked: Vec<String> = Vec::new();
         for found in survey.configuration_values(resource, version) {
             let path = &found.value.data;
             let canonical = canonical(path);
-            if Survey::is_default_configuration_file(path).is_some() || judged.contains(&canonical) {
+            if Survey::release_of_default_file(path).is_some() || checked.contains(&canonical) {
                 continue;
             }
-            judged.push(canonical);
-            check_path(survey, resource, &found, findings);
+            checked.push(canonical);
+            check_configuration_path(survey, resource, &found, findings);
         }
     }
 }
 
-fn check_path(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, findings: &mut Findings<'_>) {
+fn check_configuration_path(
+    survey: &Survey,
+    resource: usize,
+    found: &ConfigurationValue<'_>,
+    findings: &mut Findings<'_>,
+) {
     let facts = &survey.resources[resource];
     let (path, place) = (&found.value.data, found.value.place);
-    let right = survey.only_configuration_file(resource);
-    let there = right
-        .map_or("the registry entry to it".to_owned(), |right| format!("the registry entry to `{right}`"));
+    let correct_path = survey.only_configuration_file(resource);
+    let entry_phrase = correct_path.map_or("the registry entry to it".to_owned(), |correct_path| {
+        format!("the registry entry to `{correct_path}`")
+    });
     match survey.path_kind(path) {
         PathKind::Local => {
             let message = format!(
@@ -60,8 +66,8 @@ fn check_path(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, 
             );
             findings
                 .report(&facts.name.value, place, message)
-                .help(format!("copy the file to a shared disk of the role, and point {there}"))
-                .suggest(right.map(|right| Edit::registry_data(place, right)));
+                .help(format!("copy the file to a shared disk of the role, and point {entry_phrase}"))
+                .suggest(correct_path.map(|correct_path| Edit::registry_data(place, correct_path)));
         }
         PathKind::Disk(disk) if !survey.shares_group(disk, resource) => {
             let disk = &survey.resources[disk];
@@ -73,7 +79,7 @@ fn check_path(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, 
             findings
                 .report(&facts.name.value, place, message)
                 .help("copy the file to a disk in the role of SSIS, and point the registry entry to it")
-                .also(disk.name.place, "the disk");
+                .add_related(disk.name.place, "the disk");
         }
         PathKind::Unc if survey.node_of_share(path).is_some() => {
             let message = format!(
@@ -81,8 +87,8 @@ fn check_path(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, 
             );
             findings
                 .report(&facts.name.value, place, message)
-                .help(format!("copy the file to a shared disk of the role, and point {there}"))
-                .suggest(right.map(|right| Edit::registry_data(place, right)));
+                .help(format!("copy the file to a shared disk of the role, and point {entry_phrase}"))
+                .suggest(correct_path.map(|correct_path| Edit::registry_data(place, correct_path)));
         }
         PathKind::Unc => {
             let message = format!(
@@ -99,9 +105,9 @@ fn check_path(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, 
 
 /// Reports an unclustered SSIS service whose configuration file is on a clustered disk, which only the owner
 /// node can read.
-fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
     for node in survey.ssis_nodes() {
-        let Some(entry) = survey.stand_alone_entry(node) else { continue };
+        let Some(entry) = survey.stand_alone_path_value(node) else { continue };
         let PathKind::Disk(disk) = survey.path_kind(&entry.data) else { continue };
         let (name, disk) = (&survey.nodes[node].name.value, &survey.resources[disk].name);
         let message = format!(
@@ -113,6 +119,6 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
             .severity(Severity::Warning)
             .grade(Grade::Derived)
             .help("keep the same configuration file on a local disk of every node")
-            .also(disk.place, "the clustered disk");
+            .add_related(disk.place, "the clustered disk");
     }
 }

@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:063", "ssis:S-10"],
     page: include_str!("configuration_key_not_replicated.md"),
     harm: Harm::Scenario("scenarios/ssis/registry-key/s09-key-not-replicated.toml"),
-    checks: &[Check::Estate(check), Check::NeedsEstateForRegistry],
+    checks: &[Check::Estate(check_configuration_checkpoint), Check::NeedsEstateForRegistry],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_configuration_checkpoint(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let facts = &survey.resources[resource];
         let Some(profile) = survey.profile_for(resource) else {
@@ -28,9 +28,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             );
             continue;
         };
-        let meant =
-            |key: &str| keys::looks_like_ssis_key(key) || keys::covers(key, profile.configuration_key);
-        if survey.checkpoints_of(resource).any(|checkpoint| meant(&checkpoint.key.value)) {
+        let is_ssis_key = |key: &str| {
+            keys::looks_like_ssis_key(key) || keys::checkpoint_covers(key, profile.configuration_key)
+        };
+        if survey.checkpoints_of(resource).any(|checkpoint| is_ssis_key(&checkpoint.key.value)) {
             continue;
         }
         let message = format!(

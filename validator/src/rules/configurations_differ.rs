@@ -19,18 +19,18 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:D-16"],
     page: include_str!("configurations_differ.md"),
     harm: Harm::None("a service outside the cluster does not fail over"),
-    checks: &[Check::Estate(check), Check::Together(check_together)],
+    checks: &[Check::Estate(check_node_configurations), Check::Together(check_files_without_estate)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_node_configurations(survey: &Survey, findings: &mut Findings<'_>) {
     if !survey.ssis_resources().is_empty() {
         return;
     }
-    let mut known: Vec<Configuration<'_>> = Vec::new();
+    let mut known: Vec<ListedInstances<'_>> = Vec::new();
     for node in survey.ssis_nodes() {
         let name = &survey.nodes[node].name;
         match survey.stand_alone_configuration(node) {
-            Some(file) => known.push(Configuration::new(&name.value, file.place(), file)),
+            Some(file) => known.push(ListedInstances::new(&name.value, file.place(), file)),
             None => {
                 findings.not_checked(
                     &name.value,
@@ -40,33 +40,33 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             }
         }
     }
-    compare(&known, findings);
+    report_missing_instances(&known, findings);
 }
 
 /// Compares configuration files given without an estate, as if they came from the nodes of one cluster.
-fn check_together(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
-    let known: Vec<Configuration<'_>> = artefacts
+fn check_files_without_estate(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
+    let known: Vec<ListedInstances<'_>> = artefacts
         .configurations
         .iter()
         .filter(|file| file.configuration.is_some())
-        .map(|file| Configuration::new(&file.name, file.place(), file))
+        .map(|file| ListedInstances::new(&file.name, file.place(), file))
         .collect();
-    compare(&known, findings);
+    report_missing_instances(&known, findings);
 }
 
 /// The SQL Server instances that one node's SSIS configuration lists.
-struct Configuration<'a> {
-    owner: &'a str,
+struct ListedInstances<'a> {
+    source_name: &'a str,
     place: Place,
-    /// Maps each normalized instance name to its spelling in the file.
+    /// The listed SQL Server instances, as a map from the normalized name to its spelling in the file.
     instances: BTreeMap<String, &'a str>,
 }
 
-impl<'a> Configuration<'a> {
+impl<'a> ListedInstances<'a> {
     fn new(owner: &'a str, place: Place, file: &'a ConfigurationFile) -> Self {
         let names = file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref());
         let instances = names.map(|name| (normalized_name(&name.value), name.value.as_str())).collect();
-        Configuration { owner, place, instances }
+        ListedInstances { source_name: owner, place, instances }
     }
 }
 
@@ -77,9 +77,9 @@ fn normalized_name(server_name: &str) -> String {
     format!("{host}{instance}").to_lowercase()
 }
 
-fn compare(known: &[Configuration<'_>], findings: &mut Findings<'_>) {
+fn report_missing_instances(known: &[ListedInstances<'_>], findings: &mut Findings<'_>) {
     for one in known {
-        let lacks = |other: &Configuration<'_>| -> Vec<String> {
+        let lacks = |other: &ListedInstances<'_>| -> Vec<String> {
             let missing =
                 other.instances.iter().filter(|(instance, _)| !one.instances.contains_key(*instance));
             missing.map(|(_, written)| format!("`{written}`")).collect()
@@ -91,15 +91,15 @@ fn compare(known: &[Configuration<'_>], findings: &mut Findings<'_>) {
         };
         let message = format!(
             "the SSIS configuration of `{}` does not list {}, but that of `{}` does",
-            one.owner,
+            one.source_name,
             missing.join(", "),
-            other.owner
+            other.source_name
         );
-        let finding = findings.report(one.owner, one.place, message);
+        let finding = findings.report(one.source_name, one.place, message);
         finding.help("use the same file on every node, with one folder for each instance");
         let others = known.iter().filter(|other| !lacks(other).is_empty());
         for other in others.take(MAX_RELATED_FILES) {
-            finding.also(other.place, "another configuration");
+            finding.add_related(other.place, "another configuration");
         }
     }
 }

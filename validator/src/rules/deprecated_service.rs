@@ -15,10 +15,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:D-18"],
     page: include_str!("deprecated_service.md"),
     harm: Harm::None("the service still works"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_deprecation)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_deprecation(survey: &Survey, findings: &mut Findings<'_>) {
     let is_deprecated = |resource: &usize| survey.intended_version(*resource) == Some(SqlVersion::Sql2025);
     for resource in survey.ssis_resources().into_iter().filter(is_deprecated) {
         let name = &survey.resources[resource].name;

@@ -15,10 +15,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-DEP-07", "wsfc:W-DEP-09"],
     page: include_str!("disk_not_required.md"),
     harm: Harm::None("an estate does not say on which disk a database is"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_disk_dependencies)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
     if !survey.name_problems.is_empty() {
         return;
     }
@@ -32,7 +32,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         // SSIS007 reports a disk that holds packages.
         let has_packages = |disk: usize| has_ssis && !survey.document.resource[disk].value.folder.is_empty();
         let is_unused = |disk: &usize| !required.contains(disk) && !has_packages(*disk);
-        for disk in survey.data_disks_in(role).into_iter().filter(is_unused) {
+        for disk in survey.data_disks_in_role(role).into_iter().filter(is_unused) {
             let (name, sql_name) = (&survey.resources[disk].name, &survey.resources[sql].name);
             let message = format!(
                 "`{}` does not depend on `{}`, so a move can take that disk away while SQL Server writes to it",
@@ -40,7 +40,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(&name.value, name.place, message)
-                .also(
+                .add_related(
                     survey.document.resource[sql].value.depends_on.place(),
                     "the dependencies of SQL Server",
                 )
@@ -51,17 +51,17 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// The resources of a role that are not disks, and all that they depend on.
+/// Returns the resources of a role that are not disks, and all that they depend on.
 fn required_by_services(survey: &Survey, role: usize) -> BTreeSet<usize> {
-    let mut open: Vec<usize> = survey
+    let mut unvisited: Vec<usize> = survey
         .resources_in(role)
         .filter(|one| survey.resources[*one].kind != ResourceType::PhysicalDisk)
         .collect();
-    let mut required: BTreeSet<usize> = open.iter().copied().collect();
-    while let Some(next) = open.pop() {
+    let mut required: BTreeSet<usize> = unvisited.iter().copied().collect();
+    while let Some(next) = unvisited.pop() {
         let providers =
             survey.resources[next].depends_on.providers().filter_map(|provider| provider.resource);
-        open.extend(providers.filter(|provider| required.insert(*provider)));
+        unvisited.extend(providers.filter(|provider| required.insert(*provider)));
     }
     required
 }

@@ -6,7 +6,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::paths::PathKind;
 use crate::survey::{ResourceType, Survey};
-use crate::syntax::nearest::listed;
+use crate::syntax::nearest::join_names;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU027",
@@ -17,15 +17,15 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-DISK-01"],
     page: include_str!("disks_outside_the_role.md"),
     harm: Harm::None("an estate does not say on which disk a database is"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_disks_outside_role)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_disks_outside_role(survey: &Survey, findings: &mut Findings<'_>) {
     let unused = unused_disks(survey);
     if unused.is_empty() {
         return;
     }
-    for sql in survey.of_kind(ResourceType::SqlServer) {
+    for sql in survey.resources_of_type(ResourceType::SqlServer) {
         if survey.depends_on_disk(sql) {
             continue;
         }
@@ -41,13 +41,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let message = format!(
             "`{}` depends on no disk, and disks with volumes outside its role do not move with it: {}",
             name.value,
-            listed(&mut outside.iter().map(|disk| disk.value.as_str()))
+            join_names(&mut outside.iter().map(|disk| disk.value.as_str()))
         );
         let place = survey.document.resource[sql].value.depends_on.place().unwrap_or(name.place);
         let finding = findings.report(&name.value, place, message);
         finding.help("move the disks of its databases into its role, and make it depend on each");
         for disk in outside {
-            finding.also(disk.place, "stays behind");
+            finding.add_related(disk.place, "stays behind");
         }
     }
 }
@@ -69,7 +69,7 @@ fn unused_disks(survey: &Survey) -> Vec<usize> {
             .any(|volume| survey.path_kind(&volume.value) != PathKind::ClusterStorage)
     };
     survey
-        .of_kind(ResourceType::PhysicalDisk)
+        .resources_of_type(ResourceType::PhysicalDisk)
         .filter(|disk| !used.contains(disk))
         .filter(has_volume)
         .collect()

@@ -14,17 +14,20 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:016", "seed:038", "seed:039", "seed:040", "tension:T10", "ssis:S-21"],
     page: include_str!("double_hop.md"),
     harm: Harm::Scenario("scenarios/ssis/client-access/s03b-third-computer-different-group.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_double_hop)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_double_hop(survey: &Survey, findings: &mut Findings<'_>) {
     if survey.ssis_resources().is_empty() {
-        check_stand_alone(survey, findings);
+        check_unclustered_ssis(survey, findings);
     }
     for resource in survey.ssis_resources() {
         let facts = &survey.resources[resource];
-        let mut servers: Vec<usize> =
-            survey.sql_for(resource).into_iter().chain(survey.sql_named_for(resource)).collect();
+        let mut servers: Vec<usize> = survey
+            .sql_server_for_ssis(resource)
+            .into_iter()
+            .chain(survey.configured_sql_servers(resource))
+            .collect();
         servers.sort_unstable();
         servers.dedup();
         servers.retain(|sql| !survey.shares_group(*sql, resource));
@@ -36,12 +39,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             );
         }
         for sql in servers {
-            report(survey, resource, sql, findings);
+            report_double_hop(survey, resource, sql, findings);
         }
     }
 }
 
-fn report(survey: &Survey, resource: usize, sql: usize, findings: &mut Findings<'_>) {
+fn report_double_hop(survey: &Survey, resource: usize, sql: usize, findings: &mut Findings<'_>) {
     let facts = &survey.resources[resource];
     let who = survey.describe_client_computers();
     let sql = &survey.resources[sql].name;
@@ -52,11 +55,11 @@ fn report(survey: &Survey, resource: usize, sql: usize, findings: &mut Findings<
     findings
         .report(&facts.name.value, facts.name.place, message)
         .help("put SSIS in the role of SQL Server, or run Management Studio on the node that owns SSIS")
-        .also(sql.place, "runs as a separate server");
+        .add_related(sql.place, "runs as a separate server");
 }
 
 /// Reports the double hop from an unclustered SSIS service to a clustered SQL Server.
-fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
     let nodes = survey.ssis_nodes();
     let Some((sql, ..)) = survey.sql_servers().first() else { return };
     for client in survey.clients.iter().filter(|client| client.node.is_none()) {
@@ -73,6 +76,6 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&client.name.value, typed.place, message)
             .help("run Management Studio on that node, or connect to an SSIS service on the client computer")
-            .also(sql.place, "runs as a separate server");
+            .add_related(sql.place, "runs as a separate server");
     }
 }

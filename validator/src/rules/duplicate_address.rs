@@ -1,10 +1,10 @@
 //! CLU032: two resources must not have the same IP address.
 
-use super::wording::report_clash;
+use super::wording::report_duplicate_identifier;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::Survey;
-use crate::survey::identifiers::Identifier;
+use crate::survey::identifiers::UniqueIdentifierKind;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU032",
@@ -15,11 +15,11 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-IP-01"],
     page: include_str!("duplicate_address.md"),
     harm: Harm::Scenario("scenarios/validation/duplicate-address.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_duplicate_addresses)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for found in survey.identifier_problems().clashes_of(Identifier::Address) {
-        report_clash(survey, found, "give each resource a free address of its own", findings);
+fn check_duplicate_addresses(survey: &Survey, findings: &mut Findings<'_>) {
+    for found in survey.identifier_problems().duplicates_of_kind(UniqueIdentifierKind::Address) {
+        report_duplicate_identifier(survey, found, "give each resource a free address of its own", findings);
     }
 }

@@ -1,10 +1,10 @@
 //! CLU034: a network name must differ from every other name, node and the cluster.
 
-use super::wording::report_clash;
+use super::wording::report_duplicate_identifier;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::Survey;
-use crate::survey::identifiers::Identifier;
+use crate::survey::identifiers::UniqueIdentifierKind;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU034",
@@ -15,12 +15,12 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-NN-01"],
     page: include_str!("duplicate_dns_name.md"),
     harm: Harm::Scenario("scenarios/validation/duplicate-dns-name.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_duplicate_dns_names)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for found in survey.identifier_problems().clashes_of(Identifier::DnsName) {
-        report_clash(
+fn check_duplicate_dns_names(survey: &Survey, findings: &mut Findings<'_>) {
+    for found in survey.identifier_problems().duplicates_of_kind(UniqueIdentifierKind::DnsName) {
+        report_duplicate_identifier(
             survey,
             found,
             "give each network name a `dns-name` that no other computer has",

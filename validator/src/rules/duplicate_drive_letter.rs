@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::Survey;
-use crate::survey::identifiers::{Clash, Identifier};
-use crate::survey::unknown::Table;
+use crate::survey::identifiers::{DuplicateIdentifier, UniqueIdentifierKind};
+use crate::survey::unknown::TableRef;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU033",
@@ -17,17 +17,17 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-DISK-03"],
     page: include_str!("duplicate_drive_letter.md"),
     harm: Harm::Scenario("scenarios/validation/duplicate-drive-letter.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_duplicate_drive_letters)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for clash in survey.identifier_problems().clashes_of(Identifier::Volume) {
-        check_volume(survey, clash, findings);
+fn check_duplicate_drive_letters(survey: &Survey, findings: &mut Findings<'_>) {
+    for clash in survey.identifier_problems().duplicates_of_kind(UniqueIdentifierKind::Volume) {
+        check_disks_sharing_volume(survey, clash, findings);
     }
 }
 
-/// Compares each disk with the first earlier one that can be on the same node.
-fn check_volume(survey: &Survey, clash: &Clash, findings: &mut Findings<'_>) {
+/// Reports each disk whose drive letter an earlier disk also has, if both can be on the same node.
+fn check_disks_sharing_volume(survey: &Survey, clash: &DuplicateIdentifier, findings: &mut Findings<'_>) {
     let mut first_on: BTreeMap<usize, usize> = BTreeMap::new();
     for (position, &disk) in clash.resources.iter().enumerate() {
         let Some(role) = survey.resources[disk].group else { continue };
@@ -66,12 +66,12 @@ fn check_volume(survey: &Survey, clash: &Clash, findings: &mut Findings<'_>) {
                 format!("`{other_name}` and `{name}` both have `{volume}`, {consequence}"),
             )
             .severity(severity)
-            .also(clash.places[first], "also used here")
+            .add_related(clash.places[first], "also used here")
             .help("give one disk another drive letter, or give their roles different possible owners");
     }
 }
 
-/// Whether two disks are in one role, or in roles with the same stated owner.
+/// Returns whether two disks are in one role, or in roles with the same stated owner.
 fn are_on_same_node(survey: &Survey, disk: usize, other: usize) -> bool {
     let owner = |one: usize| survey.groups[survey.resources[one].group?].owner;
     survey.shares_group(disk, other) || owner(disk).is_some() && owner(disk) == owner(other)
@@ -79,5 +79,5 @@ fn are_on_same_node(survey: &Survey, disk: usize, other: usize) -> bool {
 
 fn has_unread_owners(survey: &Survey, disk: usize) -> bool {
     let mut members = survey.resources[disk].group.into_iter().flat_map(|role| survey.resources_in(role));
-    members.any(|one| survey.is_unknown(Table::Resource(one), "possible-owners"))
+    members.any(|one| survey.is_unknown(TableRef::Resource(one), "possible-owners"))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::directory::StatedSpn;
+use crate::survey::directory::DeclaredSpn;
 use crate::survey::{Survey, folded, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -16,24 +16,24 @@ pub(super) static RULE: Rule = Rule {
     sources: &["delegation:D-33"],
     page: include_str!("duplicate_spn.md"),
     harm: Harm::None("`callboard hop` shows the connections that fall back to NTLM"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_duplicate_spns)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    let stated = survey.stated_spns();
-    let mut first_by_spn: BTreeMap<String, &StatedSpn<'_>> = BTreeMap::new();
+fn check_duplicate_spns(survey: &Survey, findings: &mut Findings<'_>) {
+    let stated = survey.declared_spns();
+    let mut first_by_spn: BTreeMap<String, &DeclaredSpn<'_>> = BTreeMap::new();
     for entry in &stated {
         let first = *first_by_spn.entry(folded(entry.spn.value)).or_insert(entry);
-        if same_name(&first.owner, &entry.owner) {
+        if same_name(&first.owner_account, &entry.owner_account) {
             continue;
         }
         let message = format!(
             "the SPN `{}` is registered on both `{}` and `{}`, so clients get no Kerberos ticket for it and fall back to NTLM",
-            entry.spn.value, first.owner, entry.owner
+            entry.spn.value, first.owner_account, entry.owner_account
         );
         findings
             .report(entry.spn.value, entry.spn.place, message)
-            .also(first.spn.place, "the other registration")
+            .add_related(first.spn.place, "the other registration")
             .help("keep it on the account that runs the service, and delete the other with `setspn -D`");
     }
 }

@@ -15,65 +15,66 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-FB-01", "wsfc:W-FB-03", "wsfc:W-FB-05", "wsfc:W-FB-06"],
     page: include_str!("failback_without_sense.md"),
     harm: Harm::Scenario("scenarios/ssis/failover/s21-failback-at-once.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_failback_settings)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_failback_settings(survey: &Survey, findings: &mut Findings<'_>) {
     for (index, (group, document)) in survey.groups.iter().zip(&survey.document.group).enumerate() {
         let document = &document.value;
-        let start = hour(document.failback_window_start.value());
-        let end = hour(document.failback_window_end.value());
+        let start = parse_failback_hour(document.failback_window_start.value());
+        let end = parse_failback_hour(document.failback_window_end.value());
         let place = document.failback_window_start.place().or(document.failback_window_end.place());
         match (start, end) {
-            (Hour::OutOfRange(hour), _) | (_, Hour::OutOfRange(hour)) => {
-                report(
+            (FailbackHour::OutOfRange(hour), _) | (_, FailbackHour::OutOfRange(hour)) => {
+                report_failback_problem(
                     group,
                     place,
                     &format!("has the hour {hour} in its failback window, which is not from 0 to 23"),
-                    WINDOW_HELP,
+                    FAILBACK_WINDOW_HELP,
                     findings,
                 );
             }
-            (Hour::At(_), Hour::None) | (Hour::None, Hour::At(_)) => {
+            (FailbackHour::Valid(_), FailbackHour::NotSet)
+            | (FailbackHour::NotSet, FailbackHour::Valid(_)) => {
                 let message = "has only one of the two failback hours, so it has no failback window";
-                report(group, place, message, WINDOW_HELP, findings);
+                report_failback_problem(group, place, message, FAILBACK_WINDOW_HELP, findings);
             }
-            (Hour::At(start), Hour::At(end)) if start == end => {
+            (FailbackHour::Valid(start), FailbackHour::Valid(end)) if start == end => {
                 let message = format!("has an empty failback window, from {start}:00 to {end}:00");
-                report(group, place, &message, WINDOW_HELP, findings);
+                report_failback_problem(group, place, &message, FAILBACK_WINDOW_HELP, findings);
             }
-            _ => check_policy(
+            _ => check_failback_policy(
                 group,
                 survey.has_availability_group(index),
                 document,
-                matches!(start, Hour::None),
+                matches!(start, FailbackHour::NotSet),
                 findings,
             ),
         }
     }
 }
 
-const WINDOW_HELP: &str =
+const FAILBACK_WINDOW_HELP: &str =
     "set `failback-window-start` and `failback-window-end` to different hours from 0 to 23";
 
 /// The start or end hour of a failback window: not set, valid, or out of range.
 #[derive(Clone, Copy)]
-enum Hour {
-    None,
-    At(i64),
+enum FailbackHour {
+    NotSet,
+    Valid(i64),
     OutOfRange(i64),
 }
 
-fn hour(written: Option<&i64>) -> Hour {
+fn parse_failback_hour(written: Option<&i64>) -> FailbackHour {
     match written.copied() {
-        None | Some(-1 | 0xFFFF_FFFF) => Hour::None,
-        Some(hour @ 0..=23) => Hour::At(hour),
-        Some(hour) => Hour::OutOfRange(hour),
+        None | Some(-1 | 0xFFFF_FFFF) => FailbackHour::NotSet,
+        Some(hour @ 0..=23) => FailbackHour::Valid(hour),
+        Some(hour) => FailbackHour::OutOfRange(hour),
     }
 }
 
 /// Reports failback that has no preferred owner, or that can happen at any time of day.
-fn check_policy(
+fn check_failback_policy(
     group: &GroupFacts,
     is_availability_group: bool,
     document: &GroupDocument,
@@ -93,10 +94,10 @@ fn check_policy(
             }
             false => "add `preferred-owners`, or remove `auto-failback-type`",
         };
-        report(group, place, message, help, findings);
+        report_failback_problem(group, place, message, help, findings);
     } else if no_window {
         let message = "fails back as soon as a preferred owner is up, at any time of day";
-        report(
+        report_failback_problem(
             group,
             place,
             message,
@@ -106,7 +107,13 @@ fn check_policy(
     }
 }
 
-fn report(group: &GroupFacts, place: Option<Place>, message: &str, help: &str, findings: &mut Findings<'_>) {
+fn report_failback_problem(
+    group: &GroupFacts,
+    place: Option<Place>,
+    message: &str,
+    help: &str,
+    findings: &mut Findings<'_>,
+) {
     let name = &group.name.value;
     findings.report(name, place.unwrap_or(group.name.place), format!("role `{name}` {message}")).help(help);
 }

@@ -16,10 +16,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-FO-04", "wsfc:W-FO-05", "wsfc:W-FO-11"],
     page: include_str!("failover_budget_below_drill.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/a-spent-budget-refuses-the-next-failover.toml"),
-    checks: &[Check::Rehearsal(check)],
+    checks: &[Check::Rehearsal(check_failover_threshold)],
 };
 
-fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
+fn check_failover_threshold(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     let estate = &rehearsed.scenario.estate;
     for (id, group) in estate.groups.pairs() {
         let refused = rehearsed.run.trace.iter().find_map(|record| match record.what {

@@ -14,11 +14,11 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-SQL-02"],
     page: include_str!("failures_do_not_count.md"),
     harm: Harm::Scenario("scenarios/validation/failures-do-not-count.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_failure_condition_level)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for resource in survey.of_kind(ResourceType::SqlServer) {
+fn check_failure_condition_level(survey: &Survey, findings: &mut Findings<'_>) {
+    for resource in survey.resources_of_type(ResourceType::SqlServer) {
         let document = &survey.document.resource[resource].value;
         let in_maintenance = document.maintenance_mode.value().is_some_and(|mode| *mode != 0);
         let Some(level) = document.failure_condition_level.located().filter(|level| *level.value == 0) else {

@@ -13,30 +13,37 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:D-07"],
     page: include_str!("files_on_the_sql_disk.md"),
     harm: Harm::None("this is advice on disk layout, and causes no failure by itself"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_files_on_sql_disks)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    let disks = disks_of_sql(survey);
+fn check_files_on_sql_disks(survey: &Survey, findings: &mut Findings<'_>) {
+    let disks = sql_server_disks(survey);
     for resource in survey.ssis_resources() {
         for (disk, what) in survey.needed_disks(resource) {
             if disks.contains(&disk) {
-                report(survey, resource, disk, &format!("keeps its {what} on"), Severity::Info, findings);
+                report_sql_disk_use(
+                    survey,
+                    resource,
+                    disk,
+                    &format!("keeps its {what} on"),
+                    Severity::Info,
+                    findings,
+                );
             }
         }
     }
-    for share in survey.of_kind(ResourceType::FileServer) {
+    for share in survey.resources_of_type(ResourceType::FileServer) {
         for disk in disks.iter().filter(|disk| survey.requires(share, **disk)) {
-            report(survey, share, *disk, "shares folders on", Severity::Warning, findings);
+            report_sql_disk_use(survey, share, *disk, "shares folders on", Severity::Warning, findings);
         }
     }
 }
 
-fn disks_of_sql(survey: &Survey) -> Vec<usize> {
+fn sql_server_disks(survey: &Survey) -> Vec<usize> {
     let servers =
         |group| survey.resources_in(group).filter(|of| survey.resources[*of].kind == ResourceType::SqlServer);
     survey
-        .of_kind(ResourceType::PhysicalDisk)
+        .resources_of_type(ResourceType::PhysicalDisk)
         .filter(|disk| {
             let group = survey.resources[*disk].group;
             group.is_some_and(|group| servers(group).any(|sql| survey.requires(sql, *disk)))
@@ -44,19 +51,19 @@ fn disks_of_sql(survey: &Survey) -> Vec<usize> {
         .collect()
 }
 
-fn report(
+fn report_sql_disk_use(
     survey: &Survey,
-    of: usize,
+    resource: usize,
     disk: usize,
-    does: &str,
+    usage: &str,
     severity: Severity,
     findings: &mut Findings<'_>,
 ) {
-    let (name, disk) = (&survey.resources[of].name, &survey.resources[disk].name);
-    let message = format!("`{}` {does} `{}`, a disk of SQL Server", name.value, disk.value);
+    let (name, disk) = (&survey.resources[resource].name, &survey.resources[disk].name);
+    let message = format!("`{}` {usage} `{}`, a disk of SQL Server", name.value, disk.value);
     findings
         .report(&name.value, name.place, message)
         .severity(severity)
         .help("move these files to a separate disk, as Microsoft recommends")
-        .also(disk.place, "the disk");
+        .add_related(disk.place, "the disk");
 }

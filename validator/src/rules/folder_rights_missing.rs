@@ -15,19 +15,19 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:069", "seed:085", "tension:T9", "ssis:S-14"],
     page: include_str!("folder_rights_missing.md"),
     harm: Harm::Scenario("scenarios/ssis/package-folder/s13-folder-without-write.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_package_folder_rights)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_package_folder_rights(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
-        let mut judged = 0;
+        let mut checked = 0;
         for folder in survey.store_folders(resource).into_iter().filter_map(|store| store.folder) {
             if folder.grants.is_some() {
-                judged += 1;
-                check_folder(survey, resource, folder, findings);
+                checked += 1;
+                check_folder_grants(survey, resource, folder, findings);
             }
         }
-        if judged == 0 {
+        if checked == 0 {
             let name = &survey.resources[resource].name.value;
             findings.not_checked(
                 name,
@@ -38,35 +38,40 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-fn check_folder(survey: &Survey, ssis: usize, folder: &FolderFacts, findings: &mut Findings<'_>) {
-    let users: Vec<&ClientFacts> = survey.stated_users().collect();
-    let rights = |user: &ClientFacts| folder.rights_of(|name| user.is_meant_by(name));
+fn check_folder_grants(survey: &Survey, ssis: usize, folder: &FolderFacts, findings: &mut Findings<'_>) {
+    let users: Vec<&ClientFacts> = survey.clients_with_explicit_user().collect();
+    let rights = |user: &ClientFacts| folder.rights_of(|name| user.matches_principal(name));
     let someone_may_save = match users.is_empty() {
-        true => folder.grantees().any(|name| folder.rights_of(|other| other == name).lists_and_writes()),
-        false => users.iter().any(|user| rights(user).lists_and_writes()),
+        true => folder.grantees().any(|name| folder.rights_of(|other| other == name).can_list_and_write()),
+        false => users.iter().any(|user| rights(user).can_list_and_write()),
     };
     if users.is_empty() && !someone_may_save {
         let message = format!(
             "nobody can save packages in `{}`: no account has both List Folders and Write",
             folder.path.value
         );
-        report(folder, message, Severity::Error, findings);
+        report_missing_rights(folder, message, Severity::Error, findings);
     }
     for user in users {
         let held = rights(user);
-        let message = format!("`{}` {} on `{}`", user.user, held.lacking(), folder.path.value);
-        match (held.lists_and_writes(), someone_may_save) {
+        let message = format!("`{}` {} on `{}`", user.user, held.describe_missing(), folder.path.value);
+        match (held.can_list_and_write(), someone_may_save) {
             (true, _) if held.read => {}
-            (true, _) => advise_read(folder, &user.user, findings),
-            (false, true) => report(folder, message, Severity::Info, findings),
-            (false, false) => report(folder, message, Severity::Error, findings),
+            (true, _) => report_missing_read_right(folder, &user.user, findings),
+            (false, true) => report_missing_rights(folder, message, Severity::Info, findings),
+            (false, false) => report_missing_rights(folder, message, Severity::Error, findings),
         }
     }
     check_service_account(survey, ssis, folder, findings);
     check_local_groups(survey, folder, findings);
 }
 
-fn report(folder: &FolderFacts, message: String, severity: Severity, findings: &mut Findings<'_>) {
+fn report_missing_rights(
+    folder: &FolderFacts,
+    message: String,
+    severity: Severity,
+    findings: &mut Findings<'_>,
+) {
     let help = match severity {
         Severity::Error => "grant List Folders, Read and Write on the folder to a domain group of the users",
         _ => "grant List Folders and Write if this user must save packages",
@@ -76,7 +81,7 @@ fn report(folder: &FolderFacts, message: String, severity: Severity, findings: &
 
 /// Notes that a user can save packages but not open them. Microsoft's procedure omits Read (`tension:T9`), so
 /// this is never an error.
-fn advise_read(folder: &FolderFacts, user: &str, findings: &mut Findings<'_>) {
+fn report_missing_read_right(folder: &FolderFacts, user: &str, findings: &mut Findings<'_>) {
     let message =
         format!("`{user}` can list and save packages in `{}`, but cannot open them", folder.path.value);
     findings
@@ -89,8 +94,8 @@ fn advise_read(folder: &FolderFacts, user: &str, findings: &mut Findings<'_>) {
 /// documented.
 fn check_service_account(survey: &Survey, ssis: usize, folder: &FolderFacts, findings: &mut Findings<'_>) {
     let lacking = survey.service_accounts(ssis).into_iter().find(|account| {
-        let held = folder.rights_of(|name| Rights::is_for(name, account));
-        !held.lists_and_writes()
+        let held = folder.rights_of(|name| Rights::entry_applies_to(name, account));
+        !held.can_list_and_write()
     });
     if let Some(account) = lacking {
         let message = format!(

@@ -16,10 +16,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:062", "seed:076", "tension:T3", "ssis:S-05"],
     page: include_str!("foreign_service_name.md"),
     harm: Harm::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_service_name)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_service_name(survey: &Survey, findings: &mut Findings<'_>) {
     let is_service = |resource: &usize| survey.resources[*resource].kind == ResourceType::GenericService;
     for resource in survey.ssis_resources().into_iter().filter(is_service) {
         let facts = &survey.resources[resource];
@@ -36,7 +36,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings
                 .report(&facts.name.value, facts.name.place, message)
                 .help(format!("set `service-name` to `{}`", profile.service_name))
-                .suggest(Edit::of_resource(resource, "service-name", profile.service_name));
+                .suggest(Edit::set_resource_key(resource, "service-name", profile.service_name));
             continue;
         };
         if same_name(name.value, profile.service_name) {
@@ -53,6 +53,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&facts.name.value, name.place, message)
             .help(format!("set `service-name` to `{}`{whose}", profile.service_name))
-            .suggest(Edit::of_resource(resource, "service-name", profile.service_name));
+            .suggest(Edit::set_resource_key(resource, "service-name", profile.service_name));
     }
 }

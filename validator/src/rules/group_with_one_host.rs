@@ -13,16 +13,16 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:057", "wsfc:W-PLC-02"],
     page: include_str!("group_with_one_host.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/group-with-one-host.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_single_possible_owner)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_single_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {
     if survey.nodes.len() < 2 {
         return;
     }
     for (group, facts) in survey.groups.iter().enumerate() {
         // CLU042 covers availability groups with replicas.
-        if survey.availability_group_in(group).is_some() {
+        if survey.availability_group_in_role(group).is_some() {
             continue;
         }
         let [only] = *survey.hosts_of(group) else { continue };
@@ -43,8 +43,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         });
         for resource in survey.resources_in(group) {
             if survey.resources[resource].owners.len() < survey.nodes.len() {
-                finding
-                    .also(survey.resources[resource].name.place, survey.describe_possible_owners(resource));
+                finding.add_related(
+                    survey.resources[resource].name.place,
+                    survey.describe_possible_owners(resource),
+                );
             }
         }
     }

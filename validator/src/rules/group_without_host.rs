@@ -1,6 +1,6 @@
 //! CLU002: every role must have a node that is a possible owner of all its resources.
 
-use super::wording::OWNERS_FOLLOW_MODES;
+use super::wording::AVAILABILITY_GROUP_OWNERS_HELP;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::Survey;
@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:057", "wsfc:W-PLC-02"],
     page: include_str!("group_without_host.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/a-group-that-no-node-may-own.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_common_possible_owner)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_common_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {
     for (group, facts) in survey.groups.iter().enumerate() {
         if !survey.nodes.is_empty() && survey.hosts_of(group).is_empty() {
             let message = format!(
@@ -26,12 +26,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             );
             let finding = findings.report(&facts.name.value, facts.name.place, message);
             finding.help(match survey.has_availability_group(group) {
-                true => OWNERS_FOLLOW_MODES,
+                true => AVAILABILITY_GROUP_OWNERS_HELP,
                 false => "give every resource in the role the same possible owners",
             });
             for resource in survey.resources_in(group) {
                 if survey.resources[resource].owners.len() < survey.nodes.len() {
-                    finding.also(
+                    finding.add_related(
                         survey.resources[resource].name.place,
                         survey.describe_possible_owners(resource),
                     );

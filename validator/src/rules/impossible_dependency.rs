@@ -15,10 +15,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:058", "wsfc:W-DEP-01", "wsfc:W-DEP-02"],
     page: include_str!("impossible_dependency.md"),
     harm: Harm::Scenario("scenarios/ssis/dependencies/s08-dependency-across-groups.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_dependencies)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
     let name = |resource: usize| survey.resources[resource].name.value.clone();
     for problem in survey.dependency_problems() {
         match problem {
@@ -36,7 +36,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     provider.value
                 );
                 let names = survey.resources.iter().map(|resource| resource.name.value.as_str());
-                let near = findings.nearest(&provider, names).map(str::to_owned);
+                let near = findings.suggest_name(&provider, names).map(str::to_owned);
                 let help = match &near {
                     Some(near) => format!("did you mean `{near}`?"),
                     None => "name a resource of the same role".to_owned(),
@@ -55,7 +55,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 findings
                     .report(name(resource), written.place, message)
                     .help("remove the dependency, or put both resources in one role")
-                    .also(survey.resources[provider].name.place, "in another role");
+                    .add_related(survey.resources[provider].name.place, "in another role");
             }
             DependencyProblem::Cycle { members, place } => {
                 let names: Vec<String> =
@@ -70,7 +70,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 let finding = findings.report(name(members[0]), place, message);
                 finding.help("remove one dependency of the cycle");
                 for member in &members[1..] {
-                    finding.also(survey.resources[*member].name.place, "in the cycle");
+                    finding.add_related(survey.resources[*member].name.place, "in the cycle");
                 }
             }
         }

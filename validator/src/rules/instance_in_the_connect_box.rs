@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:D-09"],
     page: include_str!("instance_in_the_connect_box.md"),
     harm: Harm::Scenario("scenarios/validation/instance-in-the-connect-box.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_client_server_names)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_client_server_names(survey: &Survey, findings: &mut Findings<'_>) {
     for client in &survey.clients {
         let Some(typed) = &client.connects_to else { continue };
         let Some((server, _)) = typed.value.split_once('\\').filter(|(server, _)| !server.trim().is_empty())

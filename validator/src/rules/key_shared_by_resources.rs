@@ -13,13 +13,13 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-CHK-10"],
     page: include_str!("key_shared_by_resources.md"),
     harm: Harm::Scenario("scenarios/validation/key-shared-by-resources.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_shared_checkpoint_keys)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_shared_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
     for (position, second) in survey.checkpoints.iter().enumerate() {
         let first = survey.checkpoints[..position].iter().find(|first| {
-            first.resource != second.resource && keys::same(&first.key.value, &second.key.value)
+            first.resource != second.resource && keys::is_same_key(&first.key.value, &second.key.value)
         });
         let Some((first, (a, b))) =
             first.and_then(|first| Some((first, (first.resource?, second.resource?))))
@@ -38,6 +38,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(b, second.key.place, message)
             .help("remove the checkpoint from one of the two resources")
-            .also(first.key.place, "the other one");
+            .add_related(first.key.place, "the other one");
     }
 }

@@ -4,8 +4,8 @@ use callboard_sim::model::version::WindowsVersion;
 
 use crate::document::values::Unit;
 use crate::finding::{Findings, Grade, Severity};
+use crate::rules::format_exact_duration;
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::rules::with_unit;
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -17,15 +17,15 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-SQL-07", "ag:AG-26"],
     page: include_str!("lease_outlasts_heartbeats.md"),
     harm: Harm::None("callboard does not simulate the moment with two primary replicas"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_lease_timeout)],
 };
 
 const DEFAULT_HEARTBEAT_DELAY_MS: u64 = 1_000;
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_lease_timeout(survey: &Survey, findings: &mut Findings<'_>) {
     let Some(windows) = survey.windows else { return };
     let heartbeat_timeout = heartbeat_timeout(survey, windows);
-    for resource in survey.of_kind(ResourceType::AvailabilityGroup) {
+    for resource in survey.resources_of_type(ResourceType::AvailabilityGroup) {
         let written = &survey.document.resource[resource].value.lease_timeout;
         let lease = survey.lease_timeout(resource).0;
         if lease / 2 < heartbeat_timeout {
@@ -35,8 +35,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let message = format!(
             "`{}` can have two primaries: half of its LeaseTimeout ({}) is not shorter than the heartbeat timeout ({})",
             name.value,
-            with_unit(lease / 2),
-            with_unit(heartbeat_timeout)
+            format_exact_duration(lease / 2),
+            format_exact_duration(heartbeat_timeout)
         );
         findings
             .report(&name.value, written.place().unwrap_or(name.place), message)
@@ -50,6 +50,6 @@ fn heartbeat_timeout(survey: &Survey, windows: WindowsVersion) -> u64 {
     let delay = cluster.same_subnet_delay.value().and_then(|delay| delay.time(Unit::Milliseconds));
     let threshold = cluster.same_subnet_threshold.value().copied().map(u64::from);
     threshold
-        .unwrap_or(survey.heartbeat_defaults(windows).same_subnet_threshold())
+        .unwrap_or(survey.release_for_heartbeat_defaults(windows).same_subnet_threshold())
         .saturating_mul(delay.map_or(DEFAULT_HEARTBEAT_DELAY_MS, |delay| delay.0))
 }

@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:D-12"],
     page: include_str!("local_account.md"),
     harm: Harm::None("callboard does not simulate local accounts on other computers"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_local_accounts)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_local_accounts(survey: &Survey, findings: &mut Findings<'_>) {
     if survey.ssis_nodes().is_empty() {
         return;
     }

@@ -13,21 +13,21 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:065", "seed:081", "tension:T15", "ssis:S-10"],
     page: include_str!("misspelt_checkpoint_key.md"),
     harm: Harm::Scenario("scenarios/ssis/registry-key/s11c-key-that-locates-nothing.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_checkpoint_keys)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let name = &survey.resources[resource].name.value;
         let Some(profile) = survey.profile_for(resource) else { continue };
         let replicated = survey
             .checkpoints_of(resource)
-            .any(|checkpoint| keys::covers(&checkpoint.key.value, profile.configuration_key));
+            .any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, profile.configuration_key));
         for checkpoint in survey.checkpoints_of(resource) {
             let key = &checkpoint.key;
-            match keys::classify(&key.value, profile.configuration_key) {
-                keys::KeyMatch::MissesConfigurationPath if replicated => {}
-                keys::KeyMatch::MissesConfigurationPath => {
+            match keys::classify_checkpoint_key(&key.value, profile.configuration_key) {
+                keys::CheckpointKeyMatch::MissesConfigurationPath if replicated => {}
+                keys::CheckpointKeyMatch::MissesConfigurationPath => {
                     let message = format!(
                         "the checkpoint key `{}` does not hold the configuration path of this SSIS release",
                         key.value
@@ -35,33 +35,35 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     findings
                         .report(name, key.place, message)
                         .help(format!("change the checkpoint key to `{}`", profile.configuration_key))
-                        .suggest(checkpoint.with_key(profile.configuration_key));
+                        .suggest(checkpoint.change_key_edit(profile.configuration_key));
                 }
-                keys::KeyMatch::Covers | keys::KeyMatch::OtherRelease(_) | keys::KeyMatch::Unrelated => {}
-                keys::KeyMatch::DoubledBackslashes => {
+                keys::CheckpointKeyMatch::CoversExpected
+                | keys::CheckpointKeyMatch::OtherRelease(_)
+                | keys::CheckpointKeyMatch::Unrelated => {}
+                keys::CheckpointKeyMatch::DoubledBackslashes => {
                     let message = format!("the checkpoint key `{}` has doubled backslashes", key.value);
                     findings
                         .report(name, key.place, message)
                         .severity(Severity::Info)
                         .help(format!("write it as `{}`", keys::collapse_backslashes(&key.value)))
-                        .suggest(checkpoint.with_key(&keys::collapse_backslashes(&key.value)));
+                        .suggest(checkpoint.change_key_edit(&keys::collapse_backslashes(&key.value)));
                 }
-                keys::KeyMatch::Invalid(why) => {
+                keys::CheckpointKeyMatch::Invalid(why) => {
                     let message = format!("the checkpoint key `{}` {why}", key.value);
                     findings
                         .report(name, key.place, message)
                         .help(format!("change the checkpoint key to `{}`", profile.configuration_key))
-                        .suggest(checkpoint.with_key(profile.configuration_key));
+                        .suggest(checkpoint.change_key_edit(profile.configuration_key));
                 }
             }
         }
-        report_named_value(survey, resource, findings);
+        check_checkpoint_of_named_value(survey, resource, findings);
     }
 }
 
 /// Reports a checkpoint of `...\ServiceConfigFile` where that is a named value and not a key, because a
 /// checkpoint must name a key.
-fn report_named_value(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
+fn check_checkpoint_of_named_value(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
     let (Some(profile), Some(version)) = (survey.profile_for(resource), survey.intended_version(resource))
     else {
         return;
@@ -69,7 +71,8 @@ fn report_named_value(survey: &Survey, resource: usize, findings: &mut Findings<
     let values = survey.configuration_values(resource, version);
     let Some(named) = values.iter().find(|found| found.named) else { return };
     for checkpoint in survey.checkpoints_of(resource) {
-        if keys::classify(&checkpoint.key.value, profile.configuration_key) == keys::KeyMatch::Covers
+        if keys::classify_checkpoint_key(&checkpoint.key.value, profile.configuration_key)
+            == keys::CheckpointKeyMatch::CoversExpected
             && checkpoint.key.value.to_lowercase().ends_with("serviceconfigfile")
         {
             let name = &survey.resources[resource].name.value;
@@ -81,8 +84,8 @@ fn report_named_value(survey: &Survey, resource: usize, findings: &mut Findings<
                 .report(name, checkpoint.key.place, message)
                 .grade(Grade::Derived)
                 .help(format!("add the checkpoint for the parent key `{}` instead", named.value.key))
-                .suggest(checkpoint.with_key(&named.value.key))
-                .also(named.value.place, "the entry");
+                .suggest(checkpoint.change_key_edit(&named.value.key))
+                .add_related(named.value.place, "the entry");
         }
     }
 }

@@ -107,7 +107,8 @@ use rule::{Check, Rule};
 
 use crate::finding::{Finding, Severity};
 
-/// Every rule, in code order by family. Codes are permanent: a retired rule keeps its row and is marked retired.
+/// Every rule, in code order by family. Codes are permanent: a retired rule keeps its row and is marked
+/// retired.
 pub static RULES: &[&Rule] = &[
     &clustered_ssis_service::RULE,
     &ssis_not_installed_on_node::RULE,
@@ -221,8 +222,8 @@ pub fn by_name(name: &str) -> Option<&'static Rule> {
     RULES.iter().copied().find(|rule| rule.name.eq_ignore_ascii_case(name))
 }
 
-/// Whether a change plan that introduces this finding must be rejected: any error, or a warning that the
-/// result cannot work.
+/// Returns whether a change plan that introduces this finding must be rejected: any error, or a warning that
+/// the result cannot work.
 pub fn blocks_plan(finding: &Finding) -> bool {
     let unworkable = [
         &invalid_address::RULE,
@@ -238,14 +239,15 @@ pub fn blocks_plan(finding: &Finding) -> bool {
     }
 }
 
-/// Whether a rule is about the state of a cluster at one moment, such as a node that is down, and not about its configuration.
-pub fn describes_state(code: &str) -> bool {
+/// Returns whether a rule is about the state of a cluster at one moment, such as a node that is down, and not
+/// about its configuration.
+pub fn is_state_rule(code: &str) -> bool {
     by_code(code)
         .is_some_and(|rule| rule.checks.iter().any(|check| matches!(check, Check::State(_) | Check::Import)))
 }
 
 /// Formats a duration in the largest unit that keeps it exact.
-fn with_unit(milliseconds: u64) -> String {
+fn format_exact_duration(milliseconds: u64) -> String {
     match milliseconds {
         1.. if milliseconds.is_multiple_of(60_000) => format!("{} min", milliseconds / 60_000),
         _ if milliseconds.is_multiple_of(1_000) => format!("{} s", milliseconds / 1_000),
@@ -259,7 +261,10 @@ mod tests {
 
     #[test]
     fn a_duration_is_never_rounded() {
-        assert_eq!([0, 1_500, 90_000, 900_000].map(with_unit), ["0 s", "1500 ms", "90 s", "15 min"]);
+        assert_eq!(
+            [0, 1_500, 90_000, 900_000].map(format_exact_duration),
+            ["0 s", "1500 ms", "90 s", "15 min"]
+        );
     }
 
     #[test]

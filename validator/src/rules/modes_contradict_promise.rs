@@ -1,13 +1,13 @@
 //! CLU046: the modes of the replicas should allow what the estate promises.
 
-use callboard_sim::model::promise::After;
+use callboard_sim::model::promise::CoveredFaults;
 
 use crate::document::estate::PromiseDocument;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::Survey;
 use crate::survey::replicas::InstanceRef;
-use crate::words::names::after;
+use crate::words::names::strip_prefix_ignore_case;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU046",
@@ -18,15 +18,15 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ag:AG-09", "ag:AG-10"],
     page: include_str!("modes_contradict_promise.md"),
     harm: Harm::None("`sweep` shows the faults that break the promise"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_replica_modes)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_replica_modes(survey: &Survey, findings: &mut Findings<'_>) {
     for promise in &survey.document.promise {
         let Some(resource) = promised_availability_group(survey, &promise.value) else { continue };
-        let Some(faults) = promise.value.after.text().and_then(After::named) else { continue };
+        let Some(faults) = promise.value.after.text().and_then(CoveredFaults::named) else { continue };
         let losses = faults.most.unwrap_or(1);
-        let Some((fact, help)) = reason_promise_fails(survey, resource, losses) else { continue };
+        let Some((fact, help)) = explain_unkeepable_promise(survey, resource, losses) else { continue };
         let name = &survey.resources[resource].name.value;
         let message =
             format!("`{name}` is promised to be online after {}, but {fact}", faults.word.replace('-', " "));
@@ -34,20 +34,24 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// The availability group with replicas that a promise expects to be online.
+/// Returns the availability group with replicas that a promise expects to be online, if any.
 fn promised_availability_group(survey: &Survey, promise: &PromiseDocument) -> Option<usize> {
     let state = promise.is.text()?.trim();
     let of_resource = || survey.resources[survey.resource(promise.resource.text()?)?].group;
     let role = promise.group.text().and_then(|name| survey.group(name)).or_else(of_resource)?;
-    survey
-        .availability_group_in(role)
-        .filter(|_| ["Online", "as-intended"].iter().any(|word| after(state, word).is_some()))
+    survey.availability_group_in_role(role).filter(|_| {
+        ["Online", "as-intended"].iter().any(|word| strip_prefix_ignore_case(state, word).is_some())
+    })
 }
 
-fn reason_promise_fails(survey: &Survey, resource: usize, losses: usize) -> Option<(String, &'static str)> {
+fn explain_unkeepable_promise(
+    survey: &Survey,
+    resource: usize,
+    losses: usize,
+) -> Option<(String, &'static str)> {
     let primary =
-        survey.primary_of(resource).filter(|one| matches!(one.instance, InstanceRef::StandAlone(..)))?;
-    let partners = survey.automatic_partners(resource).len();
+        survey.initial_primary(resource).filter(|one| matches!(one.instance, InstanceRef::StandAlone(..)))?;
+    let partners = survey.automatic_failover_partners(resource).len();
     if partners < losses {
         let fact = match partners {
             0 => "the modes of its replicas allow no automatic failover",
@@ -61,7 +65,7 @@ fn reason_promise_fails(survey: &Survey, resource: usize, losses: usize) -> Opti
         *survey.document.resource[resource].value.required_synchronized_secondaries_to_commit.value()?;
     let synchronous = survey
         .replicas_of(resource)
-        .filter(|one| one.modes.is_synchronous() && one.position != primary.position);
+        .filter(|one| one.modes.is_synchronous() && one.document_index != primary.document_index);
     let left = synchronous.count().saturating_sub(losses);
     (left < required as usize).then(|| {
         (

@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-DEP-03"],
     page: include_str!("mount_point_without_root_disk.md"),
     harm: Harm::None("the folders of mounted volumes are not simulated"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_mount_points)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_mount_points(survey: &Survey, findings: &mut Findings<'_>) {
     for disk in (0..survey.resources.len()).filter(|one| survey.is_data_disk(*one)) {
         let name = &survey.resources[disk].name.value;
         for volume in &survey.document.resource[disk].value.volumes {

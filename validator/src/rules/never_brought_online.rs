@@ -17,10 +17,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:034", "seed:035", "seed:066", "seed:073", "seed:074", "ssis:S-19"],
     page: include_str!("never_brought_online.md"),
     harm: Harm::Scenario("scenarios/validation/never-brought-online.toml"),
-    checks: &[Check::Rehearsal(check)],
+    checks: &[Check::Rehearsal(check_ssis_ends_online)],
 };
 
-fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
+fn check_ssis_ends_online(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     let survey = rehearsed.survey;
     if rehearsed.script.lines.iter().any(|line| is_fault(&line.step)) {
         return;
@@ -49,7 +49,7 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     }
 }
 
-/// Whether SSIS should be online at the end. False if the script only takes it offline on purpose.
+/// Returns whether SSIS should be online at the end. False if the script only takes it offline on purpose.
 fn is_meant_to_run(survey: &Survey, ssis: usize, lines: &[Line]) -> bool {
     let starts_offline = starts_offline(survey, ssis);
     let group = survey.resources[ssis].group;
@@ -77,7 +77,7 @@ fn finding_location(rehearsed: &Rehearsed<'_>, ssis: usize) -> Place {
     last.or(stated).unwrap_or(survey.resources[ssis].name.place)
 }
 
-/// Whether a step is a fault or a node operation, and so is not part of configuring SSIS.
+/// Returns whether a step is a fault or a node operation, and so is not part of configuring SSIS.
 fn is_fault(step: &Step) -> bool {
     matches!(
         step,

@@ -16,21 +16,21 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ag:AG-04", "ag:AG-10"],
     page: include_str!("no_automatic_partner.md"),
     harm: Harm::Scenario("scenarios/availability-groups/ag-04-a-manual-primary.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_automatic_failover)],
 };
 
 const SET_MODES_HELP: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for resource in survey.of_kind(ResourceType::AvailabilityGroup) {
+fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
+    for resource in survey.resources_of_type(ResourceType::AvailabilityGroup) {
         // A failover cluster instance fails over by itself (`ag:AG-92`).
         let is_stand_alone =
             |primary: &&ReplicaFacts| matches!(primary.instance, InstanceRef::StandAlone(..));
-        let Some(primary) = survey.primary_of(resource).filter(is_stand_alone) else { continue };
+        let Some(primary) = survey.initial_primary(resource).filter(is_stand_alone) else { continue };
         let name = &survey.resources[resource].name.value;
-        let partners = survey.automatic_partners(resource);
+        let partners = survey.automatic_failover_partners(resource);
         let reasons: Vec<String> =
-            partners.iter().filter_map(|partner| reason_not_ready(survey, partner)).collect();
+            partners.iter().filter_map(|partner| explain_unready_partner(survey, partner)).collect();
         let (reason, help) = if !primary.modes.is_automatic() {
             (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), SET_MODES_HELP)
         } else if partners.is_empty() {
@@ -40,25 +40,26 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         } else {
             if partners
                 .iter()
-                .all(|partner| partner.state_is_unknown || reason_not_ready(survey, partner).is_some())
+                .all(|partner| partner.state_is_unknown || explain_unready_partner(survey, partner).is_some())
             {
                 findings.not_checked(name, SkipReason::Unknown, "`synchronization-state` was not read");
             }
             continue;
         };
-        let place = survey.document.replica[primary.position].value.failover_mode.place();
+        let place = survey.document.replica[primary.document_index].value.failover_mode.place();
         findings
             .report(name, place, format!("`{name}` cannot fail over automatically, because {reason}"))
             .help(help);
     }
 }
 
-/// The reason why an automatic partner cannot take over now.
-fn reason_not_ready(survey: &Survey, partner: &ReplicaFacts) -> Option<String> {
-    let is = |state| survey.replica_node(partner).is_some_and(|node| survey.is_node_in_state(node, state));
-    let why = match partner.state {
-        _ if is("Down") => "is on a node that is Down",
-        _ if is("Paused") => "is on a node that is Paused",
+/// Explains why an automatic failover partner cannot take over now; `None` if it can.
+fn explain_unready_partner(survey: &Survey, partner: &ReplicaFacts) -> Option<String> {
+    let is_node_state =
+        |state| survey.initial_replica_node(partner).is_some_and(|node| survey.is_node_in_state(node, state));
+    let why = match partner.synchronization_state {
+        _ if is_node_state("Down") => "is on a node that is Down",
+        _ if is_node_state("Paused") => "is on a node that is Paused",
         SynchronizationState::Synchronizing => "is SYNCHRONIZING",
         SynchronizationState::NotSynchronizing => "is NOT SYNCHRONIZING",
         _ if partner.missing_permissions.as_ref().is_some_and(|missing| !missing.is_empty()) => {

@@ -13,14 +13,14 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:D-04", "tension:T16"],
     page: include_str!("no_name_of_its_own.md"),
     harm: Harm::None("callboard does not simulate SQL Server setup or updates"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_own_network_name)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_own_network_name(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let name = &survey.resources[resource].name;
         let Some(sql) =
-            survey.of_kind(ResourceType::SqlServer).find(|sql| survey.shares_group(*sql, resource))
+            survey.resources_of_type(ResourceType::SqlServer).find(|sql| survey.shares_group(*sql, resource))
         else {
             findings.not_checked(&name.value, SkipReason::NotApplicable, "its role has no SQL Server");
             continue;
@@ -28,7 +28,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let is_own = |network_name: &usize| {
             survey.requires(resource, *network_name) && !survey.requires(sql, *network_name)
         };
-        if survey.of_kind(ResourceType::NetworkName).any(|network_name| is_own(&network_name)) {
+        if survey.resources_of_type(ResourceType::NetworkName).any(|network_name| is_own(&network_name)) {
             continue;
         }
         let message = format!(
@@ -38,6 +38,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&name.value, name.place, message)
             .help("add an IP Address and a Network Name that only SSIS depends on, or acknowledge SSIS027")
-            .also(survey.resources[sql].name.place, "the SQL Server of the role");
+            .add_related(survey.resources[sql].name.place, "the SQL Server of the role");
     }
 }

@@ -13,14 +13,15 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:017", "seed:042", "ssis:S-21"],
     page: include_str!("no_network_name_for_clients.md"),
     harm: Harm::Scenario("scenarios/validation/no-network-name-for-clients.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_role_has_network_name)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_role_has_network_name(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let name = &survey.resources[resource].name;
-        let in_its_group =
-            |kind: ResourceType| survey.of_kind(kind).any(|other| survey.shares_group(other, resource));
+        let in_its_group = |kind: ResourceType| {
+            survey.resources_of_type(kind).any(|other| survey.shares_group(other, resource))
+        };
         let is_core = survey.resources[resource].group.is_some_and(|group| survey.groups[group].is_core());
         if in_its_group(ResourceType::SqlServer) || is_core {
             let why = "its role already has a network name";

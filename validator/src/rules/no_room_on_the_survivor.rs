@@ -20,13 +20,13 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:020", "seed:021", "tension:T5"],
     page: include_str!("no_room_on_the_survivor.md"),
     harm: Harm::Scenario("scenarios/ssis/same-or-separate-role/s28-no-room-in-one-group.toml"),
-    checks: &[Check::Rehearsal(check)],
+    checks: &[Check::Rehearsal(check_node_capacity)],
 };
 
 /// The simulated time after a node loss, by which every failover has ended.
 const FAILOVER_TIMEOUT: Millis = Millis::hours(1);
 
-fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
+fn check_node_capacity(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     let survey = rehearsed.survey;
     if !survey.states_capacity() {
         return;
@@ -34,18 +34,18 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     let start = World::new(rehearsed.scenario);
     let before = overloads(&rehearsed.scenario.estate, &start);
     for overload in &before {
-        report(rehearsed, overload, "in normal operation", findings);
+        report_overload(rehearsed, overload, "in normal operation", findings);
     }
     let mut reported = before.clone();
     for lost in rehearsed.scenario.estate.cluster.nodes.ids() {
         if !start.view.contains(lost) {
             continue;
         }
-        let after = run::run(&scenario_losing(rehearsed.scenario, lost), &mut Nominal).last;
+        let after = run::run(&node_loss_scenario(rehearsed.scenario, lost), &mut Nominal).last;
         let when = format!("if `{}` fails", rehearsed.scenario.estate.cluster.nodes[lost].name);
         for overload in overloads(&rehearsed.scenario.estate, &after) {
             if !before.contains(&overload) {
-                report(rehearsed, &overload, &when, findings);
+                report_overload(rehearsed, &overload, &when, findings);
                 reported.push(overload);
             }
         }
@@ -53,21 +53,21 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     for (at, overload) in
         overloads_during(rehearsed.scenario).iter().filter(|(_, one)| !reported.contains(one))
     {
-        report(rehearsed, overload, &format!("{} into the scenario", at.spoken()), findings);
+        report_overload(rehearsed, overload, &format!("{} into the scenario", at.human_readable()), findings);
     }
 }
 
 /// Builds a scenario on the same estate in which one node loses power.
-fn scenario_losing(scenario: &Scenario, lost: NodeId) -> Scenario {
+fn node_loss_scenario(scenario: &Scenario, lost: NodeId) -> Scenario {
     let power_off = ScriptStep { at: SimTime::START, action: Action::NodePowerOff(lost) };
     Scenario {
         script: vec![power_off],
         horizon: SimTime::START + FAILOVER_TIMEOUT,
-        ..Scenario::of_nothing(scenario.estate.clone())
+        ..Scenario::without_script(scenario.estate.clone())
     }
 }
 
-fn report(rehearsed: &Rehearsed<'_>, overload: &Overload, when: &str, findings: &mut Findings<'_>) {
+fn report_overload(rehearsed: &Rehearsed<'_>, overload: &Overload, when: &str, findings: &mut Findings<'_>) {
     let (survey, estate) = (rehearsed.survey, &rehearsed.scenario.estate);
     let index = survey
         .node(&estate.cluster.nodes[overload.node].name)

@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:D-17"],
     page: include_str!("node_needs_a_licence.md"),
     harm: Harm::None("licenses do not affect a failover"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_node_licenses)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_node_licenses(survey: &Survey, findings: &mut Findings<'_>) {
     let nodes = survey.ssis_nodes();
     let Some(first) = nodes.first() else { return };
     let names: Vec<&str> = nodes.iter().map(|node| survey.nodes[*node].name.value.as_str()).collect();

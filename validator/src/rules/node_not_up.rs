@@ -3,7 +3,7 @@
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::Survey;
-use crate::survey::unknown::Table;
+use crate::survey::unknown::TableRef;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU039",
@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-NODE-01"],
     page: include_str!("node_not_up.md"),
     harm: Harm::None("it is a state of the cluster; `what-if` shows what one more failure would cost"),
-    checks: &[Check::State(check)],
+    checks: &[Check::State(check_node_states)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_node_states(survey: &Survey, findings: &mut Findings<'_>) {
     for (node, facts) in survey.nodes.iter().enumerate() {
         let name = &facts.name.value;
         let (message, help) = if survey.is_node_in_state(node, "Down") {
@@ -39,7 +39,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         (0..survey.nodes.len()).filter(|node| !survey.is_node_in_state(*node, "Down")).collect();
     if let [last] = running[..]
         && survey.nodes.len() > 1
-        && !survey.is_unknown(Table::Top, "node")
+        && !survey.is_unknown(TableRef::TopLevel, "node")
     {
         let name = &survey.nodes[last].name;
         let message =

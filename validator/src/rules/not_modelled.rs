@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-DEP-08"],
     page: include_str!("not_modelled.md"),
     harm: Harm::Scenario("scenarios/validation/not-modelled.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_unsimulated_types)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_unsimulated_types(survey: &Survey, findings: &mut Findings<'_>) {
     for (resource, facts) in survey.resources.iter().enumerate() {
         let document = &survey.document.resource[resource].value;
         // SSIS004 reports an SSIS resource of the wrong type.

@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:029", "seed:050", "seed:056", "ssis:S-06"],
     page: include_str!("not_the_selected_group.md"),
     harm: Harm::Scenario("scenarios/validation/not-the-selected-group.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_role)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_role(survey: &Survey, findings: &mut Findings<'_>) {
     let Some(selected) = survey.document.ssis.group.located() else { return };
     let Some(group) = survey.group(selected.value) else { return };
     let resources = survey.ssis_resources();
@@ -33,6 +33,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(name, survey.place_of_group(resource), message)
             .help("move the resource to that role, or correct `[ssis] group`")
-            .also(selected.place, "the intended role");
+            .add_related(selected.place, "the intended role");
     }
 }

@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:045", "ssis:S-03"],
     page: include_str!("one_node_cluster.md"),
     harm: Harm::None("with one node, an outage lasts until the node is repaired"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_node_count)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_node_count(survey: &Survey, findings: &mut Findings<'_>) {
     if let [node] = &survey.nodes[..] {
         let message = format!("`{}` is the only node, so nothing can fail over", node.name.value);
         findings

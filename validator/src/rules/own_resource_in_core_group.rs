@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-GRP-05"],
     page: include_str!("own_resource_in_core_group.md"),
     harm: Harm::Scenario("scenarios/validation/own-resource-in-core-group.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_core_group_members)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_core_group_members(survey: &Survey, findings: &mut Findings<'_>) {
     let witness = survey.document.quorum.quorum_resource.text();
     for group in (0..survey.groups.len()).filter(|group| survey.groups[*group].is_core()) {
         for resource in survey.resources_in(group) {
@@ -24,7 +24,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let belongs = match facts.kind {
                 ResourceType::IpAddress => true,
                 ResourceType::NetworkName | ResourceType::DistributedNetworkName => {
-                    !is_foreign_name(survey, resource)
+                    !is_extra_network_name(survey, resource)
                 }
                 ResourceType::FileShareWitness | ResourceType::CloudWitness => witness.is_none(),
                 _ => false,
@@ -46,8 +46,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Whether a network name in the core group is an extra one beside the cluster's own name.
-fn is_foreign_name(survey: &Survey, name: usize) -> bool {
+/// Returns whether a network name in the core group is an extra one beside the cluster's own name.
+fn is_extra_network_name(survey: &Survey, name: usize) -> bool {
     let Some(cluster) = survey.document.cluster.name.text() else { return false };
     let is_clusters = |name: usize| {
         let by_resource = ["Cluster Name", cluster]
@@ -55,6 +55,7 @@ fn is_foreign_name(survey: &Survey, name: usize) -> bool {
             .any(|known| same_name(known, &survey.resources[name].name.value));
         by_resource || survey.dns_name(name).is_some_and(|dns| same_name(&dns, cluster))
     };
-    let in_core = survey.of_kind(ResourceType::NetworkName).filter(|other| survey.shares_group(*other, name));
+    let in_core =
+        survey.resources_of_type(ResourceType::NetworkName).filter(|other| survey.shares_group(*other, name));
     !is_clusters(name) && in_core.into_iter().any(is_clusters)
 }

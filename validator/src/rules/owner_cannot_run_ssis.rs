@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:057", "ssis:S-07"],
     page: include_str!("owner_cannot_run_ssis.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_possible_owners)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_possible_owners(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let facts = &survey.resources[resource];
         for owner in &facts.unknown_owners {
@@ -29,7 +29,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 .report(&facts.name.value, owner.place, message)
                 .help(format!("correct or remove the name; the nodes are {}", nodes.join(", ")));
         }
-        check_owners_of_sql(survey, resource, findings);
+        check_sql_server_owners(survey, resource, findings);
         let Some(version) = survey.intended_version(resource) else { continue };
         let expected = version.literals().service_name;
         let listed = survey.document.resource[resource].value.possible_owners.value();
@@ -51,20 +51,21 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     "install SSIS on `{}`, or remove that node from the possible owners",
                     node.name.value
                 ))
-                .also(node.name.place, "this node");
+                .add_related(node.name.place, "this node");
         }
     }
 }
 
 /// Reports nodes that can own SQL Server but not SSIS in the same role, so that the role cannot fail over to
 /// them.
-fn check_owners_of_sql(survey: &Survey, ssis: usize, findings: &mut Findings<'_>) {
+fn check_sql_server_owners(survey: &Survey, ssis: usize, findings: &mut Findings<'_>) {
     // CLU003 and CLU002 report a role with one possible owner or none.
     let hosts = survey.resources[ssis].group.map_or(0, |group| survey.hosts_of(group).len());
     if hosts < 2 {
         return;
     }
-    for sql in survey.of_kind(ResourceType::SqlServer).filter(|sql| survey.shares_group(*sql, ssis)) {
+    for sql in survey.resources_of_type(ResourceType::SqlServer).filter(|sql| survey.shares_group(*sql, ssis))
+    {
         let (of_ssis, of_sql) = (&survey.resources[ssis], &survey.resources[sql]);
         let missing: Vec<&str> = of_sql
             .owners
@@ -88,6 +89,6 @@ fn check_owners_of_sql(survey: &Survey, ssis: usize, findings: &mut Findings<'_>
             .severity(Severity::Warning)
             .grade(Grade::Derived)
             .help("install SSIS there, and give it the same possible owners as SQL Server")
-            .also(of_sql.name.place, "is allowed there");
+            .add_related(of_sql.name.place, "is allowed there");
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::availability_group::SynchronizationState;
 
-use super::wording::{OWNERS_FOLLOW_MODES, quoted};
+use super::wording::{AVAILABILITY_GROUP_OWNERS_HELP, quoted_list};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::Place;
@@ -20,33 +20,35 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ag:AG-40", "ag:AG-41"],
     page: include_str!("owners_set_by_hand.md"),
     harm: Harm::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_availability_group_owners)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for resource in survey.of_kind(ResourceType::AvailabilityGroup) {
-        let (facts, Some(primary)) = (&survey.resources[resource], survey.primary_of(resource)) else {
+fn check_availability_group_owners(survey: &Survey, findings: &mut Findings<'_>) {
+    for resource in survey.resources_of_type(ResourceType::AvailabilityGroup) {
+        let (facts, Some(primary)) = (&survey.resources[resource], survey.initial_primary(resource)) else {
             continue;
         };
         let Some(role) = facts.group else { continue };
-        let partners = survey.automatic_partners(resource);
+        let partners = survey.automatic_failover_partners(resource);
         let allowed: BTreeSet<usize> = partners
             .iter()
             .copied()
             .chain([primary])
-            .flat_map(|one| survey.replica_nodes(one))
+            .flat_map(|one| survey.possible_replica_nodes(one))
             .copied()
             .collect();
         // SQL Server takes a partner off the list while it is not ready (`ag:AG-42`).
-        let is_ready =
-            |one: &&ReplicaFacts| one.state == SynchronizationState::Synchronized && !one.state_is_unknown;
+        let is_ready = |one: &&ReplicaFacts| {
+            one.synchronization_state == SynchronizationState::Synchronized && !one.state_is_unknown
+        };
         let required: BTreeSet<usize> = (partners.iter().copied().filter(is_ready).chain([primary]))
-            .filter_map(|one| survey.replica_node(one))
+            .filter_map(|one| survey.initial_replica_node(one))
             .filter(|node| !survey.is_node_in_state(*node, "Down"))
             .collect();
         let mut compare = |list: &str, stated: &[usize], place: Option<Place>, required: &BTreeSet<usize>| {
-            let names =
-                |nodes: Vec<&usize>| quoted(nodes.into_iter().map(|node| &survey.nodes[*node].name.value));
+            let names = |nodes: Vec<&usize>| {
+                quoted_list(nodes.into_iter().map(|node| &survey.nodes[*node].name.value))
+            };
             let missing: Vec<&usize> = required.iter().filter(|node| !stated.contains(node)).collect();
             let extra: Vec<&usize> = stated.iter().filter(|node| !allowed.contains(node)).collect();
             let difference = match (missing.is_empty(), extra.is_empty()) {
@@ -59,19 +61,19 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let name = &facts.name.value;
             let message =
                 format!("the {list} of `{name}` are not those that SQL Server sets: they {difference}");
-            findings.report(name, place, message).help(OWNERS_FOLLOW_MODES);
+            findings.report(name, place, message).help(AVAILABILITY_GROUP_OWNERS_HELP);
         };
         if let Some(place) = survey.document.resource[resource].value.possible_owners.place() {
             compare("possible owners", &facts.owners, Some(place), &required);
         }
         let place = survey.document.group[role].value.preferred_owners.place();
         compare("preferred owners", &survey.groups[role].preferred, place, &BTreeSet::new());
-        check_listener(survey, resource, findings);
+        check_listener_owners(survey, resource, findings);
     }
 }
 
 /// Reports a listener that is not allowed on the node of every replica.
-fn check_listener(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
+fn check_listener_owners(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
     let is_name = |one: &usize| survey.resources[*one].kind == ResourceType::NetworkName;
     for listener in survey.transitive_dependencies(resource).into_iter().filter(is_name) {
         let facts = &survey.resources[listener];

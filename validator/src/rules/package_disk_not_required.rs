@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:060", "ssis:S-09"],
     page: include_str!("package_disk_not_required.md"),
     harm: Harm::Scenario("scenarios/ssis/dependencies/s06-package-disk-not-required.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_disk_dependencies)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         if !survey.dependencies_are_known(resource) {
             let name = &survey.resources[resource].name.value;
@@ -40,7 +40,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 .report(&facts.name.value, place, message)
                 .help(format!("add `{}` to the dependencies of SSIS", provider.value))
                 .suggest(Edit::depend(resource, &provider.value))
-                .also(provider.place, "must be online first");
+                .add_related(provider.place, "must be online first");
         }
     }
 }

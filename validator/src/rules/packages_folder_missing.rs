@@ -15,13 +15,13 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:068", "seed:080", "ssis:S-13"],
     page: include_str!("packages_folder_missing.md"),
     harm: Harm::Scenario("scenarios/ssis/package-folder/s13-folder-of-another-name.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_package_folders)],
 };
 
 /// The name of the package folder in Microsoft's procedure (`seed:080`).
 const DOCUMENTED_FOLDER_NAME: &str = "Packages";
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_package_folders(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let stores = survey.store_folders(resource);
         if stores.iter().all(|store| store.folder.is_none() && !survey.folders_are_known(store.disk)) {
@@ -32,27 +32,27 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 "the estate lists no folders on the disks of its role",
             );
         }
-        let some_right = stores.iter().any(|store| is_called_packages(store));
+        let has_documented_name = stores.iter().any(|store| has_documented_folder_name(store));
         for store in stores {
-            check_store(survey, resource, &store, some_right, findings);
+            check_package_folder(survey, resource, &store, has_documented_name, findings);
         }
     }
 }
 
-fn is_called_packages(store: &StoreFolder<'_>) -> bool {
+fn has_documented_folder_name(store: &StoreFolder<'_>) -> bool {
     store.folder.is_some() && store.name().eq_ignore_ascii_case(DOCUMENTED_FOLDER_NAME)
 }
 
-fn check_store(
+fn check_package_folder(
     survey: &Survey,
     ssis: usize,
     store: &StoreFolder<'_>,
-    some_right: bool,
+    has_documented_name: bool,
     findings: &mut Findings<'_>,
 ) {
     let disk = &survey.resources[store.disk].name;
     match store.folder {
-        Some(folder) if !some_right => {
+        Some(folder) if !has_documented_name => {
             let message = format!(
                 "the package folder `{}` is not named `{DOCUMENTED_FOLDER_NAME}`, as in Microsoft's procedure",
                 store.path
@@ -71,7 +71,7 @@ fn check_store(
             let message = format!("the package folder `{}` does not exist on `{}`", store.path, disk.value);
             let place: Place = store.place;
             let finding = findings.report(store.path, place, message);
-            finding.help(missing_folder_help(survey, store)).also(disk.place, "the disk");
+            finding.help(missing_folder_help(survey, store)).add_related(disk.place, "the disk");
         }
     }
 }

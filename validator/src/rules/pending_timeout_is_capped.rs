@@ -3,8 +3,8 @@
 use crate::document::values::{Quantity, Unit};
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
+use crate::rules::format_exact_duration;
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::rules::with_unit;
 use crate::source::Place;
 use crate::survey::{Survey, same_name};
 use crate::syntax::field::Field;
@@ -18,30 +18,30 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-RES-05", "wsfc:W-RES-04"],
     page: include_str!("pending_timeout_is_capped.md"),
     harm: Harm::Scenario("scenarios/validation/pending-timeout-is-capped.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_pending_timeout)],
 };
 
 const DEFAULT_PENDING_TIMEOUT_MS: u64 = 180_000;
 const DEFAULT_DEADLOCK_TIMEOUT_MS: u64 = 300_000;
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_pending_timeout(survey: &Survey, findings: &mut Findings<'_>) {
     for (resource, document) in survey.document.resource.iter().enumerate() {
         let document = &document.value;
-        let type_place = document.kind.text().and_then(|kind| place_of_type(survey, kind));
+        let type_place = document.kind.text().and_then(|kind| deadlock_timeout_place(survey, kind));
         let place = document.pending_timeout.place().or(document.deadlock_timeout.place()).or(type_place);
         let Some(place) = place else { continue };
-        let pending = milliseconds(&document.pending_timeout).unwrap_or(DEFAULT_PENDING_TIMEOUT_MS);
+        let pending = field_milliseconds(&document.pending_timeout).unwrap_or(DEFAULT_PENDING_TIMEOUT_MS);
         let of_type = document.kind.text().and_then(|kind| deadlock_timeout_of_type(survey, kind));
         let deadlock =
-            milliseconds(&document.deadlock_timeout).or(of_type).unwrap_or(DEFAULT_DEADLOCK_TIMEOUT_MS);
+            field_milliseconds(&document.deadlock_timeout).or(of_type).unwrap_or(DEFAULT_DEADLOCK_TIMEOUT_MS);
         if pending <= deadlock {
             continue;
         }
         let name = &survey.resources[resource].name.value;
         let message = format!(
             "PendingTimeout of `{name}` is {}, but DeadlockTimeout limits it to {}",
-            with_unit(pending),
-            with_unit(deadlock)
+            format_exact_duration(pending),
+            format_exact_duration(deadlock)
         );
         findings
             .report(name, place, message)
@@ -52,18 +52,18 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-fn milliseconds(field: &Field<Quantity>) -> Option<u64> {
+fn field_milliseconds(field: &Field<Quantity>) -> Option<u64> {
     Some(field.value()?.time(Unit::Milliseconds)?.0)
 }
 
 fn deadlock_timeout_of_type(survey: &Survey, kind: &str) -> Option<u64> {
     let types = survey.document.resource_type.iter().map(|of_type| &of_type.value);
     let own = types.filter(|of_type| of_type.name.text().is_some_and(|name| same_name(name, kind)));
-    own.filter_map(|of_type| milliseconds(&of_type.deadlock_timeout)).next()
+    own.filter_map(|of_type| field_milliseconds(&of_type.deadlock_timeout)).next()
 }
 
 /// Returns the source location of a resource type's `deadlock-timeout`.
-fn place_of_type(survey: &Survey, kind: &str) -> Option<Place> {
+fn deadlock_timeout_place(survey: &Survey, kind: &str) -> Option<Place> {
     let types = survey.document.resource_type.iter().map(|of_type| &of_type.value);
     let mut own = types.filter(|of_type| of_type.name.text().is_some_and(|name| same_name(name, kind)));
     own.find_map(|of_type| of_type.deadlock_timeout.place())

@@ -15,23 +15,23 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:011", "seed:012", "seed:029", "seed:050", "seed:051", "seed:052"],
     page: include_str!("placement_contradicts_layout.md"),
     harm: Harm::Scenario("scenarios/validation/placement-contradicts-layout.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_placement)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_placement(survey: &Survey, findings: &mut Findings<'_>) {
     let resources = survey.ssis_resources();
     let fits =
         |stated: Placement| resources.iter().any(|resource| actual_placement(survey, *resource) == stated);
     for resource in resources.iter().copied() {
         let name = &survey.resources[resource].name;
-        if survey.of_kind(ResourceType::SqlServer).next().is_none() {
+        if survey.resources_of_type(ResourceType::SqlServer).next().is_none() {
             findings.not_checked(&name.value, SkipReason::NotApplicable, "the estate has no SQL Server");
             continue;
         }
         let layout = actual_placement(survey, resource);
         match survey.document.ssis.placement.located() {
             Some(written) if Placement::named(written.value).is_some_and(|stated| !fits(stated)) => {
-                report(survey, resource, written.value, layout, findings);
+                report_wrong_placement(survey, resource, written.value, layout, findings);
             }
             Some(_) => {}
             None => {
@@ -55,13 +55,19 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 
 /// Returns whether an SSIS resource actually shares its role with a SQL Server.
 fn actual_placement(survey: &Survey, ssis: usize) -> Placement {
-    match survey.of_kind(ResourceType::SqlServer).any(|sql| survey.shares_group(sql, ssis)) {
+    match survey.resources_of_type(ResourceType::SqlServer).any(|sql| survey.shares_group(sql, ssis)) {
         true => Placement::SameGroup,
         false => Placement::DifferentGroup,
     }
 }
 
-fn report(survey: &Survey, ssis: usize, stated: &str, layout: Placement, findings: &mut Findings<'_>) {
+fn report_wrong_placement(
+    survey: &Survey,
+    ssis: usize,
+    stated: &str,
+    layout: Placement,
+    findings: &mut Findings<'_>,
+) {
     let facts = &survey.resources[ssis];
     let group = survey.group_name(ssis);
     let message = match layout {
@@ -81,8 +87,8 @@ fn report(survey: &Survey, ssis: usize, stated: &str, layout: Placement, finding
     let finding = findings.report(&facts.name.value, survey.place_of_group(ssis), message);
     finding
         .help("move SSIS to the intended role, or correct `[ssis] placement`")
-        .also(survey.document.ssis.placement.place(), "the intended placement");
-    for sql in survey.of_kind(ResourceType::SqlServer) {
-        finding.also(survey.resources[sql].name.place, "SQL Server");
+        .add_related(survey.document.ssis.placement.place(), "the intended placement");
+    for sql in survey.resources_of_type(ResourceType::SqlServer) {
+        finding.add_related(survey.resources[sql].name.place, "SQL Server");
     }
 }

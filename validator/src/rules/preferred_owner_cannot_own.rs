@@ -1,6 +1,6 @@
 //! CLU015: every preferred owner of a role should be a possible owner of all its resources.
 
-use super::wording::OWNERS_FOLLOW_MODES;
+use super::wording::AVAILABILITY_GROUP_OWNERS_HELP;
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -15,10 +15,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-PLC-01", "wsfc:W-PLC-02"],
     page: include_str!("preferred_owner_cannot_own.md"),
     harm: Harm::Scenario("scenarios/validation/preferred-owner-cannot-own.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_preferred_owners)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_preferred_owners(survey: &Survey, findings: &mut Findings<'_>) {
     for (group, facts) in survey.groups.iter().enumerate() {
         let written = survey.document.group[group].value.preferred_owners.value();
         let hosts = survey.hosts_of(group);
@@ -33,7 +33,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             );
             let finding = findings.report(&facts.name.value, place, message);
             if survey.has_availability_group(group) {
-                finding.help(OWNERS_FOLLOW_MODES);
+                finding.help(AVAILABILITY_GROUP_OWNERS_HELP);
                 continue;
             }
             finding.help(
@@ -45,7 +45,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             for resource in survey.resources_in(group) {
                 let resource = &survey.resources[resource];
                 if !resource.owners.contains(node) {
-                    finding.also(resource.name.place, "is not allowed there");
+                    finding.add_related(resource.name.place, "is not allowed there");
                 }
             }
         }

@@ -2,8 +2,8 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::model::promise::After;
-use callboard_sim::quorum::{VoteResult, WitnessStanding};
+use callboard_sim::model::promise::CoveredFaults;
+use callboard_sim::quorum::{VoteResult, WitnessState};
 use callboard_sim::record::RecordKind;
 use callboard_sim::world::{Partition, Votes};
 
@@ -21,38 +21,38 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-Q-01", "wsfc:W-Q-09", "wsfc:W-Q-13"],
     page: include_str!("quorum_lost_by_planned_fault.md"),
     harm: Harm::Scenario("scenarios/ssis/keeping-quorum/s22-static-votes-lose-the-exercise.toml"),
-    checks: &[Check::Rehearsal(check)],
+    checks: &[Check::Rehearsal(check_quorum_loss)],
 };
 
-fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
-    let estate = rehearsed.scenario.in_force(rehearsed.run.last.estate);
+fn check_quorum_loss(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
+    let estate = rehearsed.scenario.estate_version(rehearsed.run.last.estate);
     let lost = rehearsed.run.trace.iter().find_map(|record| match record.what {
         RecordKind::QuorumLost { held, votes, cluster_stops: true } => Some((record.at, held, votes)),
         _ => None,
     });
-    let Some((at, held, votes)) = lost else { return check_single_losses(rehearsed, estate, findings) };
+    let Some((at, held, votes)) = lost else { return check_single_failures(rehearsed, estate, findings) };
     let message = format!(
         "at {} the cluster stops: the remaining nodes have {held} of {} votes and need {}",
-        at.spoken(),
+        at.human_readable(),
         votes.total(),
         votes.needed()
     );
     findings
-        .report(&estate.cluster.name, rehearsed.cause(at).unwrap_or(place_of_quorum(rehearsed)), message)
+        .report(&estate.cluster.name, rehearsed.cause(at).unwrap_or(quorum_setting_place(rehearsed)), message)
         .severity(Severity::Error)
         .help("add a witness, reorder the steps, or leave more time between them");
 }
 
 /// Reports single failures that would stop the cluster in its initial state.
-fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findings: &mut Findings<'_>) {
+fn check_single_failures<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findings: &mut Findings<'_>) {
     let quorum = InitialQuorum::new(rehearsed, estate);
     let cluster = &estate.cluster;
-    if quorum.view.len() < 2 {
+    if quorum.members.len() < 2 {
         return;
     }
     let voters = cluster.weighted_nodes().len();
     let nodes: Vec<&str> = quorum
-        .view
+        .members
         .iter()
         .filter(|node| quorum.can_lose_quorum(NodeSet::from_iter([*node]), false))
         .map(|node| cluster.nodes[node].name.as_str())
@@ -71,10 +71,10 @@ fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findin
         } else {
             "add a witness or give more nodes a vote, so that a majority remains without any one node"
         };
-        report(rehearsed, &facts.join(": "), help, 1, findings);
+        report_quorum_risk(rehearsed, &facts.join(": "), help, 1, findings);
     }
     if quorum.can_lose_quorum(NodeSet::EMPTY, true) {
-        report(
+        report_quorum_risk(
             rehearsed,
             "the cluster stops if the witness fails",
             "give the nodes votes: use a node majority with a witness",
@@ -86,33 +86,44 @@ fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findin
         if part.members.len() > 1 && quorum.can_lose_quorum(part.members, part.has_witness) {
             let with = if part.has_witness { " with the witness in it" } else { "" };
             let lost = match part.name.as_str() {
-                "" => format!("the nodes that have no `{}`", part.what),
-                name => format!("{} `{name}`", part.what),
+                "" => format!("the nodes that have no `{}`", part.kind),
+                name => format!("{} `{name}`", part.kind),
             };
             let fact = format!("the cluster can stop if it loses {lost}{with}");
             let help = match part.has_witness {
                 true => "move the witness to a separate site",
                 false => "spread the votes so that the other sites or subnets keep a majority",
             };
-            report(rehearsed, &fact, help, part.members.len() as usize, findings);
+            report_quorum_risk(rehearsed, &fact, help, part.members.len() as usize, findings);
         }
     }
 }
 
-fn place_of_quorum(rehearsed: &Rehearsed<'_>) -> Place {
+fn quorum_setting_place(rehearsed: &Rehearsed<'_>) -> Place {
     let document = &rehearsed.survey.document;
     let place = document.quorum.quorum_resource.place().or(document.cluster.name.place());
     place.unwrap_or(rehearsed.survey.place)
 }
 
 /// Reports a quorum risk. It is an error if the estate has a promise that covers this many node losses.
-fn report(rehearsed: &Rehearsed<'_>, fact: &str, help: &str, losses: usize, findings: &mut Findings<'_>) {
+fn report_quorum_risk(
+    rehearsed: &Rehearsed<'_>,
+    fact: &str,
+    help: &str,
+    losses: usize,
+    findings: &mut Findings<'_>,
+) {
     let document = &rehearsed.survey.document;
     let promised = document.promise.iter().any(|promise| {
-        promise.value.after.text().and_then(After::named).is_some_and(|after| after.covers(losses, true))
+        promise
+            .value
+            .after
+            .text()
+            .and_then(CoveredFaults::named)
+            .is_some_and(|after| after.covers(losses, true))
     });
     let name = &rehearsed.scenario.estate.cluster.name;
-    let finding = findings.report(name, place_of_quorum(rehearsed), fact.to_owned());
+    let finding = findings.report(name, quorum_setting_place(rehearsed), fact.to_owned());
     finding.help(help);
     if promised {
         finding.severity(Severity::Error);
@@ -122,9 +133,9 @@ fn report(rehearsed: &Rehearsed<'_>, fact: &str, help: &str, losses: usize, find
 /// The initial quorum state of a cluster, with every vote assignment that dynamic quorum may choose.
 struct InitialQuorum<'a> {
     estate: &'a Estate,
-    view: NodeSet,
-    witness: WitnessStanding,
-    votes: Vec<Votes>,
+    members: NodeSet,
+    witness: WitnessState,
+    vote_assignments: Vec<Votes>,
 }
 
 impl<'a> InitialQuorum<'a> {
@@ -139,19 +150,19 @@ impl<'a> InitialQuorum<'a> {
             true => vec![weighing.votes],
             false => weighing.tie_breakers.iter().map(|node| without(*node)).collect(),
         };
-        InitialQuorum { estate, view: *view, witness: *witness, votes }
+        InitialQuorum { estate, members: *view, witness: *witness, vote_assignments: votes }
     }
 
-    /// Whether the cluster may stop when these nodes, or the witness, are lost at once.
+    /// Returns whether the cluster may stop when these nodes, or the witness, are lost at once.
     fn can_lose_quorum(&self, lost: NodeSet, witness: bool) -> bool {
-        let left = self.view.difference(lost);
-        let witness = if witness { WitnessStanding::LOST } else { self.witness };
+        let left = self.members.difference(lost);
+        let witness = if witness { WitnessState::LOST } else { self.witness };
         let lost_with = |votes: &Votes| {
             let partition =
-                Partition { nodes: left, view: self.view, votes: *votes, forced: false, unaware: false };
+                Partition { nodes: left, view: self.members, votes: *votes, forced: false, unaware: false };
             witness.count(partition, left) == VoteResult::Lost
         };
-        !left.is_empty() && self.votes.iter().any(lost_with)
+        !left.is_empty() && self.vote_assignments.iter().any(lost_with)
     }
 
     /// Groups the nodes by site, or by subnet if they have no site.
@@ -159,17 +170,17 @@ impl<'a> InitialQuorum<'a> {
         let survey = rehearsed.survey;
         let witness_site = survey.witness_site();
         let mut parts: Vec<FaultDomain> = Vec::new();
-        for node in self.view.iter() {
+        for node in self.members.iter() {
             let Some(index) = survey.node(&self.estate.cluster.nodes[node].name) else { continue };
             let stated = &survey.document.node[index].value;
             let (what, name) = match (stated.site.text(), stated.subnet.text()) {
                 (Some(site), _) => ("site", site.trim()),
                 (None, subnet) => ("subnet", subnet.unwrap_or_default().trim()),
             };
-            match parts.iter_mut().find(|part| part.what == what && same_name(&part.name, name)) {
+            match parts.iter_mut().find(|part| part.kind == what && same_name(&part.name, name)) {
                 Some(part) => part.members.insert(node),
                 None => parts.push(FaultDomain {
-                    what,
+                    kind: what,
                     name: name.to_owned(),
                     members: NodeSet::from_iter([node]),
                     has_witness: witness_site.is_some_and(|site| same_name(site, name)),
@@ -182,7 +193,7 @@ impl<'a> InitialQuorum<'a> {
 
 /// A site or subnet whose nodes can fail together.
 struct FaultDomain {
-    what: &'static str,
+    kind: &'static str,
     name: String,
     members: NodeSet,
     /// Whether the file share witness is in this site too.

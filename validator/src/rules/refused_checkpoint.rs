@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-CHK-01"],
     page: include_str!("refused_checkpoint.md"),
     harm: Harm::Scenario("scenarios/validation/refused-checkpoint.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_checkpoint_keys)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
     for (position, checkpoint) in survey.checkpoints.iter().enumerate() {
         let Some(resource) = checkpoint.resource else { continue };
         let name = &survey.resources[resource].name.value;
@@ -25,16 +25,19 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let is_ssis = keys::looks_like_ssis_key(&key.value) && survey.is_ssis(resource);
         if let Some(why) = keys::rejection_reason(&key.value).filter(|_| !is_ssis) {
             let message = format!("the checkpoint key `{}` of `{name}` {why}", key.value);
-            let right = keys::relative(&key.value);
-            let help = match right.is_empty() {
+            let relative_key = keys::relative(&key.value);
+            let help = match relative_key.is_empty() {
                 true => "name a key below HKEY_LOCAL_MACHINE".to_owned(),
-                false => format!("change the checkpoint key to `{right}`"),
+                false => format!("change the checkpoint key to `{relative_key}`"),
             };
-            findings.report(name, key.place, message).help(help).suggest(checkpoint.with_key(&right));
+            findings
+                .report(name, key.place, message)
+                .help(help)
+                .suggest(checkpoint.change_key_edit(&relative_key));
         }
-        let earlier = survey.checkpoints[..position]
-            .iter()
-            .find(|other| other.resource == Some(resource) && keys::same(&other.key.value, &key.value));
+        let earlier = survey.checkpoints[..position].iter().find(|other| {
+            other.resource == Some(resource) && keys::is_same_key(&other.key.value, &key.value)
+        });
         if let Some(earlier) = earlier {
             let message = format!(
                 "`{name}` has two checkpoints for `{}`, which Windows rejects (error 183)",
@@ -43,7 +46,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings
                 .report(name, key.place, message)
                 .help("remove one of the two checkpoints")
-                .also(earlier.key.place, "the first one");
+                .add_related(earlier.key.place, "the first one");
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Artefacts, Check, Harm, Rule};
 use crate::survey::paths::{PathKind, canonical};
 use crate::survey::registry::{RegistryValue, values};
-use crate::survey::script::{Script, lost_edits};
+use crate::survey::script::{Script, find_overwritten_edits};
 use crate::survey::ssis::ConfigurationValue;
 use crate::survey::{Survey, keys};
 
@@ -21,14 +21,14 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("registry_copies_disagree.md"),
     harm: Harm::Scenario("scenarios/ssis/registry-key/s10-steps-to-the-letter.toml"),
     checks: &[
-        Check::Estate(check),
-        Check::Steps(check_steps),
-        Check::Together(check_together),
+        Check::Estate(check_registry_copies),
+        Check::Steps(check_overwritten_edits),
+        Check::Together(check_exports_without_estate),
         Check::NeedsEstateForRegistry,
     ],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let Some(version) = survey.intended_version(resource) else { continue };
         let values = survey.configuration_values(resource, version);
@@ -39,8 +39,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(name, SkipReason::Unknown, "the estate has no registry export for it");
         }
         let key = version.literals().configuration_key;
-        let replicated =
-            survey.checkpoints_of(resource).any(|checkpoint| keys::covers(&checkpoint.key.value, key));
+        let replicated = survey
+            .checkpoints_of(resource)
+            .any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, key));
         if let Some(empty) = survey.checkpoint_without_path_value(resource, version) {
             let name = &survey.resources[resource].name.value;
             let message = format!(
@@ -51,9 +52,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 .report(name, empty.key.place, message)
                 .help("remove the checkpoint, set the path on every node, and add the checkpoint again");
         } else if let Some(copy) = survey.checkpointed_path_value(resource, version) {
-            compare_with_copy(survey, resource, copy, &values, findings);
-        } else if let Some(right) = reference_value(survey, resource, &values) {
-            compare_nodes(survey, resource, right, &values, replicated, findings);
+            compare_with_checkpoint(survey, resource, copy, &values, findings);
+        } else if let Some(reference) = reference_value(survey, resource, &values) {
+            compare_node_paths(survey, resource, reference, &values, replicated, findings);
         }
     }
 }
@@ -72,7 +73,7 @@ fn reference_value<'a>(
     values.iter().find(shared).or_else(|| values.iter().find(|found| Some(found.node) == owner))
 }
 
-fn compare_with_copy(
+fn compare_with_checkpoint(
     survey: &Survey,
     ssis: usize,
     copy: &RegistryValue,
@@ -80,7 +81,7 @@ fn compare_with_copy(
     findings: &mut Findings<'_>,
 ) {
     let resource = &survey.resources[ssis].name.value;
-    let right = survey.only_configuration_file(ssis);
+    let correct_path = survey.only_configuration_file(ssis);
     for found in values.iter().filter(|found| canonical(&found.value.data) != canonical(&copy.data)) {
         let node = &survey.nodes[found.node].name.value;
         let message = format!(
@@ -91,9 +92,9 @@ fn compare_with_copy(
         findings
             .report(resource, found.value.place, message)
             .help("remove the checkpoint, set the path on every node, and add the checkpoint again")
-            .suggest(correcting_edit(found.value, right))
-            .suggest(correcting_edit(copy, right))
-            .also(copy.place, "the registry checkpoint");
+            .suggest(correcting_edit(found.value, correct_path))
+            .suggest(correcting_edit(copy, correct_path))
+            .add_related(copy.place, "the registry checkpoint");
     }
 }
 
@@ -103,22 +104,23 @@ fn describe_data(data: &str) -> String {
 }
 
 /// Creates an edit that sets a registry value to the correct path, if that is known and differs.
-fn correcting_edit(value: &RegistryValue, right: Option<&str>) -> Option<Edit> {
-    let right = right.filter(|right| canonical(right) != canonical(&value.data))?;
-    Some(Edit::registry_data(value.place, right))
+fn correcting_edit(value: &RegistryValue, correct_path: Option<&str>) -> Option<Edit> {
+    let correct_path =
+        correct_path.filter(|correct_path| canonical(correct_path) != canonical(&value.data))?;
+    Some(Edit::registry_data(value.place, correct_path))
 }
 
-fn compare_nodes(
+fn compare_node_paths(
     survey: &Survey,
     ssis: usize,
-    right: &ConfigurationValue<'_>,
+    reference: &ConfigurationValue<'_>,
     values: &[ConfigurationValue<'_>],
     replicated: bool,
     findings: &mut Findings<'_>,
 ) {
     let resource = &survey.resources[ssis].name;
     let owner = survey.resources[ssis].group.and_then(|group| survey.groups[group].owner);
-    let is_anothers = |node| {
+    let has_other_ssis_path = |node| {
         survey
             .intended_version(ssis)
             .is_some_and(|version| survey.has_path_of_other_ssis(ssis, version, node))
@@ -126,7 +128,7 @@ fn compare_nodes(
     for node in survey.resources[ssis]
         .owners
         .iter()
-        .filter(|node| survey.nodes[**node].registry_known && !is_anothers(**node))
+        .filter(|node| survey.nodes[**node].registry_known && !has_other_ssis_path(**node))
     {
         let name = &survey.nodes[*node].name;
         let (severity, help) = match (replicated, Some(*node) == owner) {
@@ -141,29 +143,32 @@ fn compare_nodes(
             (false, _) => (Severity::Error, "set the same path on every node, and add a registry checkpoint"),
         };
         match values.iter().find(|found| found.node == *node) {
-            Some(found) if canonical(&found.value.data) != canonical(&right.value.data) => {
-                let other = &survey.nodes[right.node].name.value;
+            Some(found) if canonical(&found.value.data) != canonical(&reference.value.data) => {
+                let other = &survey.nodes[reference.node].name.value;
                 let message = format!(
                     "the configuration path on `{}` is {}, but on `{other}` it is {}",
                     name.value,
                     describe_data(&found.value.data),
-                    describe_data(&right.value.data)
+                    describe_data(&reference.value.data)
                 );
                 findings
                     .report(&resource.value, found.value.place, message)
                     .severity(severity)
                     .help(help)
-                    .suggest(Edit::registry_data(found.value.place, &right.value.data))
-                    .also(right.value.place, "the other node's value");
+                    .suggest(Edit::registry_data(found.value.place, &reference.value.data))
+                    .add_related(reference.value.place, "the other node's value");
             }
             Some(_) => {}
             None => {
                 let message =
                     format!("`{}` has no registry entry for the SSIS configuration file", name.value);
                 let finding = findings.report(&resource.value, name.place, message);
-                finding.severity(severity).help(help).also(right.value.place, "the other node's value");
-                for (value, label) in survey.entries_elsewhere(*node, &right.value.key) {
-                    finding.also(value.place, label);
+                finding
+                    .severity(severity)
+                    .help(help)
+                    .add_related(reference.value.place, "the other node's value");
+                for (value, label) in survey.misplaced_path_values(*node, &reference.value.key) {
+                    finding.add_related(value.place, label);
                 }
             }
         }
@@ -171,7 +176,7 @@ fn compare_nodes(
 }
 
 /// Compares registry exports given without an estate, as if they came from the nodes of one cluster.
-fn check_together(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
+fn check_exports_without_estate(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
     for row in &LITERALS {
         let entries = Survey::configuration_entries(row.version);
         let known: Vec<(&str, RegistryValue)> = artefacts
@@ -194,17 +199,17 @@ fn check_together(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
                 .report(*name, value.place, message)
                 .severity(Severity::Warning)
                 .help("set the same path on every node, unless a registry checkpoint restores it at failover")
-                .also(first.place, "the other one");
+                .add_related(first.place, "the other one");
         }
     }
 }
 
 /// Reports script steps that edit a checkpointed key while the resource is offline. The checkpoint overwrites
 /// such an edit when the resource comes online.
-fn check_steps(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
+fn check_overwritten_edits(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
     for ssis in survey.ssis_resources() {
         let name = &survey.resources[ssis].name.value;
-        for edit in lost_edits(survey, script, ssis) {
+        for edit in find_overwritten_edits(survey, script, ssis) {
             let message = format!(
                 "`{name}` is offline, so the cluster will overwrite this registry change with its checkpoint"
             );

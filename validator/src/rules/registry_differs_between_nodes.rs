@@ -9,7 +9,7 @@ use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::Place;
 use crate::survey::registry::RegistryValue;
 use crate::survey::{ResourceType, Survey, folded, keys, same_name};
-use crate::words::names::{self, DEFAULT_INSTANCE, after};
+use crate::words::names::{self, DEFAULT_INSTANCE, strip_prefix_ignore_case};
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU029",
@@ -20,7 +20,7 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-CHK-01", "wsfc:W-CHK-04"],
     page: include_str!("registry_differs_between_nodes.md"),
     harm: Harm::None("only the registry settings of SSIS are simulated"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_registry_settings)],
 };
 
 /// The registry key of SQL Server's Extensible Key Management. It is created by hand, and matters even
@@ -30,19 +30,19 @@ const SERVICES_KEY: &str = r"SYSTEM\CurrentControlSet\Services\";
 
 /// The service or SQL Server instance that reads a registry setting. Names are in lower case.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum ReadBy {
+enum SettingReader {
     EveryInstance,
     Instance(String),
-    /// An instance that neither the exports nor the estate name.
+    /// A SQL Server instance that neither the registry exports nor the estate name.
     UnidentifiedInstance,
     Service(String),
 }
 
-/// Maps a lowercase (key, value name) to the value on each node that has it.
-type Settings<'a> = BTreeMap<(String, String), BTreeMap<usize, &'a RegistryValue>>;
+/// A map from a lowercase registry key and value name to the value on each node that has it.
+type ValuesByNode<'a> = BTreeMap<(String, String), BTreeMap<usize, &'a RegistryValue>>;
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    let settings = settings(survey);
+fn check_registry_settings(survey: &Survey, findings: &mut Findings<'_>) {
+    let settings = collect_registry_settings(survey);
     let has_provider: Vec<Option<bool>> = survey
         .nodes
         .iter()
@@ -53,15 +53,15 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
     for (resource, facts) in survey.resources.iter().enumerate() {
         let Some(role) = facts.group else { continue };
-        let hosts = &survey.target_nodes(role);
+        let hosts = &survey.failover_target_nodes(role);
         let is_replicated = |key: &str| {
             survey.checkpoints.iter().any(|checkpoint| {
                 checkpoint.resource.is_some_and(|of| survey.shares_group(of, resource))
-                    && is_at_or_below(key, &keys::normalized_root(&checkpoint.key.value))
+                    && is_at_or_below(key, &keys::normalize_checkpoint_key(&checkpoint.key.value))
             })
         };
-        for read_by in readers(survey, resource, &settings) {
-            let of_key = (read_by == ReadBy::EveryInstance)
+        for read_by in setting_readers(survey, resource, &settings) {
+            let of_key = (read_by == SettingReader::EveryInstance)
                 .then(|| missing_crypto_provider(survey, hosts, &has_provider))
                 .flatten();
             let of_values = settings
@@ -69,14 +69,14 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 .into_iter()
                 .flatten()
                 .filter_map(|(_, values)| differing_value(survey, hosts, values));
-            let differences: Vec<Difference<'_>> =
+            let differences: Vec<RegistryDifference<'_>> =
                 of_key.map_or_else(|| of_values.collect(), |one| vec![one]);
-            for Difference { key, place, text } in
+            for RegistryDifference { key, place, text } in
                 differences.into_iter().filter(|one| !is_replicated(one.key))
             {
                 let name = &facts.name.value;
                 let message = match read_by {
-                    ReadBy::UnidentifiedInstance => {
+                    SettingReader::UnidentifiedInstance => {
                         format!("{text}, and the exports do not say whether its key belongs to `{name}`")
                     }
                     _ => format!("{text}, and no checkpoint of `{name}` covers it"),
@@ -89,7 +89,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-struct Difference<'a> {
+struct RegistryDifference<'a> {
     key: &'a str,
     place: Place,
     text: String,
@@ -99,7 +99,7 @@ fn missing_crypto_provider(
     survey: &Survey,
     hosts: &[usize],
     has_provider: &[Option<bool>],
-) -> Option<Difference<'static>> {
+) -> Option<RegistryDifference<'static>> {
     let first =
         |has| hosts.iter().find(|node| has_provider[**node] == Some(has)).map(|node| &survey.nodes[*node]);
     let (with, without) = (&first(true)?.name, &first(false)?.name);
@@ -107,14 +107,14 @@ fn missing_crypto_provider(
         "the registry key of the encryption provider is on `{}` but not on `{}`",
         with.value, without.value
     );
-    Some(Difference { key: CRYPTO_PROVIDER_KEY, place: without.place, text })
+    Some(RegistryDifference { key: CRYPTO_PROVIDER_KEY, place: without.place, text })
 }
 
 fn differing_value<'a>(
     survey: &Survey,
     hosts: &[usize],
     values: &BTreeMap<usize, &'a RegistryValue>,
-) -> Option<Difference<'a>> {
+) -> Option<RegistryDifference<'a>> {
     let (first, value) = hosts.iter().find_map(|node| Some((*node, *values.get(node)?)))?;
     let differs = |node: &&usize| match values.get(node) {
         Some(other) => !other.data.eq_ignore_ascii_case(&value.data),
@@ -132,41 +132,48 @@ fn differing_value<'a>(
         Some(_) => format!("differs between `{here}` and `{there}`"),
     };
     let name = if value.name.is_empty() { "(Default)" } else { &value.name };
-    Some(Difference {
+    Some(RegistryDifference {
         key: &value.key,
         place: survey.nodes[other].name.place,
         text: format!("the registry value `{name}` {how}"),
     })
 }
 
-/// Returns whose registry settings apply to a resource. An instance whose own key was not found may own any
-/// unassigned key.
-fn readers(survey: &Survey, resource: usize, settings: &BTreeMap<ReadBy, Settings<'_>>) -> Vec<ReadBy> {
+/// Returns the services or instances whose registry settings apply to a resource. An instance whose own key
+/// was not found may own any unassigned key.
+fn setting_readers(
+    survey: &Survey,
+    resource: usize,
+    settings: &BTreeMap<SettingReader, ValuesByNode<'_>>,
+) -> Vec<SettingReader> {
     let document = &survey.document.resource[resource].value;
     match survey.resources[resource].kind {
         ResourceType::SqlServer => {
-            let own = ReadBy::Instance(instance_of(survey, resource));
-            let unidentified = (!settings.contains_key(&own)).then_some(ReadBy::UnidentifiedInstance);
-            [ReadBy::EveryInstance, own].into_iter().chain(unidentified).collect()
+            let own = SettingReader::Instance(folded_instance_name(survey, resource));
+            let unidentified = (!settings.contains_key(&own)).then_some(SettingReader::UnidentifiedInstance);
+            [SettingReader::EveryInstance, own].into_iter().chain(unidentified).collect()
         }
-        ResourceType::AvailabilityGroup => vec![ReadBy::EveryInstance],
-        ResourceType::GenericService => {
-            document.service_name.text().map(|name| ReadBy::Service(folded(name))).into_iter().collect()
-        }
+        ResourceType::AvailabilityGroup => vec![SettingReader::EveryInstance],
+        ResourceType::GenericService => document
+            .service_name
+            .text()
+            .map(|name| SettingReader::Service(folded(name)))
+            .into_iter()
+            .collect(),
         _ => Vec::new(),
     }
 }
 
-fn instance_of(survey: &Survey, sql: usize) -> String {
+fn folded_instance_name(survey: &Survey, sql: usize) -> String {
     folded(names::instance(survey.document.resource[sql].value.instance_name.text().unwrap_or_default()))
 }
 
-fn settings(survey: &Survey) -> BTreeMap<ReadBy, Settings<'_>> {
+fn collect_registry_settings(survey: &Survey) -> BTreeMap<SettingReader, ValuesByNode<'_>> {
     let instances = instances_by_key(survey);
-    let mut all: BTreeMap<ReadBy, Settings<'_>> = BTreeMap::new();
+    let mut all: BTreeMap<SettingReader, ValuesByNode<'_>> = BTreeMap::new();
     for (node, facts) in survey.nodes.iter().enumerate() {
         for (read_by, value) in
-            facts.registry.iter().filter_map(|value| Some((read_by(value, &instances)?, value)))
+            facts.registry.iter().filter_map(|value| Some((reader_of_value(value, &instances)?, value)))
         {
             all.entry(read_by)
                 .or_default()
@@ -180,22 +187,25 @@ fn settings(survey: &Survey) -> BTreeMap<ReadBy, Settings<'_>> {
 
 /// Maps the registry key name or ID of each SQL Server instance to the instance name, all in lower case.
 fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
-    let clustered = survey.of_kind(ResourceType::SqlServer).map(|sql| instance_of(survey, sql));
+    let clustered =
+        survey.resources_of_type(ResourceType::SqlServer).map(|sql| folded_instance_name(survey, sql));
     let services = survey.nodes.iter().flat_map(|node| &node.services).map(|service| &service.name.value);
     let stand_alone = services
-        .filter(|name| after(name, "MSSQL$").is_some() || same_name(name, DEFAULT_INSTANCE))
+        .filter(|name| {
+            strip_prefix_ignore_case(name, "MSSQL$").is_some() || same_name(name, DEFAULT_INSTANCE)
+        })
         .map(|name| folded(names::instance(name)));
     let mut instances: BTreeMap<String, String> =
         clustered.chain(stand_alone).map(|name| (name.clone(), name)).collect();
     for value in survey.nodes.iter().flat_map(|node| &node.registry) {
-        let Some((key, below)) = below_sql_server(&value.key) else { continue };
+        let Some((key, below)) = split_sql_server_key(&value.key) else { continue };
         let stated = if same_name(key, "Instance Names") && same_name(below, "SQL") {
             Some((&*value.data, folded(&value.name)))
         } else if below.is_empty() && value.name.is_empty() {
             Some((key, folded(&value.data)))
         } else if same_name(below, "Cluster") && same_name(&value.name, "ClusterName") {
             let server = survey.sql_servers().iter().find(|(_, name, _)| same_name(name, &value.data));
-            server.map(|(sql, ..)| (key, instance_of(survey, *sql)))
+            server.map(|(sql, ..)| (key, folded_instance_name(survey, *sql)))
         } else {
             None
         };
@@ -205,27 +215,30 @@ fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
 }
 
 /// Splits a key of SQL Server into the key of an instance, such as `MSSQL15.SALES`, and the rest.
-fn below_sql_server(key: &str) -> Option<(&str, &str)> {
-    let software = after(key, r"SOFTWARE\")?;
-    let microsoft = after(after(software, r"Wow6432Node\").unwrap_or(software), r"Microsoft\")?;
+fn split_sql_server_key(key: &str) -> Option<(&str, &str)> {
+    let software = strip_prefix_ignore_case(key, r"SOFTWARE\")?;
+    let microsoft = strip_prefix_ignore_case(
+        strip_prefix_ignore_case(software, r"Wow6432Node\").unwrap_or(software),
+        r"Microsoft\",
+    )?;
     // The default instance also has a key of its own beside the others.
     let own_key = is_at_or_below(microsoft, DEFAULT_INSTANCE).then_some(microsoft);
-    let rest = after(microsoft, r"Microsoft SQL Server\").or(own_key)?;
+    let rest = strip_prefix_ignore_case(microsoft, r"Microsoft SQL Server\").or(own_key)?;
     Some(rest.split_once('\\').unwrap_or((rest, "")))
 }
 
-fn read_by(value: &RegistryValue, instances: &BTreeMap<String, String>) -> Option<ReadBy> {
-    if let Some(rest) = after(&value.key, SERVICES_KEY) {
+fn reader_of_value(value: &RegistryValue, instances: &BTreeMap<String, String>) -> Option<SettingReader> {
+    if let Some(rest) = strip_prefix_ignore_case(&value.key, SERVICES_KEY) {
         let (service, below) = rest.split_once('\\')?;
-        return is_at_or_below(below, "Parameters").then(|| ReadBy::Service(folded(service)));
+        return is_at_or_below(below, "Parameters").then(|| SettingReader::Service(folded(service)));
     }
-    let Some((key, below)) = below_sql_server(&value.key) else {
-        return is_at_or_below(&value.key, CRYPTO_PROVIDER_KEY).then_some(ReadBy::EveryInstance);
+    let Some((key, below)) = split_sql_server_key(&value.key) else {
+        return is_at_or_below(&value.key, CRYPTO_PROVIDER_KEY).then_some(SettingReader::EveryInstance);
     };
     let is_setting =
         ["MSSQLServer", "Providers", "SQLServerAgent"].iter().any(|key| is_at_or_below(below, key));
-    let is_record =
-        after(&value.name, "uptime_").is_some() || is_at_or_below(below, r"MSSQLServer\CurrentVersion");
+    let is_record = strip_prefix_ignore_case(&value.name, "uptime_").is_some()
+        || is_at_or_below(below, r"MSSQLServer\CurrentVersion");
     if !is_setting || is_record {
         return None;
     }
@@ -236,6 +249,6 @@ fn read_by(value: &RegistryValue, instances: &BTreeMap<String, String>) -> Optio
             .get(&folded(key))
             .or_else(by_id)
             .cloned()
-            .map_or(ReadBy::UnidentifiedInstance, ReadBy::Instance),
+            .map_or(SettingReader::UnidentifiedInstance, SettingReader::Instance),
     )
 }

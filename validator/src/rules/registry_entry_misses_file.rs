@@ -22,10 +22,14 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:030", "seed:072", "seed:079", "seed:082", "ssis:S-17"],
     page: include_str!("registry_entry_misses_file.md"),
     harm: Harm::Scenario("scenarios/validation/entry-without-file-name.toml"),
-    checks: &[Check::Estate(check), Check::Registry(check_export), Check::NeedsEstateForRegistry],
+    checks: &[
+        Check::Estate(check_configuration_entry),
+        Check::Registry(check_export),
+        Check::NeedsEstateForRegistry,
+    ],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let name = &survey.resources[resource].name;
         let Some(version) = survey.intended_version(resource) else { continue };
@@ -35,7 +39,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let values = survey.configuration_values(resource, version);
-        let right = survey.only_configuration_file(resource);
+        let correct_path = survey.only_configuration_file(resource);
         let unchanged = values.iter().all(|found| is_default_or_blank(&found.value.data));
         match values.first() {
             None => {
@@ -44,12 +48,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     "no node has the registry entry `{key}`, so SSIS loads each node's local configuration file"
                 );
                 let elsewhere: Vec<_> =
-                    owners.iter().flat_map(|node| survey.entries_elsewhere(*node, key)).collect();
+                    owners.iter().flat_map(|node| survey.misplaced_path_values(*node, key)).collect();
                 let place = elsewhere.first().map_or(name.place, |(value, _)| value.place);
                 let finding = findings.report(&name.value, place, message);
-                finding.help(format!("set the entry to {} on every node", describe_path(right)));
+                finding.help(format!("set the entry to {} on every node", describe_path(correct_path)));
                 for (value, label) in elsewhere {
-                    finding.also(value.place, label);
+                    finding.add_related(value.place, label);
                 }
             }
             Some(found) if unchanged => {
@@ -61,16 +65,16 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     ),
                 };
                 let finding = findings.report(&name.value, found.value.place, message);
-                finding.help(format!("set the entry to {} on every node", describe_path(right)));
-                suggest_path(finding, &values, right);
+                finding.help(format!("set the entry to {} on every node", describe_path(correct_path)));
+                suggest_path(finding, &values, correct_path);
             }
             Some(_) => {
                 for found in values.iter().filter(|found| !is_default_or_blank(&found.value.data)) {
-                    if let Some(finding) = check_path(survey, found, findings) {
-                        if let Some(right) = right {
-                            finding.help(format!("set the entry to `{right}`"));
+                    if let Some(finding) = check_configuration_path(survey, found, findings) {
+                        if let Some(correct_path) = correct_path {
+                            finding.help(format!("set the entry to `{correct_path}`"));
                         }
-                        suggest_path(finding, &values, right);
+                        suggest_path(finding, &values, correct_path);
                     }
                 }
             }
@@ -78,26 +82,32 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Whether a configuration path is blank or the default one, so that SSIS reads its local file.
+/// Returns whether a configuration path is blank or the default one, so that SSIS reads its local file.
 fn is_default_or_blank(path: &str) -> bool {
-    path.trim().is_empty() || Survey::is_default_configuration_file(path).is_some()
+    path.trim().is_empty() || Survey::release_of_default_file(path).is_some()
 }
 
 /// Describes the correct configuration path for a help text, naming it if it is known.
-fn describe_path(right: Option<&str>) -> String {
-    right.map_or("the full path of the file on the shared disk".to_owned(), |right| format!("`{right}`"))
+fn describe_path(correct_path: Option<&str>) -> String {
+    correct_path.map_or("the full path of the file on the shared disk".to_owned(), |correct_path| {
+        format!("`{correct_path}`")
+    })
 }
 
 /// Adds edits that set the correct path on every node that has another.
-fn suggest_path(finding: &mut Finding, values: &[ConfigurationValue<'_>], right: Option<&str>) {
-    for (found, right) in values.iter().zip(std::iter::repeat(right)) {
-        let differs = |right: &&str| canonical(right) != canonical(&found.value.data);
-        finding.suggest(right.filter(differs).map(|right| Edit::registry_data(found.value.place, right)));
+fn suggest_path(finding: &mut Finding, values: &[ConfigurationValue<'_>], correct_path: Option<&str>) {
+    for (found, correct_path) in values.iter().zip(std::iter::repeat(correct_path)) {
+        let differs = |correct_path: &&str| canonical(correct_path) != canonical(&found.value.data);
+        finding.suggest(
+            correct_path
+                .filter(differs)
+                .map(|correct_path| Edit::registry_data(found.value.place, correct_path)),
+        );
     }
 }
 
 /// Reports what is wrong with a non-default configuration path, and returns the finding if it is an error.
-fn check_path<'f>(
+fn check_configuration_path<'f>(
     survey: &Survey,
     found: &ConfigurationValue<'_>,
     findings: &'f mut Findings<'_>,
@@ -139,7 +149,8 @@ fn check_path<'f>(
     Some(findings.report(node, place, message).help(help))
 }
 
-/// Whether a file is certainly missing. That is known only if the estate lists the files of its volume.
+/// Returns whether a file is certainly missing. That is known only if the estate lists the files of its
+/// volume.
 fn is_file_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> bool {
     let at = match kind {
         PathKind::Disk(disk) => FileLocation::Disk(disk),
@@ -147,10 +158,13 @@ fn is_file_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> 
         PathKind::Unc => FileLocation::Share,
         PathKind::ClusterStorage | PathKind::Empty | PathKind::Relative => return false,
     };
-    survey.lists_files(at) && !survey.may_exist(at, path) && survey.file_at(path, node).is_none()
+    survey.has_complete_file_list(at)
+        && !survey.may_have_unlisted_file(at, path)
+        && survey.file_at(path, node).is_none()
 }
 
-/// Whether a value holds the SSIS configuration path of any release, in the 32-bit or 64-bit registry.
+/// Returns whether a value holds the SSIS configuration path of any release, in the 32-bit or 64-bit
+/// registry.
 fn is_configuration_path_of_any_release(value: &RegistryValue) -> bool {
     let key = value.key.to_lowercase().replace(r"software\wow6432node\", r"software\");
     LITERALS
@@ -163,7 +177,7 @@ fn is_configuration_path_of_any_release(value: &RegistryValue) -> bool {
 /// obvious error in it.
 fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
     let values = values(export);
-    let mut judged: Vec<Place> = Vec::new();
+    let mut checked: Vec<Place> = Vec::new();
     if !values.iter().any(is_configuration_path_of_any_release) {
         let message = "the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)";
         findings.report("ServiceConfigFile", export.keys.first().map(|key| key.path.place), message)
@@ -184,9 +198,9 @@ fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
         }
         for (is_key, (path, name)) in [(true, key), (false, named)] {
             if let Some(value) = values.iter().find(|value| value.is(&path, &name))
-                && !judged.contains(&value.place)
+                && !checked.contains(&value.place)
             {
-                judged.push(value.place);
+                checked.push(value.place);
                 check_exported_value(value, is_key, findings);
             }
         }

@@ -6,7 +6,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::Survey;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
-use crate::survey::unknown::Table;
+use crate::survey::unknown::TableRef;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU047",
@@ -17,25 +17,25 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ag:AG-02", "ag:AG-93"],
     page: include_str!("rejected_replica.md"),
     harm: Harm::None("SQL Server refuses such a replica, or drops it"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_replicas)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_replicas(survey: &Survey, findings: &mut Findings<'_>) {
     for replicas in survey.replicas.chunk_by(|one, other| one.availability_group == other.availability_group)
     {
-        check_limits(survey, replicas, findings);
+        check_replica_limits(survey, replicas, findings);
         for replica in replicas {
             check_shared_node(survey, replica, replicas, findings);
         }
     }
 }
 
-fn group_name<'a>(survey: &'a Survey, replica: &ReplicaFacts) -> &'a String {
+fn availability_group_name<'a>(survey: &'a Survey, replica: &ReplicaFacts) -> &'a String {
     &survey.resources[replica.availability_group].name.value
 }
 
-fn check_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findings<'_>) {
-    let limits = ReplicaLimits::of(survey.sql);
+fn check_replica_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findings<'_>) {
+    let limits = ReplicaLimits::for_release(survey.sql);
     let release = survey.sql.map(|release| format!(" {release}")).unwrap_or_default();
     let beyond = [
         ("replicas", limits.replicas, replicas.get(limits.replicas)),
@@ -52,7 +52,7 @@ fn check_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findi
     ];
     for (what, limit, replica) in beyond {
         let Some(replica) = replica else { continue };
-        let group = group_name(survey, replica);
+        let group = availability_group_name(survey, replica);
         let message =
             format!("`{group}` has more than {limit} {what}, which is the limit of SQL Server{release}");
         findings
@@ -69,15 +69,20 @@ fn check_shared_node(
     findings: &mut Findings<'_>,
 ) {
     let InstanceRef::Clustered(instance) = replica.instance else { return };
-    if survey.is_unknown(Table::Resource(instance), "possible-owners") {
+    if survey.is_unknown(TableRef::Resource(instance), "possible-owners") {
         return;
     }
-    let own = survey.replica_nodes(replica);
-    let shared = all.iter().filter(|other| other.position != replica.position).find_map(|other| {
-        survey.replica_nodes(other).iter().find(|node| own.contains(node)).map(|node| (other, *node))
-    });
+    let own = survey.possible_replica_nodes(replica);
+    let shared =
+        all.iter().filter(|other| other.document_index != replica.document_index).find_map(|other| {
+            survey
+                .possible_replica_nodes(other)
+                .iter()
+                .find(|node| own.contains(node))
+                .map(|node| (other, *node))
+        });
     let Some((other, node)) = shared else { return };
-    let (group, node) = (group_name(survey, replica), &survey.nodes[node].name.value);
+    let (group, node) = (availability_group_name(survey, replica), &survey.nodes[node].name.value);
     let message = format!(
         "{node} is a possible owner for both replicas `{}` and `{}` of `{group}` (19405)",
         replica.name.value, other.name.value

@@ -14,18 +14,18 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:036", "seed:037", "ssis:S-20"],
     page: include_str!("remote_client_without_dcom.md"),
     harm: Harm::Scenario("scenarios/ssis/client-access/s25-dcom-granted-on-one-node.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_dcom_access)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_dcom_access(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         for node in &survey.resources[resource].owners {
-            check_node(survey, resource, *node, findings);
+            check_node_dcom_access(survey, resource, *node, findings);
         }
     }
 }
 
-fn check_node(survey: &Survey, resource: usize, node: usize, findings: &mut Findings<'_>) {
+fn check_node_dcom_access(survey: &Survey, resource: usize, node: usize, findings: &mut Findings<'_>) {
     let facts = &survey.nodes[node];
     let is_known = |client: &usize| survey.document.client[*client].value.user.0.is_some();
     let remote: Vec<&ClientFacts> = (0..survey.clients.len())
@@ -46,7 +46,7 @@ fn check_node(survey: &Survey, resource: usize, node: usize, findings: &mut Find
     };
     let mut locked_out: Vec<&str> = remote
         .iter()
-        .filter(|client| !allowed.iter().any(|name| client.is_meant_by(name)))
+        .filter(|client| !allowed.iter().any(|name| client.matches_principal(name)))
         .map(|client| client.user.as_str())
         .collect();
     locked_out.sort_unstable();
@@ -63,10 +63,10 @@ fn check_node(survey: &Survey, resource: usize, node: usize, findings: &mut Find
     findings
         .report(&facts.name.value, place, message)
         .help("on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg")
-        .also(survey.resources[resource].name.place, "can run on that node");
+        .add_related(survey.resources[resource].name.place, "can run on that node");
 }
 
-/// Whether the server name that a client connects to can lead to the SSIS service on this node.
+/// Returns whether the server name that a client connects to can lead to the SSIS service on this node.
 fn can_reach_node(survey: &Survey, client: &ClientFacts, resource: usize, node: usize) -> bool {
     let Some(typed) = &client.connects_to else { return true };
     let (typed, _) = split_server_name(&typed.value);
@@ -76,5 +76,5 @@ fn can_reach_node(survey: &Survey, client: &ClientFacts, resource: usize, node: 
             && survey.dns_name(*name).is_some_and(|dns| same_name(&dns, &typed))
     };
     same_name(&survey.nodes[node].name.value, &typed)
-        || survey.of_kind(ResourceType::NetworkName).any(|name| is_name(&name))
+        || survey.resources_of_type(ResourceType::NetworkName).any(|name| is_name(&name))
 }

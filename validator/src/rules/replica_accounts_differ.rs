@@ -14,13 +14,14 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ag:AG-80"],
     page: include_str!("replica_accounts_differ.md"),
     harm: Harm::None("logons through a listener are not simulated"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_replica_accounts)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for resource in survey.of_kind(ResourceType::AvailabilityGroup) {
-        let mut accounts =
-            survey.replicas_of(resource).filter_map(|one| Some((&one.name.value, one.account.as_ref()?)));
+fn check_replica_accounts(survey: &Survey, findings: &mut Findings<'_>) {
+    for resource in survey.resources_of_type(ResourceType::AvailabilityGroup) {
+        let mut accounts = survey
+            .replicas_of(resource)
+            .filter_map(|one| Some((&one.name.value, one.service_account.as_ref()?)));
         let Some((first, account)) = accounts.next() else { continue };
         let Some((other, other_account)) =
             accounts.find(|(_, other)| !same_account(&other.value, &account.value))
@@ -42,7 +43,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&facts.name.value, other_account.place, message)
             .severity(if has_listener { Severity::Warning } else { Severity::Info })
-            .also(account.place, "the other account")
+            .add_related(account.place, "the other account")
             .help("run every replica under one domain account, and register the SPN of the listener on it");
     }
 }

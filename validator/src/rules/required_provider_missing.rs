@@ -13,12 +13,12 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-DEP-08", "wsfc:W-NN-01"],
     page: include_str!("required_provider_missing.md"),
     harm: Harm::Scenario("scenarios/validation/required-provider-missing.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_required_dependencies)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_required_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
     for (resource, facts) in survey.resources.iter().enumerate() {
-        for missing in survey.missing_providers(resource) {
+        for missing in survey.missing_dependency_types(resource) {
             let name = &facts.name;
             let written = &survey.document.resource[resource].value;
             let kind = written.kind.text().unwrap_or_default();

@@ -2,10 +2,10 @@
 
 use callboard_sim::model::availability_group::SynchronizationState;
 
-use super::wording::quoted;
+use super::wording::quoted_list;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::unknown::Table;
+use crate::survey::unknown::TableRef;
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -17,15 +17,19 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-RES-01"],
     page: include_str!("resource_not_online.md"),
     harm: Harm::None("it is a state of the cluster; `what-if` shows what one more failure would cost"),
-    checks: &[Check::State(check)],
+    checks: &[Check::State(check_resources_online)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_resources_online(survey: &Survey, findings: &mut Findings<'_>) {
     for role in 0..survey.groups.len() {
-        check_states(survey, role, findings);
-        check_owner(survey, role, findings);
+        check_resource_states(survey, role, findings);
+        check_owner_node(survey, role, findings);
     }
-    for replica in survey.replicas.iter().filter(|one| one.state == SynchronizationState::NotSynchronizing) {
+    for replica in survey
+        .replicas
+        .iter()
+        .filter(|one| one.synchronization_state == SynchronizationState::NotSynchronizing)
+    {
         let group = &survey.resources[replica.availability_group].name.value;
         let message = format!(
             "replica `{}` of `{group}` is NOT SYNCHRONIZING, so it gets no changes",
@@ -34,7 +38,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(
                 group,
-                survey.document.replica[replica.position].value.synchronization_state.place(),
+                survey.document.replica[replica.document_index].value.synchronization_state.place(),
                 message,
             )
             .help(
@@ -43,7 +47,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-fn check_states(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
+fn check_resource_states(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
     let role_name = &survey.groups[role].name.value;
     let has_failed = survey.resources_in(role).any(|one| survey.is_resource_in_state(one, "Failed"));
     let is_stopped =
@@ -61,7 +65,8 @@ fn check_states(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
         } else if state == "Failed" {
             format!("`{name}` of role `{role_name}` is Failed")
         } else if has_failed || is_stopped || facts.kind == ResourceType::IpAddress {
-            // It waits for the failed resource, was stopped with its role, or is the address of another subnet.
+            // The resource waits for a failed one, was stopped with its role, or is the address of another
+            // subnet.
             continue;
         } else if survey.should_be_online(resource) == Some(true) {
             format!("`{name}` of role `{role_name}` is Offline, but is meant to be online")
@@ -76,14 +81,14 @@ fn check_states(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
 
 /// Reports a role on a node that is not a possible owner of its resources. CLU002 reports a role without any
 /// possible owner.
-fn check_owner(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
+fn check_owner_node(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
     let (facts, hosts) = (&survey.groups[role], survey.hosts_of(role));
     let Some(owner) = facts.owner.filter(|owner| !hosts.is_empty() && !hosts.contains(owner)) else { return };
     let is_barred = |one: &usize| {
         !survey.resources[*one].owners.contains(&owner)
             && survey.should_be_online(*one) == Some(true)
-            && !survey.is_unknown(Table::Resource(*one), "possible-owners")
-            && survey.role_needs(*one, |lost| !survey.resources[lost].owners.contains(&owner))
+            && !survey.is_unknown(TableRef::Resource(*one), "possible-owners")
+            && survey.is_required_by_role(*one, |lost| !survey.resources[lost].owners.contains(&owner))
     };
     let barred: Vec<&String> =
         survey.resources_in(role).filter(is_barred).map(|one| &survey.resources[one].name.value).collect();
@@ -94,7 +99,7 @@ fn check_owner(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
         "role `{}` is on `{}`, which is not a possible owner of {}, so the role cannot be online there",
         facts.name.value,
         survey.nodes[owner].name.value,
-        quoted(barred.into_iter())
+        quoted_list(barred.into_iter())
     );
     findings
         .report(&facts.name.value, survey.document.group[role].value.owner_node.place(), message)

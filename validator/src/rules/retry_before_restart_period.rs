@@ -3,8 +3,8 @@
 use crate::document::values::{Quantity, Unit};
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
+use crate::rules::format_exact_duration;
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::rules::with_unit;
 use crate::survey::Survey;
 use crate::syntax::field::Field;
 
@@ -17,7 +17,7 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-RST-13", "wsfc:W-RST-09"],
     page: include_str!("retry_before_restart_period.md"),
     harm: Harm::None("the only effect is a retry without restarts"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_retry_period)],
 };
 
 /// The default RestartPeriod in ms, if the estate names no Windows release.
@@ -26,22 +26,24 @@ const DEFAULT_RETRY_PERIOD_MS: u64 = 3_600_000;
 /// The RetryPeriodOnFailure value that disables retries.
 const NEVER_RETRY: u64 = u32::MAX as u64;
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_retry_period(survey: &Survey, findings: &mut Findings<'_>) {
     let restart_period =
         survey.windows.map_or(DEFAULT_RESTART_PERIOD_MS, |windows| windows.restart_period().0);
     for (resource, document) in survey.document.resource.iter().enumerate() {
         let (retry, restart) = (&document.value.retry_period_on_failure, &document.value.restart_period);
         let Some(place) = retry.place().or(restart.place()) else { continue };
-        let (retry, restart) =
-            (milliseconds(retry, DEFAULT_RETRY_PERIOD_MS), milliseconds(restart, restart_period));
+        let (retry, restart) = (
+            milliseconds_or_default(retry, DEFAULT_RETRY_PERIOD_MS),
+            milliseconds_or_default(restart, restart_period),
+        );
         if retry > 0 && (retry >= restart || retry == NEVER_RETRY) {
             continue;
         }
         let name = &survey.resources[resource].name.value;
         let message = format!(
             "RetryPeriodOnFailure of `{name}` ({}) is too short for its RestartPeriod ({})",
-            with_unit(retry),
-            with_unit(restart)
+            format_exact_duration(retry),
+            format_exact_duration(restart)
         );
         let table = EstateTable::Listed("resource", resource);
         let longer = i64::try_from(restart).ok();
@@ -52,6 +54,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-fn milliseconds(field: &Field<Quantity>, default: u64) -> u64 {
+fn milliseconds_or_default(field: &Field<Quantity>, default: u64) -> u64 {
     field.value().and_then(|value| value.time(Unit::Milliseconds)).map_or(default, |time| time.0)
 }

@@ -18,15 +18,15 @@ pub(super) static RULE: Rule = Rule {
     harm: Harm::Scenario(
         "scenarios/failures-and-recovery/ordinary-clusters/role-without-usable-address.toml",
     ),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_usable_addresses)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
     if survey.document.network.is_empty() {
         return;
     }
     for (role, facts) in survey.groups.iter().enumerate() {
-        let hosts = survey.target_nodes(role);
+        let hosts = survey.failover_target_nodes(role);
         let barred: Vec<(usize, usize)> =
             hosts.iter().filter_map(|node| Some((*node, unusable_address(survey, role, *node)?))).collect();
         let Some(&(first, address)) = barred.first() else { continue };
@@ -55,7 +55,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 /// Finds an IP address that a role needs, but that cannot come online on a node.
 fn unusable_address(survey: &Survey, role: usize, node: usize) -> Option<usize> {
     let is_barred = |one: &usize| {
-        survey.resources[*one].kind == ResourceType::IpAddress && !has_network(survey, *one, node)
+        survey.resources[*one].kind == ResourceType::IpAddress && !has_client_network(survey, *one, node)
     };
     let mut barred: BTreeSet<usize> = survey.resources_in(role).filter(is_barred).collect();
     let is_wanted = |one: &usize| {
@@ -79,7 +79,7 @@ fn unusable_address(survey: &Survey, role: usize, node: usize) -> Option<usize> 
     barred.into_iter().find(is_wanted)
 }
 
-fn has_network(survey: &Survey, address: usize, node: usize) -> bool {
+fn has_client_network(survey: &Survey, address: usize, node: usize) -> bool {
     const CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
     let serves = |network: usize| {
         survey.networks[network].nodes.contains(&node)

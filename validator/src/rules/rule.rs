@@ -4,13 +4,13 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::SimTime;
-use callboard_sim::quorum::{self, VoteAssignment, WitnessStanding};
+use callboard_sim::quorum::{self, VoteAssignment, WitnessState};
 use callboard_sim::run::Run;
 use callboard_sim::world::World;
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::registry_export::RegistryExport;
-use crate::finding::codes::Code;
+use crate::finding::codes::FindingDefaults;
 use crate::finding::{Finding, Findings, Grade, Severity};
 use crate::source::Place;
 use crate::survey::Survey;
@@ -42,8 +42,8 @@ pub struct Rule {
 
 impl Rule {
     /// Returns the metadata that the rule's findings inherit.
-    pub(crate) fn finding_defaults(&self) -> Code {
-        Code { code: self.code, severity: self.severity, grade: self.grade, sources: self.sources }
+    pub(crate) fn finding_defaults(&self) -> FindingDefaults {
+        FindingDefaults { code: self.code, severity: self.severity, grade: self.grade, sources: self.sources }
     }
 }
 
@@ -53,16 +53,16 @@ impl Rule {
 pub enum Harm {
     /// The path of the smallest built-in scenario that shows the consequences.
     Scenario(&'static str),
-    /// The consequences cannot be simulated, for this reason.
+    /// No scenario shows the consequences of violating the rule, for the given reason.
     None(&'static str),
 }
 
 /// The input for rules that need a simulation: a scenario and its run with typical values.
 #[derive(Debug, Clone, Copy)]
 pub struct Rehearsed<'a> {
-    /// The resolved estate file, for source locations.
+    /// The estate file with its names resolved, which gives the source locations for findings.
     pub survey: &'a Survey,
-    /// The resolved script, for source locations.
+    /// The scenario's script with its names resolved, which gives the source locations for findings.
     pub script: &'a Script,
     /// The scenario that was simulated.
     pub scenario: &'a Scenario,
@@ -77,18 +77,18 @@ pub struct Rehearsed<'a> {
 pub struct VotesAtStart {
     /// The nodes that are cluster members.
     pub view: NodeSet,
-    /// The votes that the members have.
+    /// The quorum votes that the cluster members have.
     pub weighing: VoteAssignment,
     /// The state of the witness.
-    pub witness: WitnessStanding,
+    pub witness: WitnessState,
 }
 
 impl VotesAtStart {
     /// Reads the votes from the initial state of a scenario.
     pub fn of(scenario: &Scenario, world: &World) -> Self {
         let estate = &scenario.estate;
-        let weighing = quorum::weigh(estate, world, world.view);
-        VotesAtStart { view: world.view, weighing, witness: WitnessStanding::of(estate, world) }
+        let weighing = quorum::assign_votes(estate, world, world.view);
+        VotesAtStart { view: world.view, weighing, witness: WitnessState::of(estate, world) }
     }
 }
 
@@ -114,7 +114,7 @@ pub struct Artefacts<'a> {
 /// A check function of a rule, by the kind of input that it needs.
 #[derive(Debug, Clone, Copy)]
 pub enum Check {
-    /// The rule is reported while files are parsed, and has no function of its own.
+    /// The rule is reported while files are parsed, and has no check function of its own.
     Reading,
     /// Checks an SSIS configuration file, with or without an estate.
     Configuration(fn(&ConfigurationFile, &mut Findings<'_>)),
@@ -139,13 +139,13 @@ pub enum Check {
     State(fn(&Survey, &mut Findings<'_>)),
     /// The rule is reported by the importer, when exports are validated instead of an estate.
     Import,
-    /// The function checks the services and calls of an estate, with or without a cluster.
+    /// Checks the services and calls of an estate, with or without a cluster.
     Calls(fn(&Survey, &Estate, &mut Findings<'_>)),
 }
 
 impl Finding {
     /// Creates a finding with the default severity, grade and sources of `rule`.
     pub fn new(rule: &Rule, object: String, place: Option<Place>, message: String) -> Self {
-        Finding::under(rule.finding_defaults(), object, place, message)
+        Finding::with_defaults(rule.finding_defaults(), object, place, message)
     }
 }

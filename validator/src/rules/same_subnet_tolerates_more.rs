@@ -19,13 +19,13 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-HB-06"],
     page: include_str!("same_subnet_tolerates_more.md"),
     harm: Harm::None("the settings change only how soon the cluster notices a lost node"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_heartbeat_settings)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_heartbeat_settings(survey: &Survey, findings: &mut Findings<'_>) {
     let Some(windows) = survey.windows else { return };
     let cluster = &survey.document.cluster;
-    check_not_higher(
+    check_same_subnet_not_higher(
         survey,
         ("SameSubnetDelay", heartbeat_delay_ms(&cluster.same_subnet_delay)),
         ("CrossSubnetDelay", "cross-subnet-delay", heartbeat_delay_ms(&cluster.cross_subnet_delay)),
@@ -33,7 +33,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings,
     );
     let (same, cross) = heartbeat_thresholds(survey, windows);
-    check_not_higher(
+    check_same_subnet_not_higher(
         survey,
         ("SameSubnetThreshold", same),
         ("CrossSubnetThreshold", "cross-subnet-threshold", cross),
@@ -51,13 +51,13 @@ fn heartbeat_thresholds(survey: &Survey, windows: WindowsVersion) -> (u64, u64) 
     let stated = |field: &Field<u32>| field.value().copied().map(u64::from);
     (
         stated(&cluster.same_subnet_threshold)
-            .unwrap_or(survey.heartbeat_defaults(windows).same_subnet_threshold()),
+            .unwrap_or(survey.release_for_heartbeat_defaults(windows).same_subnet_threshold()),
         stated(&cluster.cross_subnet_threshold)
-            .unwrap_or(survey.heartbeat_defaults(windows).cross_subnet_threshold()),
+            .unwrap_or(survey.release_for_heartbeat_defaults(windows).cross_subnet_threshold()),
     )
 }
 
-fn check_not_higher(
+fn check_same_subnet_not_higher(
     survey: &Survey,
     (same, same_value): (&str, u64),
     (cross, key, cross_value): (&str, &'static str, u64),

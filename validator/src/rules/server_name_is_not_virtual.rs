@@ -5,8 +5,8 @@ use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::server_names::{Host, server_name_means, split_server_name};
-use crate::survey::unknown::Table;
+use crate::survey::server_names::{Host, server_name_matches, split_server_name};
+use crate::survey::unknown::TableRef;
 use crate::survey::{ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -18,16 +18,23 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:031", "seed:070", "seed:083", "tension:T2", "ssis:S-15", "ssis:D-15"],
     page: include_str!("server_name_is_not_virtual.md"),
     harm: Harm::Scenario("scenarios/ssis/configuration-file/s15a-server-name-is-dot.toml"),
-    checks: &[Check::Estate(check), Check::Alone(check_without_estate), Check::NeedsEstateForConfiguration],
+    checks: &[
+        Check::Estate(check_server_names),
+        Check::Alone(check_without_estate),
+        Check::NeedsEstateForConfiguration,
+    ],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+const LIST_INSTANCES_HELP: &str =
+    "list one folder for each instance, with its network name, then restart the SSIS service";
+
+fn check_server_names(survey: &Survey, findings: &mut Findings<'_>) {
     if survey.ssis_resources().is_empty() {
-        check_stand_alone(survey, findings);
+        check_unclustered_ssis(survey, findings);
     }
     for resource in survey.ssis_resources() {
         let ssis = &survey.resources[resource].name.value;
-        let Some(sql) = survey.sql_for(resource) else {
+        let Some(sql) = survey.sql_server_for_ssis(resource) else {
             findings.not_checked(ssis, SkipReason::NotApplicable, "it serves no SQL Server of the estate");
             continue;
         };
@@ -35,16 +42,21 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             folder.location.as_ref().is_some_and(|name| survey.find_sql_server(&name.value) == Some(sql))
         };
         if survey
-            .other_roles_configuration(resource)
+            .configuration_of_other_role(resource)
             .is_some_and(|file| !file.folders(FolderKind::SqlServer).any(names_it))
         {
-            findings.report(ssis, survey.resources[resource].name.place, format!("`{ssis}` is pointed at the file of another SSIS resource, which does not list its SQL Server")).help("give it its own configuration file on a disk of its role, and leave this one as it is");
+            let message = format!(
+                "`{ssis}` is pointed at the file of another SSIS resource, which does not list its SQL Server"
+            );
+            findings.report(ssis, survey.resources[resource].name.place, message).help(
+                "give it its own configuration file on a disk of its role, and leave this one as it is",
+            );
         }
         if survey.shared_configurations(resource).next().is_none() {
             findings.not_checked(ssis, SkipReason::Unknown, "its configuration file is not in the estate");
         }
         for file in survey.shared_configurations(resource) {
-            check_file(survey, resource, sql, file, findings);
+            check_configuration_file(survey, resource, sql, file, findings);
         }
         let is_stated =
             survey.intended_configuration_for(resource).is_some_and(|stated| stated.server_name.0.is_some());
@@ -81,7 +93,7 @@ fn report_assumed_server(survey: &Survey, ssis: usize, sql: usize, findings: &mu
         .report(&name.value, name.place, message)
         .severity(Severity::Info)
         .help("set `server-name` in `[ssis.intended]` to the instance that SSIS serves")
-        .also(sql.place, "the assumed SQL Server");
+        .add_related(sql.place, "the assumed SQL Server");
 }
 
 /// Returns the severity and message for a `ServerName` that is not the network name of SQL Server.
@@ -107,16 +119,17 @@ fn describe_problem(survey: &Survey, ssis: usize, sql: usize, name: &str, host: 
     }
 }
 
-/// Whether the service sees the network name of SQL Server as the name of its computer (`wsfc:W-GS-06`).
+/// Returns whether the service sees the network name of SQL Server as the name of its computer
+/// (`wsfc:W-GS-06`).
 fn uses_network_name_of(survey: &Survey, ssis: usize, sql: usize) -> bool {
     let uses = survey.document.resource[ssis].value.use_network_name.value().is_some_and(|flag| flag.0);
     let common = |name: usize| survey.requires(ssis, name) && survey.requires(sql, name);
-    uses && survey.of_kind(ResourceType::NetworkName).any(common)
+    uses && survey.resources_of_type(ResourceType::NetworkName).any(common)
 }
 
 /// Reports an unclustered SSIS service whose `ServerName` points to a node without that instance
 /// (`ssis:D-15`).
-fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
     let servers = survey.sql_servers();
     if servers.is_empty() {
         return;
@@ -132,10 +145,12 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
             };
             let is_meant =
                 |of: &str| servers.len() == 1 || same_name(of, instance.as_deref().unwrap_or("MSSQLSERVER"));
-            let wanted =
-                servers.iter().find(|(.., of)| is_meant(of)).map(|(_, name, of)| full_name(name, of));
+            let wanted = servers
+                .iter()
+                .find(|(.., of)| is_meant(of))
+                .map(|(_, name, of)| format_server_name(name, of));
             let service = instance.map_or("MSSQLSERVER".to_owned(), |instance| format!("MSSQL${instance}"));
-            if survey.is_unknown(Table::Node(on), "service")
+            if survey.is_unknown(TableRef::Node(on), "service")
                 || survey.nodes[on].services.iter().any(|known| same_name(&known.name.value, &service))
             {
                 continue;
@@ -147,21 +162,24 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(&file.name, name.place, message)
-                .help(match &wanted { Some(wanted) => format!("set `ServerName` to `{wanted}`, then restart the SSIS service"),
-None => "list one folder for each instance, with its network name, then restart the SSIS service".to_owned() }).suggest(wanted.map(|wanted| Edit::element_text(name.place, &wanted)));
+                .help(match &wanted {
+                    Some(wanted) => format!("set `ServerName` to `{wanted}`, then restart the SSIS service"),
+                    None => LIST_INSTANCES_HELP.to_owned(),
+                })
+                .suggest(wanted.map(|wanted| Edit::element_text(name.place, &wanted)));
         }
     }
 }
 
 /// Formats a failover cluster instance as `NAME` or `NAME\INSTANCE`.
-fn full_name(virtual_name: &str, instance: &str) -> String {
+fn format_server_name(virtual_name: &str, instance: &str) -> String {
     match instance.eq_ignore_ascii_case("MSSQLSERVER") {
         true => virtual_name.to_owned(),
         false => format!(r"{virtual_name}\{instance}"),
     }
 }
 
-fn check_file(
+fn check_configuration_file(
     survey: &Survey,
     ssis: usize,
     sql: usize,
@@ -173,10 +191,10 @@ fn check_file(
     else {
         return;
     };
-    let wanted = full_name(virtual_name, instance);
+    let wanted = format_server_name(virtual_name, instance);
     let folders: Vec<&Folder> = file.folders(FolderKind::SqlServer).collect();
     let reaches = |folder: &&Folder| {
-        folder.location.as_ref().is_some_and(|name| server_name_means(&name.value, virtual_name, instance))
+        folder.location.as_ref().is_some_and(|name| server_name_matches(&name.value, virtual_name, instance))
     };
     let served = folders.iter().any(reaches);
     for folder in folders.iter().filter(|folder| !reaches(folder)) {

@@ -15,10 +15,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:F-03"],
     page: include_str!("service_accounts_differ.md"),
     harm: Harm::None("callboard does not simulate the permissions of a service account"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_accounts)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_accounts(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let stated: Vec<(usize, Located<&String>)> = survey
             .service_on_owners(resource)
@@ -39,7 +39,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings
                 .report(here, account.place, message)
                 .help("use the same account on every node, and grant its permissions on each")
-                .also(expected.place, "the other node's account");
+                .add_related(expected.place, "the other node's account");
         }
     }
 }

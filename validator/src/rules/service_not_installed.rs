@@ -13,11 +13,12 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-GS-02", "wsfc:W-GS-07"],
     page: include_str!("service_not_installed.md"),
     harm: Harm::Scenario("scenarios/validation/service-not-installed.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_service_installation)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for resource in survey.of_kind(ResourceType::GenericService).filter(|resource| !survey.is_ssis(*resource))
+fn check_service_installation(survey: &Survey, findings: &mut Findings<'_>) {
+    for resource in
+        survey.resources_of_type(ResourceType::GenericService).filter(|resource| !survey.is_ssis(*resource))
     {
         let facts = &survey.resources[resource];
         let Some(service) = survey.service_name(resource) else {
@@ -28,8 +29,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 .help("set `service-name` to the name that `Get-Service` shows, not the display name");
             continue;
         };
-        let with = survey.service_on_owners(resource);
-        let lacks = |owner: &&usize| !with.iter().any(|(node, _)| node == *owner);
+        let installed = survey.service_on_owners(resource);
+        let lacks = |owner: &&usize| !installed.iter().any(|(node, _)| node == *owner);
         let without: Vec<usize> = facts.owners.iter().filter(lacks).copied().collect();
         if without.is_empty() {
             continue;
@@ -46,6 +47,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             .report(&facts.name.value, service.place, message)
             .severity(if nowhere { Severity::Error } else { Severity::Warning })
             .help("install it there, correct the name, or remove those nodes from the possible owners")
-            .also(survey.nodes[without[0]].name.place, "has no such service");
+            .add_related(survey.nodes[without[0]].name.place, "has no such service");
     }
 }

@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:F-01", "wsfc:W-GS-07"],
     page: include_str!("service_starts_by_itself.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/a-service-started-at-boot-keeps-its-defaults.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_startup_type)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_startup_type(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         for (index, service) in survey.service_on_owners(resource) {
             let node = index;

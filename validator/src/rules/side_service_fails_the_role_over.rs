@@ -18,20 +18,21 @@ pub(super) static RULE: Rule = Rule {
     harm: Harm::Scenario(
         "scenarios/failures-and-recovery/ordinary-clusters/side-service-fails-the-role-over.toml",
     ),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_side_services)],
 };
 
 /// The importance of a service within its role, lowest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Importance {
+enum ServiceImportance {
     Program,
     Server,
     Database,
 }
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_side_services(survey: &Survey, findings: &mut Findings<'_>) {
     for role in 0..survey.groups.len() {
-        let services = || survey.resources_in(role).filter_map(|one| Some((rank(survey, one)?, one)));
+        let services =
+            || survey.resources_in(role).filter_map(|one| Some((service_importance(survey, one)?, one)));
         let Some((highest, main)) = services().max() else { continue };
         let mut sides = services()
             .filter(|(rank, _)| *rank < highest)
@@ -58,21 +59,21 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 )
                 .help("set its RestartAction to 1 (`restart-action = 1`), or give it a separate role")
                 .suggest(Edit::number(EstateTable::Listed("resource", side), "restart-action", 1))
-                .also(main.place, "would be interrupted");
+                .add_related(main.place, "would be interrupted");
         }
     }
 }
 
-/// Ranks a resource that is a service. SSIS and SQL Server Agent are left to CLU004 and SSIS028. Unknown
-/// types are skipped, because they may be storage.
-fn rank(survey: &Survey, resource: usize) -> Option<Importance> {
+/// Returns the importance of a resource that is a service. SSIS and SQL Server Agent are left to CLU004 and
+/// SSIS028. Unknown types are skipped, because they may be storage.
+fn service_importance(survey: &Survey, resource: usize) -> Option<ServiceImportance> {
     match survey.resources[resource].kind {
-        ResourceType::SqlServer | ResourceType::AvailabilityGroup => Some(Importance::Database),
+        ResourceType::SqlServer | ResourceType::AvailabilityGroup => Some(ServiceImportance::Database),
         ResourceType::FileServer | ResourceType::DistributedTransactionCoordinator => {
-            Some(Importance::Server)
+            Some(ServiceImportance::Server)
         }
         ResourceType::GenericService | ResourceType::GenericApplication if !survey.is_ssis(resource) => {
-            Some(Importance::Program)
+            Some(ServiceImportance::Program)
         }
         _ => None,
     }

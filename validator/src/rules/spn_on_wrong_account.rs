@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::call_chain::Endpoint;
-use callboard_sim::delegation::spn::Parts;
-use callboard_sim::model::call::{CalledService, Identity};
+use callboard_sim::delegation::spn::SpnParts;
+use callboard_sim::model::call::{CalledService, ProcessIdentity};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::service_type::Accepts;
+use callboard_sim::model::service_type::AcceptedProtocols;
 
 use crate::finding::{Finding, Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::directory::StatedSpn;
+use crate::survey::directory::DeclaredSpn;
 use crate::survey::sql_hosts::{self, SqlHost};
 use crate::survey::{Survey, folded, same_name};
 
@@ -23,44 +23,50 @@ pub(super) static RULE: Rule = Rule {
     sources: &["delegation:D-32", "delegation:D-35"],
     page: include_str!("spn_on_wrong_account.md"),
     harm: Harm::None("`callboard hop` shows the connections that are refused"),
-    checks: &[Check::Estate(check_sql_servers), Check::Calls(check_services)],
+    checks: &[Check::Estate(check_sql_server_spns), Check::Calls(check_service_spns)],
 };
 
-fn check_sql_servers(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_sql_server_spns(survey: &Survey, findings: &mut Findings<'_>) {
     let stated = unique_spns(survey);
     for (entry, description, account) in misplaced_sql_spns(survey, &stated) {
-        report(entry, &format!("{description} runs as `{account}`"), findings).help(advice(entry, &account));
+        report_misplaced_spn(entry, &format!("{description} runs as `{account}`"), findings)
+            .help(move_spn_help(entry, &account));
     }
 }
 
-/// The SPNs of the cluster's SQL Servers that are on another account, each with its server and the right account.
+/// Returns the SPNs of the cluster's SQL Servers that are registered on the wrong account, each with a
+/// description of its server and the right account.
 fn misplaced_sql_spns<'a>(
     survey: &Survey,
-    stated: &'a [StatedSpn<'a>],
-) -> Vec<(&'a StatedSpn<'a>, String, String)> {
+    stated: &'a [DeclaredSpn<'a>],
+) -> Vec<(&'a DeclaredSpn<'a>, String, String)> {
     if stated.is_empty() {
         return Vec::new();
     }
     let mut servers: BTreeMap<String, Vec<SqlHost>> = BTreeMap::new();
-    for (host, server) in sql_hosts::all(survey) {
+    for (host, server) in sql_hosts::all_sql_hosts(survey) {
         servers.entry(folded(&host)).or_default().push(server);
     }
     let domain = survey.document.directory.domain.text();
-    let misplaced = |entry: &'a StatedSpn<'a>| {
-        let parts = Parts::of(entry.spn.value)
+    let misplaced = |entry: &'a DeclaredSpn<'a>| {
+        let parts = SpnParts::parse(entry.spn.value)
             .filter(|parts| same_name(parts.class, "MSSQLSvc") && parts.is_in_domain(domain))?;
         let server = servers
             .get(&folded(parts.short_host()))?
             .iter()
-            .find(|server| server.answers_at(parts.endpoint))?;
-        let is_right = server.accounts.iter().any(|account| same_name(account, &entry.owner));
-        Some((entry, server.description.clone(), server.accounts.first().filter(|_| !is_right)?.clone()))
+            .find(|server| server.matches_endpoint(parts.endpoint))?;
+        let is_right = server.service_accounts.iter().any(|account| same_name(account, &entry.owner_account));
+        Some((
+            entry,
+            server.description.clone(),
+            server.service_accounts.first().filter(|_| !is_right)?.clone(),
+        ))
     };
     stated.iter().filter_map(misplaced).collect()
 }
 
 /// Checks the SPNs that calls ask for, and the default SPN of each service that nobody calls.
-fn check_services(survey: &Survey, estate: &Estate, findings: &mut Findings<'_>) {
+fn check_service_spns(survey: &Survey, estate: &Estate, findings: &mut Findings<'_>) {
     let stated = unique_spns(survey);
     let reported: BTreeSet<&str> =
         misplaced_sql_spns(survey, &stated).iter().map(|(entry, ..)| entry.spn.value).collect();
@@ -68,7 +74,7 @@ fn check_services(survey: &Survey, estate: &Estate, findings: &mut Findings<'_>)
     for entry in stated.iter().filter(|entry| !reported.contains(entry.spn.value)) {
         let Some(services) = users.get(&folded(entry.spn.value)) else { continue };
         let fits = |service: &&CalledService| {
-            key_accounts(estate, service).iter().any(|key| same_name(key, &entry.owner))
+            key_accounts(estate, service).iter().any(|key| same_name(key, &entry.owner_account))
         };
         let (right, wrong): (Vec<&CalledService>, Vec<&CalledService>) =
             services.iter().copied().partition(fits);
@@ -80,28 +86,35 @@ fn check_services(survey: &Survey, estate: &Estate, findings: &mut Findings<'_>)
                     other.name
                 ),
                 None if service.identity_is_assumed => {
-                    format!("{}; or state the `account` of the service", advice(entry, &key))
+                    format!("{}; or state the `account` of the service", move_spn_help(entry, &key))
                 }
-                None => advice(entry, &key),
+                None => move_spn_help(entry, &key),
             };
-            report(entry, &format!("service `{}` uses the key of `{key}`", service.name), findings)
-                .help(help);
+            report_misplaced_spn(
+                entry,
+                &format!("service `{}` uses the key of `{key}`", service.name),
+                findings,
+            )
+            .help(help);
         }
     }
 }
 
-/// The services that each folded SPN is used for.
+/// Returns the services that each SPN is used for, keyed by the SPN in lower case.
 fn services_by_spn(estate: &Estate) -> BTreeMap<String, Vec<&CalledService>> {
-    let graph = &estate.calls;
+    let graph = &estate.call_graph;
     let mut asked: Vec<BTreeSet<String>> = vec![BTreeSet::new(); graph.services.len()];
     for call in &graph.calls {
-        asked[call.to]
-            .extend(endpoints(estate, &graph.services[call.to]).take(1).filter_map(|one| one.spn(call)));
+        asked[call.to].extend(
+            service_endpoints(estate, &graph.services[call.to])
+                .take(1)
+                .filter_map(|one| one.requested_spn(call)),
+        );
     }
     let mut users: BTreeMap<String, Vec<&CalledService>> = BTreeMap::new();
     for (service, mut spns) in graph.services.iter().zip(asked) {
         if spns.is_empty() {
-            spns.extend(endpoints(estate, service).take(1).map(|one| one.spn_by_name()));
+            spns.extend(service_endpoints(estate, service).take(1).map(|one| one.canonical_spn()));
         }
         for spn in spns {
             users.entry(folded(&spn)).or_default().push(service);
@@ -110,8 +123,11 @@ fn services_by_spn(estate: &Estate) -> BTreeMap<String, Vec<&CalledService>> {
     users
 }
 
-/// The service under each of its accounts.
-fn endpoints<'a>(estate: &'a Estate, service: &'a CalledService) -> impl Iterator<Item = Endpoint<'a>> {
+/// Returns one endpoint of a service for each account that it runs under.
+fn service_endpoints<'a>(
+    estate: &'a Estate,
+    service: &'a CalledService,
+) -> impl Iterator<Item = Endpoint<'a>> {
     let dns_name = estate.domain.dns_name.as_deref();
     service.identities.iter().map(move |identity| Endpoint {
         service,
@@ -121,37 +137,48 @@ fn endpoints<'a>(estate: &'a Estate, service: &'a CalledService) -> impl Iterato
     })
 }
 
-/// The accounts whose tickets the service can decrypt on some node. Empty if that is not known, or if it takes no tickets.
+/// Returns the accounts whose Kerberos tickets the service can decrypt on some node. Empty if that is not
+/// known, or if it takes no tickets.
 fn key_accounts(estate: &Estate, service: &CalledService) -> Vec<String> {
     let takes_tickets = |endpoint: &Endpoint<'_>| {
-        !matches!(endpoint.identity, Identity::NotStated(_)) && endpoint.accepts() != Accepts::None
+        !matches!(endpoint.identity, ProcessIdentity::NotStated(_))
+            && endpoint.accepted_protocols() != AcceptedProtocols::None
     };
-    endpoints(estate, service).filter(takes_tickets).filter_map(|endpoint| endpoint.key_account()).collect()
+    service_endpoints(estate, service)
+        .filter(takes_tickets)
+        .filter_map(|endpoint| endpoint.decrypting_account())
+        .collect()
 }
 
-/// The stated SPNs without the duplicates, which DEL004 reports and for which no ticket is issued.
-fn unique_spns(survey: &Survey) -> Vec<StatedSpn<'_>> {
-    let mut by_spn: BTreeMap<String, Vec<StatedSpn<'_>>> = BTreeMap::new();
-    for entry in survey.stated_spns() {
+/// Returns the estate's SPNs without those registered on two accounts, which DEL004 reports and for which no
+/// ticket is issued.
+fn unique_spns(survey: &Survey) -> Vec<DeclaredSpn<'_>> {
+    let mut by_spn: BTreeMap<String, Vec<DeclaredSpn<'_>>> = BTreeMap::new();
+    for entry in survey.declared_spns() {
         by_spn.entry(folded(entry.spn.value)).or_default().push(entry);
     }
-    let has_one_owner =
-        |entries: &Vec<StatedSpn<'_>>| entries.iter().all(|one| one.owner == entries[0].owner);
+    let has_one_owner = |entries: &Vec<DeclaredSpn<'_>>| {
+        entries.iter().all(|one| one.owner_account == entries[0].owner_account)
+    };
     by_spn.into_values().filter(has_one_owner).filter_map(|entries| entries.into_iter().next()).collect()
 }
 
-/// `fact` says which account the service has.
-fn report<'f>(entry: &StatedSpn<'_>, fact: &str, findings: &'f mut Findings<'_>) -> &'f mut Finding {
-    let (spn, owner) = (entry.spn.value, &entry.owner);
+/// Reports an SPN that is registered on the wrong account. `fact` says which account the service has.
+fn report_misplaced_spn<'f>(
+    entry: &DeclaredSpn<'_>,
+    fact: &str,
+    findings: &'f mut Findings<'_>,
+) -> &'f mut Finding {
+    let (spn, owner) = (entry.spn.value, &entry.owner_account);
     let message = format!(
         "the SPN `{spn}` is registered on `{owner}`, but {fact}, so it cannot decrypt the tickets of its clients"
     );
     findings.report(spn, entry.spn.place, message)
 }
 
-fn advice(entry: &StatedSpn<'_>, account: &str) -> String {
+fn move_spn_help(entry: &DeclaredSpn<'_>, account: &str) -> String {
     format!(
         "delete it from `{}` with `setspn -D`, and register it on `{account}` with `setspn -S`",
-        entry.owner
+        entry.owner_account
     )
 }

@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:059", "ssis:S-08", "ssis:D-05"],
     page: include_str!("sql_server_not_required.md"),
     harm: Harm::Scenario("scenarios/ssis/dependencies/s07-sql-server-not-required.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_sql_server_dependency)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_sql_server_dependency(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         if !survey.dependencies_are_known(resource) {
             let name = &survey.resources[resource].name.value;
@@ -26,7 +26,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         }
         let facts = &survey.resources[resource];
         let own: Vec<usize> = survey
-            .of_kind(ResourceType::SqlServer)
+            .resources_of_type(ResourceType::SqlServer)
             .filter(|sql| survey.shares_group(*sql, resource))
             .collect();
         if own.is_empty() {
@@ -41,8 +41,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 "`{}` can come online before `{}`, because it does not depend on it",
                 facts.name.value, provider.value
             );
-            let agent =
-                survey.of_kind(ResourceType::SqlServerAgent).find(|agent| survey.requires(*agent, sql));
+            let agent = survey
+                .resources_of_type(ResourceType::SqlServerAgent)
+                .find(|agent| survey.requires(*agent, sql));
             let advised = agent.map_or(&provider.value, |agent| &survey.resources[agent].name.value);
             let place =
                 survey.document.resource[resource].value.depends_on.place().unwrap_or(facts.name.place);
@@ -55,7 +56,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     None => format!("add `{advised}` to the dependencies of SSIS"),
                 })
                 .suggest(Edit::depend(resource, advised))
-                .also(provider.place, "must be online first");
+                .add_related(provider.place, "must be online first");
         }
     }
 }

@@ -14,25 +14,30 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ssis:D-05", "tension:T16"],
     page: include_str!("sql_server_rather_than_agent.md"),
     harm: Harm::None("the start order is right either way"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_agent_dependency)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_agent_dependency(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let agents = survey
-            .of_kind(ResourceType::SqlServerAgent)
+            .resources_of_type(ResourceType::SqlServerAgent)
             .filter(|agent| survey.shares_group(*agent, resource));
         for agent in agents {
             if survey.requires(resource, agent) {
-                check_agent(survey, agent, findings);
+                check_agent_restart_action(survey, agent, findings);
             } else {
-                report(survey, resource, agent, findings);
+                report_missing_agent_dependency(survey, resource, agent, findings);
             }
         }
     }
 }
 
-fn report(survey: &Survey, resource: usize, agent: usize, findings: &mut Findings<'_>) {
+fn report_missing_agent_dependency(
+    survey: &Survey,
+    resource: usize,
+    agent: usize,
+    findings: &mut Findings<'_>,
+) {
     let facts = &survey.resources[resource];
     let agent = &survey.resources[agent].name;
     let message = format!(
@@ -43,11 +48,11 @@ fn report(survey: &Survey, resource: usize, agent: usize, findings: &mut Finding
     findings
         .report(&facts.name.value, place, message)
         .help(format!("let SSIS depend on `{}`; SSIS then also goes offline when Agent fails", agent.value))
-        .also(agent.place, "the recommended dependency");
+        .add_related(agent.place, "the recommended dependency");
 }
 
 /// Reports a SQL Server Agent whose failures make the whole role fail over.
-fn check_agent(survey: &Survey, agent: usize, findings: &mut Findings<'_>) {
+fn check_agent_restart_action(survey: &Survey, agent: usize, findings: &mut Findings<'_>) {
     let name = &survey.resources[agent].name;
     let action = &survey.document.resource[agent].value.restart_action;
     let affects = |action: &str| action == "2" || action.eq_ignore_ascii_case("RestartNotify");

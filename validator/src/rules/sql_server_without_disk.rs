@@ -1,6 +1,6 @@
 //! CLU035: SQL Server should depend on a disk, if its role has one.
 
-use super::wording::quoted;
+use super::wording::quoted_list;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::{ResourceType, Survey};
@@ -14,13 +14,13 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-DEP-09"],
     page: include_str!("sql_server_without_disk.md"),
     harm: Harm::None("an estate does not say on which disk a database is"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_sql_server_has_disk)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for sql in survey.of_kind(ResourceType::SqlServer).filter(|sql| !survey.depends_on_disk(*sql)) {
+fn check_sql_server_has_disk(survey: &Survey, findings: &mut Findings<'_>) {
+    for sql in survey.resources_of_type(ResourceType::SqlServer).filter(|sql| !survey.depends_on_disk(*sql)) {
         let Some(role) = survey.resources[sql].group else { continue };
-        let disks = survey.data_disks_in(role);
+        let disks = survey.data_disks_in_role(role);
         if disks.is_empty() {
             continue;
         }
@@ -28,7 +28,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let message = format!(
             "`{}` depends on no disk, so it can start before {} and lose its databases at a move",
             name.value,
-            quoted(disks.iter().map(|disk| &survey.resources[*disk].name.value))
+            quoted_list(disks.iter().map(|disk| &survey.resources[*disk].name.value))
         );
         let place = survey.document.resource[sql].value.depends_on.place().unwrap_or(name.place);
         findings.report(&name.value, place, message).help("make it depend on each disk that holds its files");

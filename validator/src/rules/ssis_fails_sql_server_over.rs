@@ -14,13 +14,14 @@ pub(super) static RULE: Rule = Rule {
     sources: &["tension:T6", "wsfc:W-RST-06", "ssis:D-03"],
     page: include_str!("ssis_fails_sql_server_over.md"),
     harm: Harm::Scenario("scenarios/ssis/failover/s17-ssis-affects-the-group.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_restart_action)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_restart_action(survey: &Survey, findings: &mut Findings<'_>) {
     for ssis in survey.ssis_resources() {
         let facts = &survey.resources[ssis];
-        let Some(sql) = survey.of_kind(ResourceType::SqlServer).find(|sql| survey.shares_group(*sql, ssis))
+        let Some(sql) =
+            survey.resources_of_type(ResourceType::SqlServer).find(|sql| survey.shares_group(*sql, ssis))
         else {
             let why = "its role has no SQL Server";
             findings.not_checked(&facts.name.value, SkipReason::NotApplicable, why);
@@ -37,6 +38,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             .report(&facts.name.value, written.place().unwrap_or(facts.name.place), message)
             .help("set `restart-action = 1` for SSIS, or acknowledge CLU004 if you want the failover")
             .suggest(Edit::number(EstateTable::Listed("resource", ssis), "restart-action", 1))
-            .also(sql.place, "would be interrupted");
+            .add_related(sql.place, "would be interrupted");
     }
 }

@@ -5,7 +5,7 @@ use callboard_sim::model::version::ssis_versions_of_service;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::Located;
-use crate::survey::unknown::Table;
+use crate::survey::unknown::TableRef;
 use crate::survey::{Survey, same_name};
 use crate::syntax::nearest::nearest;
 
@@ -18,12 +18,12 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:008", "seed:009", "seed:047", "ssis:S-02", "wsfc:W-GS-07"],
     page: include_str!("ssis_not_installed_on_node.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_installation)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_installation(survey: &Survey, findings: &mut Findings<'_>) {
     if survey.ssis_resources().is_empty() {
-        check_stand_alone(survey, findings);
+        check_unclustered_ssis(survey, findings);
     }
     for resource in survey.ssis_resources() {
         let Some(version) = survey.intended_version(resource) else {
@@ -53,7 +53,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 finding.help(setup);
             }
             for other in names().filter(is_ssis) {
-                finding.also(other.place, "the installed SSIS service");
+                finding.add_related(other.place, "the installed SSIS service");
             }
             if !is_owner {
                 finding.severity(Severity::Warning);
@@ -64,20 +64,20 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 
 /// Reports nodes that lack the stated SSIS release, where SSIS runs unclustered. They can neither manage nor
 /// run packages.
-fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
-    let with = survey.ssis_nodes();
-    let (Some(first), Some(version)) = (with.first(), survey.sql) else { return };
+fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
+    let ssis_nodes = survey.ssis_nodes();
+    let (Some(first), Some(version)) = (ssis_nodes.first(), survey.sql) else { return };
     let expected = version.literals().service_name;
     for (node, facts) in survey.nodes.iter().enumerate() {
         if facts.services.iter().any(|service| same_name(&service.name.value, expected)) {
             continue;
         }
         let name = &facts.name;
-        if survey.is_unknown(Table::Node(node), "service") {
+        if survey.is_unknown(TableRef::Node(node), "service") {
             findings.not_checked(&name.value, SkipReason::Unknown, "`service` was not read");
             continue;
         }
-        let message = match with.contains(&node) {
+        let message = match ssis_nodes.contains(&node) {
             true => format!("`{}` has the SSIS service of another release, not `{expected}`", name.value),
             false => format!("SSIS is installed on other nodes, but not on `{}`", name.value),
         };
@@ -88,6 +88,6 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
                 "install the feature Integration Services of SQL Server {version} on `{}`",
                 name.value
             ))
-            .also(survey.nodes[*first].name.place, "a node with SSIS");
+            .add_related(survey.nodes[*first].name.place, "a node with SSIS");
     }
 }

@@ -13,13 +13,15 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:012", "seed:059", "tension:T1", "ssis:S-08"],
     page: include_str!("start_order_across_groups.md"),
     harm: Harm::Scenario("scenarios/ssis/failover/s02-different-group-failover.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_start_order)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_start_order(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let facts = &survey.resources[resource];
-        let Some(sql) = survey.sql_for(resource).filter(|sql| !survey.shares_group(*sql, resource)) else {
+        let Some(sql) =
+            survey.sql_server_for_ssis(resource).filter(|sql| !survey.shares_group(*sql, resource))
+        else {
             findings.not_checked(
                 &facts.name.value,
                 SkipReason::NotApplicable,
@@ -54,7 +56,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     .report(&facts.name.value, facts.name.place, message)
                     .severity(Severity::Warning)
                     .help("put SSIS in the role of SQL Server and let it depend on SQL Server, or acknowledge SSIS008")
-                    .also(survey.resources[sql].name.place, "the SQL Server it serves");
+                    .add_related(survey.resources[sql].name.place, "the SQL Server it serves");
             }
         }
     }

@@ -17,13 +17,17 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:031", "seed:071", "ssis:S-16", "ssis:F-06"],
     page: include_str!("store_path_is_not_shared.md"),
     harm: Harm::Scenario("scenarios/ssis/package-folder/s14-relative-store-path.toml"),
-    checks: &[Check::Estate(check), Check::Alone(check_without_estate), Check::NeedsEstateForConfiguration],
+    checks: &[
+        Check::Estate(check_store_paths),
+        Check::Alone(check_without_estate),
+        Check::NeedsEstateForConfiguration,
+    ],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_store_paths(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         if survey
-            .other_roles_configuration(resource)
+            .configuration_of_other_role(resource)
             .is_some_and(|file| file.folders(FolderKind::FileSystem).next().is_some())
         {
             let name = &survey.resources[resource].name;
@@ -45,7 +49,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(name, SkipReason::Unknown, "its configuration file is not in the estate");
         }
         for file in survey.shared_configurations(resource) {
-            check_file(survey, resource, file, findings);
+            check_configuration_file(survey, resource, file, findings);
         }
     }
 }
@@ -67,35 +71,42 @@ fn check_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
 /// The severity, message and help for an unsuitable `StorePath`.
 struct PathProblem {
     severity: Severity,
-    fact: String,
+    message: String,
     help: String,
 }
 
-fn check_file(survey: &Survey, ssis: usize, file: &ConfigurationFile, findings: &mut Findings<'_>) {
+fn check_configuration_file(
+    survey: &Survey,
+    ssis: usize,
+    file: &ConfigurationFile,
+    findings: &mut Findings<'_>,
+) {
     let located: Vec<&Folder> =
         file.folders(FolderKind::FileSystem).filter(|folder| folder.location.is_some()).collect();
     let path = |folder: &Folder| folder.location.as_ref().map_or("", |path| &path.value).to_owned();
-    let some_right = located.iter().any(|folder| path_problem(survey, ssis, &path(folder)).is_none());
+    let has_valid_path = located.iter().any(|folder| path_problem(survey, ssis, &path(folder)).is_none());
     for folder in &located {
         let Some(fault) = path_problem(survey, ssis, &path(folder)) else { continue };
         let place = folder.location.as_ref().map_or(folder.place, |path| path.place);
-        let severity = if some_right { fault.severity.min(Severity::Warning) } else { fault.severity };
-        let right = survey.only_packages_folder(ssis).filter(|_| !path(folder).trim().is_empty());
-        let help = match right {
-            Some(right) => format!("set `StorePath` to `{right}`, then restart the SSIS resource"),
+        let severity = if has_valid_path { fault.severity.min(Severity::Warning) } else { fault.severity };
+        let correct_path = survey.only_packages_folder(ssis).filter(|_| !path(folder).trim().is_empty());
+        let help = match correct_path {
+            Some(correct_path) => {
+                format!("set `StorePath` to `{correct_path}`, then restart the SSIS resource")
+            }
             None => fault.help,
         };
         findings
-            .report(&file.name, place, fault.fact)
+            .report(&file.name, place, fault.message)
             .severity(severity)
             .help(help)
-            .suggest(right.map(|right| Edit::element_text(place, right)));
+            .suggest(correct_path.map(|correct_path| Edit::element_text(place, correct_path)));
     }
 }
 
 fn path_problem(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
     let error = |fact: String, help: &str| {
-        Some(PathProblem { severity: Severity::Error, fact, help: help.to_owned() })
+        Some(PathProblem { severity: Severity::Error, message: fact, help: help.to_owned() })
     };
     let advice =
         "set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource";
@@ -131,7 +142,7 @@ fn unc_path_problem(survey: &Survey, path: &str) -> Option<PathProblem> {
     match survey.node_of_share(path) {
         Some(node) => Some(PathProblem {
             severity: Severity::Error,
-            fact: format!(
+            message: format!(
                 "`StorePath` `{path}` is on the node `{}`, so the packages are unavailable when it fails",
                 survey.nodes[node].name.value
             ),
@@ -139,7 +150,7 @@ fn unc_path_problem(survey: &Survey, path: &str) -> Option<PathProblem> {
         }),
         None => Some(PathProblem {
             severity: Severity::Warning,
-            fact: format!(
+            message: format!(
                 "`StorePath` `{path}` is a network path, which Microsoft's procedure does not cover"
             ),
             help: "use a folder on a shared disk of the role, or check who can reach it with `callboard hop`"
@@ -165,5 +176,5 @@ fn wrong_folder_problem(survey: &Survey, ssis: usize, disk: usize, path: &str) -
         _ => format!("`StorePath` `{path}` does not exist on `{disk}`; the package folder is `{missed}`"),
     };
     let help = format!("set `StorePath` to `{missed}`");
-    Some(PathProblem { severity: Severity::Error, fact, help })
+    Some(PathProblem { severity: Severity::Error, message: fact, help })
 }

@@ -15,10 +15,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["ag:AG-90"],
     page: include_str!("system_lacks_permissions.md"),
     harm: Harm::Scenario("scenarios/availability-groups/ag-90-system-lacks-permissions.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_system_permissions)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_system_permissions(survey: &Survey, findings: &mut Findings<'_>) {
     for replica in &survey.replicas {
         let Some(missing) = replica.missing_permissions.as_ref().filter(|missing| !missing.is_empty()) else {
             continue;
@@ -30,7 +30,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             r"`{group}` cannot come online on replica `{name}`, because NT AUTHORITY\SYSTEM lacks {permissions} there"
         );
         findings
-            .report(group, survey.document.replica[replica.position].value.granted_to_system.place(), message)
+            .report(
+                group,
+                survey.document.replica[replica.document_index].value.granted_to_system.place(),
+                message,
+            )
             .help(format!(r"run this on that instance: GRANT {permissions} TO [NT AUTHORITY\SYSTEM]"));
     }
 }

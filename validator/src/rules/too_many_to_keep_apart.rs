@@ -19,10 +19,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-PLC-10"],
     page: include_str!("too_many_to_keep_apart.md"),
     harm: Harm::Scenario("scenarios/validation/too-many-to-keep-apart.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_anti_affinity_capacity)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_anti_affinity_capacity(survey: &Survey, findings: &mut Findings<'_>) {
     if !survey.document.cluster.cluster_enforced_anti_affinity.value().is_some_and(|flag| flag.0) {
         return;
     }
@@ -50,11 +50,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Role indexes, each with the source location that lists the role.
-type Members = Vec<(usize, Place)>;
+type RolesWithPlaces = Vec<(usize, Place)>;
 
 /// Returns the non-empty roles of each anti-affinity class.
-fn anti_affinity_classes(survey: &Survey) -> BTreeMap<String, Members> {
-    let mut anti_affinity_classes: BTreeMap<String, (String, Members)> = BTreeMap::new();
+fn anti_affinity_classes(survey: &Survey) -> BTreeMap<String, RolesWithPlaces> {
+    let mut anti_affinity_classes: BTreeMap<String, (String, RolesWithPlaces)> = BTreeMap::new();
     for (group, document) in survey.document.group.iter().enumerate() {
         for class in document.value.anti_affinity_class_names.value().into_iter().flatten() {
             let name = class.value.trim();
@@ -71,7 +71,7 @@ fn anti_affinity_classes(survey: &Survey) -> BTreeMap<String, Members> {
 }
 
 /// Returns the non-empty roles of each enabled `DifferentNode` affinity rule (`wsfc:W-PLC-11`).
-fn different_node_rules(survey: &Survey) -> Vec<(String, Members)> {
+fn different_node_rules(survey: &Survey) -> Vec<(String, RolesWithPlaces)> {
     if !survey.windows.is_some_and(WindowsVersion::has_affinity_rules) {
         return Vec::new();
     }
@@ -82,7 +82,7 @@ fn different_node_rules(survey: &Survey) -> Vec<(String, Members)> {
     });
     let members = |rule: &AffinityRuleDocument| {
         let groups = rule.groups.iter().filter_map(|group| Some((survey.group(&group.value)?, group.place)));
-        groups.filter(|(group, _)| !survey.groups[*group].members.is_empty()).collect::<Members>()
+        groups.filter(|(group, _)| !survey.groups[*group].members.is_empty()).collect::<RolesWithPlaces>()
     };
     apart.map(|rule| (rule.name.text().unwrap_or("DifferentNode").to_owned(), members(rule))).collect()
 }

@@ -13,10 +13,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["tension:T11", "ssis:D-03"],
     page: include_str!("two_services_one_node.md"),
     harm: Harm::Scenario("scenarios/failures-and-recovery/two-services-one-node.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_shared_ssis_service)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_shared_ssis_service(survey: &Survey, findings: &mut Findings<'_>) {
     let ssis = survey.ssis_resources();
     for (position, second) in ssis.iter().enumerate() {
         for first in &ssis[..position] {
@@ -46,18 +46,19 @@ fn report_collision(survey: &Survey, first: usize, second: usize, findings: &mut
         b.name.value,
         shared.join(", ")
     );
-    let gentle = [first, second].iter().all(|resource| restarts_only(survey, *resource));
+    let never_fails_over =
+        [first, second].iter().all(|resource| restarts_without_failover(survey, *resource));
     let finding = findings.report(&b.name.value, b.name.place, message);
     finding
         .help("keep one SSIS resource, or give each its own possible owners")
-        .also(a.name.place, "the other one");
-    if gentle {
+        .add_related(a.name.place, "the other one");
+    if never_fails_over {
         finding.severity(Severity::Warning);
     }
 }
 
-/// Whether a resource has RestartAction 1, so that its failures never move the role.
-fn restarts_only(survey: &Survey, resource: usize) -> bool {
+/// Returns whether a resource has RestartAction 1, so that its failures never move the role.
+fn restarts_without_failover(survey: &Survey, resource: usize) -> bool {
     let action = survey.document.resource[resource].value.restart_action.value().map(ToString::to_string);
     action.is_some_and(|action| action == "1" || action.eq_ignore_ascii_case("RestartNoNotify"))
 }

@@ -7,7 +7,7 @@ use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::{Located, Place};
 use crate::survey::files::FileLocation;
 use crate::survey::paths::canonical;
-use crate::survey::witness::{ShareServer, server_of};
+use crate::survey::witness::{ShareServer, unc_server_name};
 use crate::survey::{ResourceFacts, ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -19,25 +19,25 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-Q-26"],
     page: include_str!("unfit_witness.md"),
     harm: Harm::Scenario("scenarios/validation/unfit-witness.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_witness)],
 };
 
 /// The minimum size of a disk witness, in MB.
 const MIN_DISK_SIZE_MB: u32 = 512;
-const FILE_SYSTEMS: [&str; 2] = ["NTFS", "ReFS"];
+const WITNESS_FILE_SYSTEMS: [&str; 2] = ["NTFS", "ReFS"];
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_witness(survey: &Survey, findings: &mut Findings<'_>) {
     let written = survey.document.quorum.quorum_resource.text();
     let Some(witness) = written.and_then(|name| survey.resource(name)) else { return };
-    check_group(survey, witness, findings);
+    check_witness_group(survey, witness, findings);
     match survey.resources[witness].kind {
-        ResourceType::PhysicalDisk => check_disk(survey, witness, findings),
-        ResourceType::FileShareWitness => check_share(survey, witness, findings),
+        ResourceType::PhysicalDisk => check_disk_witness(survey, witness, findings),
+        ResourceType::FileShareWitness => check_file_share_witness(survey, witness, findings),
         _ => {}
     }
 }
 
-fn report(
+fn report_witness_problem(
     survey: &Survey,
     witness: usize,
     place: Place,
@@ -50,12 +50,19 @@ fn report(
 }
 
 /// Checks that the witness is in the core group, and that no resource depends on it.
-fn check_group(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
+fn check_witness_group(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let is_core = survey.resources[witness].group.is_none_or(|group| survey.groups[group].is_core());
     if !is_core {
         let fact = format!("is in role `{}`, not in the core group", survey.group_name(witness));
         let help = "use a witness in `Cluster Group` that no role uses";
-        return report(survey, witness, survey.place_of_group(witness), &fact, help, findings);
+        return report_witness_problem(
+            survey,
+            witness,
+            survey.place_of_group(witness),
+            &fact,
+            help,
+            findings,
+        );
     }
     let group = survey.resources[witness].group;
     let depends = |facts: &ResourceFacts| {
@@ -63,7 +70,7 @@ fn check_group(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     };
     if let Some(user) = survey.resources.iter().find(|facts| depends(facts)) {
         let fact = format!("is also used by `{}`, which depends on it", user.name.value);
-        report(
+        report_witness_problem(
             survey,
             witness,
             user.name.place,
@@ -74,17 +81,18 @@ fn check_group(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     }
 }
 
-fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
+fn check_disk_witness(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let document = &survey.document.resource[witness].value;
     if let Some(size) = document.total_size.located().filter(|size| *size.value < MIN_DISK_SIZE_MB) {
         let fact = format!("has only {} MB", size.value);
-        report(survey, witness, size.place, &fact, "use a disk of at least 512 MB", findings);
+        report_witness_problem(survey, witness, size.place, &fact, "use a disk of at least 512 MB", findings);
     }
-    let unfit =
-        |written: &Located<&String>| !FILE_SYSTEMS.iter().any(|known| same_name(known, written.value));
+    let unfit = |written: &Located<&String>| {
+        !WITNESS_FILE_SYSTEMS.iter().any(|known| same_name(known, written.value))
+    };
     if let Some(written) = document.file_system.located().filter(unfit) {
         let fact = format!("is formatted with {}", written.value);
-        report(
+        report_witness_problem(
             survey,
             witness,
             written.place,
@@ -95,7 +103,7 @@ fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     }
     let shared = |volume: &&Located<String>| canonical(&volume.value).starts_with(r"c:\clusterstorage");
     if let Some(volume) = document.volumes.iter().find(shared) {
-        report(
+        report_witness_problem(
             survey,
             witness,
             volume.place,
@@ -107,7 +115,7 @@ fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let used = survey.files.iter().map(|file| (file.at, file.path.place));
     let used = used.chain(survey.folders.iter().map(|folder| (folder.at, folder.path.place)));
     if let Some((_, place)) = used.into_iter().find(|(at, _)| *at == FileLocation::Disk(witness)) {
-        report(
+        report_witness_problem(
             survey,
             witness,
             place,
@@ -118,15 +126,22 @@ fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     }
 }
 
-fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
+fn check_file_share_witness(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let Some(path) = survey.document.resource[witness].value.share_path.located() else { return };
-    let Some(host) = server_of(path.value) else {
+    let Some(host) = unc_server_name(path.value) else {
         let fact = format!("has the SharePath `{}`, which is not a network path", path.value);
-        return report(survey, witness, path.place, &fact, r"write `\\server\share`", findings);
+        return report_witness_problem(
+            survey,
+            witness,
+            path.place,
+            &fact,
+            r"write `\\server\share`",
+            findings,
+        );
     };
     let on_node =
         |node: &str| format!("is a share on the node `{node}`, so it fails together with that node");
-    let fact = survey.share_server(&host).map(|server| match server {
+    let fact = survey.find_share_server(&host).map(|server| match server {
         ShareServer::Node(node) => on_node(&survey.nodes[node].name.value),
         ShareServer::Localhost => on_node("localhost"),
         ShareServer::AccessPoint(_) | ShareServer::Cluster => {
@@ -134,7 +149,7 @@ fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
         }
     });
     if let Some(fact) = fact {
-        report(
+        report_witness_problem(
             survey,
             witness,
             path.place,
@@ -143,20 +158,26 @@ fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
             findings,
         );
     }
-    check_site(survey, witness, path.value, path.place, findings);
+    check_witness_site(survey, witness, path.value, path.place, findings);
 }
 
 /// Checks that a cluster with two sites has its witness in a third.
-fn check_site(survey: &Survey, witness: usize, path: &str, place: Place, findings: &mut Findings<'_>) {
+fn check_witness_site(
+    survey: &Survey,
+    witness: usize,
+    path: &str,
+    place: Place,
+    findings: &mut Findings<'_>,
+) {
     let sites: BTreeSet<String> = survey
         .document
         .node
         .iter()
         .filter_map(|node| Some(node.value.site.text()?.trim().to_lowercase()))
         .collect();
-    let Some(site) = survey.share_of(path).and_then(|share| share.site.text()) else { return };
+    let Some(site) = survey.share_containing(path).and_then(|share| share.site.text()) else { return };
     if sites.len() == 2 && sites.contains(&site.trim().to_lowercase()) {
         let fact = format!("is in site `{site}`, so it fails together with the nodes there");
-        report(survey, witness, place, &fact, "move the witness to a third site", findings);
+        report_witness_problem(survey, witness, place, &fact, "move the witness to a third site", findings);
     }
 }

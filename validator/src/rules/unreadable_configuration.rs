@@ -15,10 +15,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:070", "seed:083", "tension:T13", "ssis:F-07"],
     page: include_str!("unreadable_configuration.md"),
     harm: Harm::Scenario("scenarios/ssis/configuration-file/s27-one-bracket-short.toml"),
-    checks: &[Check::Configuration(check)],
+    checks: &[Check::Configuration(check_configuration_syntax)],
 };
 
-fn check(file: &ConfigurationFile, findings: &mut Findings<'_>) {
+fn check_configuration_syntax(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     // SSIS rejects a malformed file as a whole, so smaller problems do not matter.
     let is_broken = file.problems.iter().any(|problem| problem.class == ProblemClass::Malformed);
     for problem in file.problems.iter().filter(|problem| !is_broken || problem.class.is_refused()) {

@@ -13,11 +13,11 @@ pub(super) static RULE: Rule = Rule {
     sources: &["wsfc:W-GS-06", "ssis:D-08"],
     page: include_str!("use_network_name_without_name.md"),
     harm: Harm::Scenario("scenarios/validation/use-network-name-without-name.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_use_network_name)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for resource in survey.of_kind(ResourceType::GenericService) {
+fn check_use_network_name(survey: &Survey, findings: &mut Findings<'_>) {
+    for resource in survey.resources_of_type(ResourceType::GenericService) {
         let written = &survey.document.resource[resource].value.use_network_name;
         let uses = written.value().is_some_and(|flag| flag.0);
         let is_name = |kind: ResourceType| {
@@ -28,7 +28,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             providers.filter_map(|provider| provider.resource).any(|to| is_name(survey.resources[to].kind));
         if !uses
             || direct
-            || survey.of_kind(ResourceType::NetworkName).any(|name| survey.requires(resource, name))
+            || survey.resources_of_type(ResourceType::NetworkName).any(|name| survey.requires(resource, name))
         {
             continue;
         }

@@ -16,10 +16,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:002", "seed:067", "seed:077", "seed:078", "tension:T3"],
     page: include_str!("version_skew.md"),
     harm: Harm::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_release_consistency)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let name = &survey.resources[resource].name.value;
         if survey.sql.is_none() {
@@ -32,10 +32,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         };
         let is_replicated = survey
             .checkpoints_of(resource)
-            .any(|checkpoint| keys::covers(&checkpoint.key.value, profile.configuration_key));
+            .any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, profile.configuration_key));
         for checkpoint in survey.checkpoints_of(resource) {
-            if let keys::KeyMatch::OtherRelease(other) =
-                keys::classify(&checkpoint.key.value, profile.configuration_key)
+            if let keys::CheckpointKeyMatch::OtherRelease(other) =
+                keys::classify_checkpoint_key(&checkpoint.key.value, profile.configuration_key)
             {
                 let message = format!(
                     "the checkpoint key `{}` belongs to SQL Server {other}, but {}",
@@ -45,7 +45,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 let finding = findings
                     .report(name, checkpoint.key.place, message)
                     .help(help_for_other_release(profile.configuration_key, other))
-                    .suggest(checkpoint.with_key(profile.configuration_key));
+                    .suggest(checkpoint.change_key_edit(profile.configuration_key));
                 if is_replicated {
                     finding
                         .severity(Severity::Warning)
@@ -65,10 +65,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings
                 .report(name, service.place, message)
                 .help(help_for_other_release(profile.service_name, other))
-                .suggest(Edit::of_resource(resource, "service-name", profile.service_name));
+                .suggest(Edit::set_resource_key(resource, "service-name", profile.service_name));
         }
         for found in survey.configuration_values(resource, sql) {
-            let other = Survey::is_default_configuration_file(&found.value.data)
+            let other = Survey::release_of_default_file(&found.value.data)
                 .filter(|row| row.number != sql.literals().number);
             if let Some(other) = other {
                 let node = &survey.nodes[found.node].name.value;

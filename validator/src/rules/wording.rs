@@ -3,36 +3,41 @@
 use crate::finding::{Findings, Severity};
 use crate::source::Place;
 use crate::survey::Survey;
-use crate::survey::identifiers::{Clash, ReservedBy};
-use crate::syntax::nearest::listed;
+use crate::survey::identifiers::{DuplicateIdentifier, NameHolder};
+use crate::syntax::nearest::join_names;
 
 /// The help text for an availability group, for which the usual advice to change the owners does not work.
-pub(super) const OWNERS_FOLLOW_MODES: &str = "SQL Server sets the owners of an availability group at each failover: change the modes of its replicas instead, and state those in the estate (`callboard import --query`)";
+pub(super) const AVAILABILITY_GROUP_OWNERS_HELP: &str = "SQL Server sets the owners of an availability group at each failover: change the modes of its replicas instead, and state those in the estate (`callboard import --query`)";
 
 /// Formats names in backticks as a list for a message. A very long list is cut.
-pub(super) fn quoted<'a>(names: impl Iterator<Item = &'a String>) -> String {
+pub(super) fn quoted_list<'a>(names: impl Iterator<Item = &'a String>) -> String {
     let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
     match &names[..] {
         [first, second] => format!("{first} and {second}"),
-        _ => listed(names.iter().map(String::as_str)),
+        _ => join_names(names.iter().map(String::as_str)),
     }
 }
 
 /// Reports an address or a DNS name that is used twice.
-pub(super) fn report_clash(survey: &Survey, clash: &Clash, help: &str, findings: &mut Findings<'_>) {
-    let Clash { kind, value, reserved_by, .. } = clash;
+pub(super) fn report_duplicate_identifier(
+    survey: &Survey,
+    clash: &DuplicateIdentifier,
+    help: &str,
+    findings: &mut Findings<'_>,
+) {
+    let DuplicateIdentifier { kind, value, reserved_by, .. } = clash;
     let name = |resource: usize| &survey.resources[resource].name.value;
     let all: Vec<(usize, Place)> =
         clash.resources.iter().copied().zip(clash.places.iter().copied()).collect();
-    let names = quoted(clash.resources.iter().map(|resource| name(*resource)));
+    let names = quoted_list(clash.resources.iter().map(|resource| name(*resource)));
     let Some(&(last, place)) = all.last() else { return };
     let (message, severity) = match reserved_by {
         Some(computer) => {
             let computer = match computer {
-                ReservedBy::Node(node) => format!("node `{}`", survey.nodes[*node].name.value),
-                ReservedBy::Cluster => "the cluster".to_owned(),
+                NameHolder::Node(node) => format!("node `{}`", survey.nodes[*node].name.value),
+                NameHolder::Cluster => "the cluster".to_owned(),
             };
-            let is_needed = |one: &usize| survey.role_needs(*one, |lost| lost == *one);
+            let is_needed = |one: &usize| survey.is_required_by_role(*one, |lost| lost == *one);
             (
                 format!("{names} cannot come online, because {computer} has the {kind} `{value}`"),
                 if clash.resources.iter().any(is_needed) { Severity::Error } else { Severity::Warning },
@@ -45,7 +50,7 @@ pub(super) fn report_clash(survey: &Survey, clash: &Clash, help: &str, findings:
     };
     let finding = findings.report(name(last), place, message).severity(severity).help(help);
     for (_, place) in &all[..all.len() - 1] {
-        finding.also(*place, "also used here");
+        finding.add_related(*place, "also used here");
     }
 }
 
@@ -55,7 +60,7 @@ fn severity_among_resources(survey: &Survey, resources: &[usize]) -> Severity {
     let wanted = resources.iter().copied().filter(|one| survey.should_be_online(*one) != Some(false));
     let is_core = |one: usize| survey.resources[one].group.is_some_and(|role| survey.groups[role].is_core());
     let is_certain = |one: &usize| {
-        survey.role_needs(*one, |lost| lost == *one)
+        survey.is_required_by_role(*one, |lost| lost == *one)
             || is_core(*one) && survey.should_be_online(*one) == Some(true)
     };
     match (wanted.clone().nth(1), wanted.filter(is_certain).nth(1)) {

@@ -14,10 +14,10 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:055", "seed:075", "ssis:S-04"],
     page: include_str!("wrong_resource_type.md"),
     harm: Harm::Scenario("scenarios/validation/wrong-resource-type.toml"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_ssis_resource_type)],
 };
 
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_ssis_resource_type(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let facts = &survey.resources[resource];
         let Some(kind) = survey.document.resource[resource].value.kind.located() else { continue };
@@ -32,6 +32,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&facts.name.value, kind.place, message)
             .help("delete the resource, and create it again as a `Generic Service`")
-            .suggest(is_named.then(|| Edit::of_resource(resource, "type", "Generic Service")));
+            .suggest(is_named.then(|| Edit::set_resource_key(resource, "type", "Generic Service")));
     }
 }

@@ -26,29 +26,29 @@ pub struct ChangedSetting {
 /// unreadable file counts as empty; [`crate::check::estate`] reports it.
 pub fn differences(files: &dyn Files, a: &str, b: &str) -> Vec<ChangedSetting> {
     let mut changed = Vec::new();
-    compare("", &stated::read(files, a), &stated::read(files, b), &mut changed);
+    push_differences("", &stated::read_settings(files, a), &stated::read_settings(files, b), &mut changed);
     changed
 }
 
-fn compare(object: &str, a: &SettingsTable, b: &SettingsTable, changed: &mut Vec<ChangedSetting>) {
+fn push_differences(object: &str, a: &SettingsTable, b: &SettingsTable, changed: &mut Vec<ChangedSetting>) {
     for key in a.settings.keys().chain(b.settings.keys()).collect::<BTreeSet<_>>() {
         let (a, b) = (a.settings.get(key), b.settings.get(key));
-        if a.map(|value| &value.meaning) != b.map(|value| &value.meaning) {
-            let [a, b] = [a, b].map(|value| value.map(|value| value.written.clone()));
+        if a.map(|value| &value.normalized) != b.map(|value| &value.normalized) {
+            let [a, b] = [a, b].map(|value| value.map(|value| value.displayed.clone()));
             let object = if object.is_empty() { "estate" } else { object };
             changed.push(ChangedSetting { object: object.to_owned(), key: Some(key.clone()), a, b });
         }
     }
     let empty = SettingsTable::default();
-    for identity in a.parts.keys().chain(b.parts.keys()).collect::<BTreeSet<_>>() {
-        let (a, b) = (a.parts.get(identity), b.parts.get(identity));
+    for identity in a.subtables.keys().chain(b.subtables.keys()).collect::<BTreeSet<_>>() {
+        let (a, b) = (a.subtables.get(identity), b.subtables.get(identity));
         let part = a.or(b).expect("the identity is from one of them");
         let object = if object.is_empty() { part.label.clone() } else { format!("{object}, {}", part.label) };
-        if part.is_listed && a.is_some() != b.is_some() {
+        if part.is_array_entry && a.is_some() != b.is_some() {
             let [a, b] = [a, b].map(|part| part.map(|_| "present".to_owned()));
             changed.push(ChangedSetting { object, key: None, a, b });
         } else {
-            compare(&object, a.unwrap_or(&empty), b.unwrap_or(&empty), changed);
+            push_differences(&object, a.unwrap_or(&empty), b.unwrap_or(&empty), changed);
         }
     }
 }

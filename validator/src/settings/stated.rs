@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::meaning::ComparableValue;
-use crate::document::keys::{Form, Key, Meaning, TableKind, header_in};
-use crate::document::spelling::normalize;
+use crate::document::keys::{Key, StringKind, TableKind, ValueType, table_header};
+use crate::document::spelling::normalize_table;
 use crate::reader::Reader;
 use crate::source::Place;
 use crate::source::files::{Files, resolve};
@@ -27,16 +27,16 @@ pub(super) struct SettingsTable {
     pub(super) label: String,
     /// Whether this is an entry of an array of tables. A missing single table such as `[cluster]` counts as
     /// empty instead of absent.
-    pub(super) is_listed: bool,
+    pub(super) is_array_entry: bool,
     pub(super) settings: BTreeMap<String, ComparableValue>,
     /// The subtables, by normalized kind and name plus a number that separates duplicates.
-    pub(super) parts: BTreeMap<(String, usize), SettingsTable>,
+    pub(super) subtables: BTreeMap<(String, usize), SettingsTable>,
 }
 
-pub(super) fn read(files: &dyn Files, estate: &str) -> SettingsTable {
+pub(super) fn read_settings(files: &dyn Files, estate: &str) -> SettingsTable {
     let mut reader = Reader::new(files);
     let Some(mut tree) = reader.toml(estate, None) else { return SettingsTable::default() };
-    normalize("", &mut tree, &mut Vec::new());
+    normalize_table("", &mut tree, &mut Vec::new());
     // The estate's `name` is only a title, not a setting of the cluster.
     tree.take("name");
     SettingsReader { estate, reader, file_cache: BTreeMap::new() }.read_table("", String::new(), &tree)
@@ -54,29 +54,32 @@ impl SettingsReader<'_> {
         let mut object = SettingsTable { label, ..SettingsTable::default() };
         let Node::Table(entries) = &table.node else { return object };
         for (key, value) in entries {
-            let (key, known) = (key.value.as_str(), key_of(header, &key.value));
-            let form = known.map(|key| key.row().form);
+            let (key, known) = (key.value.as_str(), look_up_key(header, &key.value));
+            let form = known.map(|key| key.row().value_type);
             match &value.node {
                 Node::Table(_) if !is_distribution(value) => {
-                    object.parts.insert((key.to_owned(), 0), self.read_table(key, key.to_owned(), value));
+                    object.subtables.insert((key.to_owned(), 0), self.read_table(key, key.to_owned(), value));
                 }
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
-                    self.add_list(key, header_in(header, key), tables, &mut object);
+                    self.add_array_of_tables(key, table_header(header, key), tables, &mut object);
                 }
                 // Unread keys get a placeholder, because they would otherwise look like defaults.
                 Node::Array(unread) if key == "unknown" => {
                     for key in unread.iter().filter_map(Tree::text) {
-                        object.settings.entry(keywords::key(key)).or_insert_with(ComparableValue::unknown);
+                        object
+                            .settings
+                            .entry(keywords::property_to_key(key))
+                            .or_insert_with(ComparableValue::unknown);
                     }
                 }
                 // A referenced file is compared by its content, not by its path.
                 Node::String(path)
                     if matches!(
                         form,
-                        Some(Form::Text(Meaning::RegistryFile | Meaning::ConfigurationFile))
+                        Some(ValueType::Text(StringKind::RegistryFile | StringKind::ConfigurationFile))
                     ) =>
                 {
-                    let read = if form == Some(Form::Text(Meaning::RegistryFile)) {
+                    let read = if form == Some(ValueType::Text(StringKind::RegistryFile)) {
                         registry_settings
                     } else {
                         configuration_settings
@@ -89,7 +92,7 @@ impl SettingsReader<'_> {
                 _ => {
                     object.settings.insert(
                         known.map_or(key, |known| known.name()).to_owned(),
-                        ComparableValue::of(known, value),
+                        ComparableValue::from_tree(known, value),
                     );
                 }
             }
@@ -97,7 +100,7 @@ impl SettingsReader<'_> {
         object
     }
 
-    fn add_list(&mut self, key: &str, header: &str, tables: &[Tree], owner: &mut SettingsTable) {
+    fn add_array_of_tables(&mut self, key: &str, header: &str, tables: &[Tree], owner: &mut SettingsTable) {
         let kind = if key == "group" { "role" } else { key };
         let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
         for table in tables {
@@ -105,25 +108,25 @@ impl SettingsReader<'_> {
             let (mut label, mut identity) = (kind.to_owned(), kind.to_owned());
             // `from` identifies a call, but is only a setting of a file.
             let keys = keys.iter().filter(|name| **name != "from" || key == "call");
-            for value in
-                keys.filter_map(|name| Some(ComparableValue::of(key_of(header, name), table.get(name)?)))
-            {
-                label = format!("{label} {}", value.written);
-                identity = format!("{identity} {}", value.meaning);
+            for value in keys.filter_map(|name| {
+                Some(ComparableValue::from_tree(look_up_key(header, name), table.get(name)?))
+            }) {
+                label = format!("{label} {}", value.displayed);
+                identity = format!("{identity} {}", value.normalized);
             }
             let count = name_counts.entry(identity.clone()).or_default();
             *count += 1;
-            owner.parts.insert(
+            owner.subtables.insert(
                 (identity, *count),
-                SettingsTable { is_listed: true, ..self.read_table(header, label, table) },
+                SettingsTable { is_array_entry: true, ..self.read_table(header, label, table) },
             );
         }
     }
 }
 
 /// Looks up a key, falling back to other tables so that a misplaced secret stays hidden.
-fn key_of(header: &str, name: &str) -> Option<Key> {
-    TableKind::of_header(header)?.key(name).or_else(|| Key::in_any_table(name))
+fn look_up_key(header: &str, name: &str) -> Option<Key> {
+    TableKind::from_header(header)?.key(name).or_else(|| Key::find_in_any_table(name))
 }
 
 fn is_distribution(table: &Tree) -> bool {
@@ -133,12 +136,12 @@ fn is_distribution(table: &Tree) -> bool {
 /// Extracts the SSIS configuration paths from a registry export. Other values are skipped, because they may
 /// be secrets.
 fn registry_settings(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(String, ComparableValue)> {
-    let values = reader.registry_values(name, Some(place)).unwrap_or_default();
+    let values = reader.load_registry_values(name, Some(place)).unwrap_or_default();
     // The path can be a named value or a key's default value. The latter comes last to take precedence, as it
     // does for SSIS.
     let named = values.iter().filter(|value| value.name.eq_ignore_ascii_case("ServiceConfigFile"));
-    let of_ssis = named.chain(values.iter().filter(|value| value.name.is_empty()));
-    of_ssis
+    let path_values = named.chain(values.iter().filter(|value| value.name.is_empty()));
+    path_values
         .filter(|value| keys::looks_like_ssis_key(&value.key))
         .map(|value| {
             let path = format!(r"{}\{}", value.key, value.name);
@@ -147,7 +150,7 @@ fn registry_settings(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(
                 .replace(r"microsoft sql server\", "");
             (
                 format!("registry key {key}"),
-                ComparableValue { written: value.data.clone(), meaning: paths::canonical(&value.data) },
+                ComparableValue { displayed: value.data.clone(), normalized: paths::canonical(&value.data) },
             )
         })
         .collect()
@@ -159,7 +162,7 @@ fn configuration_settings(
     place: Place,
 ) -> Vec<(String, ComparableValue)> {
     let setting = |key: &str, text: &str| {
-        (key.to_owned(), ComparableValue { written: text.to_owned(), meaning: paths::canonical(text) })
+        (key.to_owned(), ComparableValue { displayed: text.to_owned(), normalized: paths::canonical(text) })
     };
     let Some(configuration) = reader.configuration(name, Some(place)).and_then(|file| file.configuration)
     else {

@@ -36,20 +36,20 @@ pub trait Files {
     }
 }
 
-/// Who supplied a file name, which decides whether special files are allowed.
+/// The origin of a file name, which decides whether special files such as pipes are allowed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
-    /// The user typed the name, so it may be a pipe.
+    /// The user typed the file name, so it may be a pipe.
     Typed,
-    /// Another file refers to it, or it was found in a folder.
+    /// Another file refers to the file, or it was found in a folder.
     Named,
 }
 
 /// A file that is open for streaming, positioned at its start.
 pub struct OpenFile<'a> {
-    /// A reader over the content.
+    /// A reader over the file's content.
     pub bytes: Box<dyn Read + 'a>,
-    /// The size in bytes, if it is known in advance.
+    /// The file's size in bytes, if it is known in advance.
     pub size: Option<u64>,
 }
 
@@ -67,7 +67,7 @@ impl<F: Fn(&str) -> Result<Vec<u8>, String>> Files for F {
     }
 }
 
-/// Files held in memory.
+/// A file source that holds its files in memory, by name.
 #[derive(Debug, Clone, Default)]
 pub struct MemoryFiles(pub BTreeMap<String, Vec<u8>>);
 

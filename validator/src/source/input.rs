@@ -24,7 +24,7 @@ pub enum FileFormat {
 }
 
 impl FileFormat {
-    /// Detects the format from the start of the text or from the file extension.
+    /// Detects a file's format from the start of its text or from its extension.
     pub fn of(name: &str, text: &str) -> FileFormat {
         let start = text.trim_start().trim_start_matches('\\');
         let ends = |ending: &str| name.to_lowercase().ends_with(ending);
@@ -45,8 +45,8 @@ impl FileFormat {
         }
     }
 
-    /// Returns the maximum file size in bytes. An export of all of `HKLM\SOFTWARE` has a few hundred
-    /// megabytes.
+    /// Returns the maximum size of a file of this format, in bytes. A registry export of all of
+    /// `HKLM\SOFTWARE` has a few hundred megabytes.
     pub const fn limit(self) -> usize {
         match self {
             FileFormat::Toml | FileFormat::Xml => MAX_FILE_SIZE,
@@ -66,7 +66,7 @@ impl FileFormat {
     }
 }
 
-/// Why a file was not read.
+/// The reason why an input file could not be read.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ReadError {
     /// An I/O error, with the message of the operating system.
@@ -95,7 +95,11 @@ impl From<io::Error> for ReadError {
 }
 
 /// Opens a file and reads enough bytes to detect its format and encoding.
-fn open<'a>(files: &'a dyn Files, name: &str, origin: Origin) -> Result<(Vec<u8>, OpenFile<'a>), ReadError> {
+fn open_with_header<'a>(
+    files: &'a dyn Files,
+    name: &str,
+    origin: Origin,
+) -> Result<(Vec<u8>, OpenFile<'a>), ReadError> {
     let mut file = files.open(name, origin).map_err(ReadError::Unreadable)?;
     let mut start = Vec::with_capacity(text::HEADER_LEN);
     file.bytes.by_ref().take(text::HEADER_LEN as u64).read_to_end(&mut start)?;
@@ -104,9 +108,9 @@ fn open<'a>(files: &'a dyn Files, name: &str, origin: Origin) -> Result<(Vec<u8>
 
 /// Reads a whole file, unless it exceeds the size limit of its format.
 pub fn bytes(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, ReadError> {
-    let (mut bytes, file) = open(files, name, origin)?;
+    let (mut bytes, file) = open_with_header(files, name, origin)?;
     // The content decides: a file name alone never causes a gigabyte to be read.
-    let format = FileFormat::of("", &text::start(&bytes));
+    let format = FileFormat::of("", &text::decode_header(&bytes));
     let size = usize::try_from(file.size.unwrap_or_default()).unwrap_or(usize::MAX);
     // After a short read, do not read again: a terminal would wait for more input even after end of file.
     if size <= format.limit() && bytes.len() == text::HEADER_LEN {
@@ -117,13 +121,18 @@ pub fn bytes(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, R
 }
 
 /// Streams a file of any size as UTF-8. Invalid bytes become U+FFFD.
-pub fn pieces<'a>(
+pub fn stream_utf8<'a>(
     files: &'a dyn Files,
     name: &str,
     origin: Origin,
 ) -> Result<impl BufRead + use<'a>, ReadError> {
-    let (start, file) = open(files, name, origin)?;
+    let (start, file) = open_with_header(files, name, origin)?;
     let mut decoder = DecodeReaderBytesBuilder::new();
-    decoder.encoding(Some(text::unicode_form(&start)));
+    decoder.encoding(Some(text::detect_unicode_encoding(&start)));
     Ok(BufReader::new(decoder.build(Cursor::new(start).chain(file.bytes))))
 }
+
+/// Former name of [`stream_utf8`].
+#[deprecated(note = "renamed: `stream_utf8`")]
+#[doc(hidden)]
+pub use self::stream_utf8 as pieces;

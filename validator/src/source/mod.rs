@@ -18,7 +18,7 @@ use text::{Decoded, Encoding};
 pub struct SourceId(u32);
 
 impl SourceId {
-    /// Returns the index. Files are numbered in the order in which they were read.
+    /// Returns the file's index. Files are numbered in the order in which they were read.
     pub fn number(self) -> u32 {
         self.0
     }
@@ -29,9 +29,9 @@ impl SourceId {
 pub struct Place {
     /// The file that contains the range.
     pub source: SourceId,
-    /// The offset of the first byte.
+    /// The offset of the first byte of the source location.
     pub start: u32,
-    /// The offset just past the last byte.
+    /// The offset just past the last byte of the source location.
     pub end: u32,
 }
 
@@ -89,7 +89,7 @@ impl<T> Located<T> {
 pub struct Source {
     /// The file name, as the user or the referring file wrote it.
     pub name: String,
-    /// The decoded content.
+    /// The decoded content of the file.
     pub text: String,
     /// The encoding that the file was saved in.
     pub encoding: Encoding,

@@ -38,7 +38,7 @@ pub enum Encoding {
 /// The error for bytes that cannot be decoded as text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Undecodable {
-    /// The error message.
+    /// The reason why the bytes are not text, as an error message.
     pub reason: String,
     /// The offset in the file of the first invalid byte.
     pub offset: usize,
@@ -73,16 +73,16 @@ pub fn decode(bytes: Vec<u8>) -> Result<Decoded, Undecodable> {
     if let Some(reason) = binary_format_name(&bytes) {
         return Err(Undecodable { reason: reason.to_owned(), offset: 0 });
     }
-    let (encoding, bom_len) = detect(&bytes);
+    let (encoding, bom_len) = detect_encoding(&bytes);
     if encoding == Encoding::Utf8
         && let Some(text) = decode_code_page(&bytes)
     {
         return Ok(Decoded { text, encoding: Encoding::CodePage });
     }
     let text = match encoding {
-        Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => utf8(bytes, bom_len),
-        Encoding::Utf16Le => utf16(&bytes, bom_len, u16::from_le_bytes),
-        Encoding::Utf16Be => utf16(&bytes, bom_len, u16::from_be_bytes),
+        Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => decode_utf8(bytes, bom_len),
+        Encoding::Utf16Le => decode_utf16(&bytes, bom_len, u16::from_le_bytes),
+        Encoding::Utf16Be => decode_utf16(&bytes, bom_len, u16::from_be_bytes),
     }?;
     Ok(Decoded { text, encoding })
 }
@@ -106,7 +106,7 @@ fn decode_code_page(bytes: &[u8]) -> Option<String> {
     if bytes.is_ascii() || memchr(0, bytes).is_some() {
         return None;
     }
-    let start = start(bytes);
+    let start = decode_header(bytes);
     let is_ansi = || {
         matches!(FileFormat::of("", &start), FileFormat::Xml | FileFormat::Registry)
             && str::from_utf8(bytes).is_err()
@@ -116,7 +116,7 @@ fn decode_code_page(bytes: &[u8]) -> Option<String> {
 }
 
 /// Returns the byte range of the encoding name in an XML declaration.
-pub(crate) fn declared_encoding(text: &str) -> Option<Range<usize>> {
+pub(crate) fn declared_encoding_span(text: &str) -> Option<Range<usize>> {
     let declaration = text.starts_with("<?xml").then(|| text.split('>').next())??;
     let key = declaration.find("encoding")?;
     let start = key + declaration[key..].find(['"', '\''])? + 1;
@@ -124,17 +124,17 @@ pub(crate) fn declared_encoding(text: &str) -> Option<Range<usize>> {
 }
 
 fn declared_code_page(text: &str) -> Option<&'static encoding_rs::Encoding> {
-    let declared = encoding_rs::Encoding::for_label(text[declared_encoding(text)?].as_bytes())?;
+    let declared = encoding_rs::Encoding::for_label(text[declared_encoding_span(text)?].as_bytes())?;
     (declared.output_encoding() != UTF_8).then_some(declared)
 }
 
 /// Decodes the first bytes of a file, replacing invalid ones.
-pub(crate) fn start(bytes: &[u8]) -> String {
-    unicode_form(bytes).decode(&bytes[..bytes.len().min(HEADER_LEN)]).0.into_owned()
+pub(crate) fn decode_header(bytes: &[u8]) -> String {
+    detect_unicode_encoding(bytes).decode(&bytes[..bytes.len().min(HEADER_LEN)]).0.into_owned()
 }
 
-pub(super) fn unicode_form(bytes: &[u8]) -> &'static encoding_rs::Encoding {
-    match detect(bytes).0 {
+pub(super) fn detect_unicode_encoding(bytes: &[u8]) -> &'static encoding_rs::Encoding {
+    match detect_encoding(bytes).0 {
         Encoding::Utf16Le => UTF_16LE,
         Encoding::Utf16Be => UTF_16BE,
         Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => UTF_8,
@@ -142,7 +142,7 @@ pub(super) fn unicode_form(bytes: &[u8]) -> &'static encoding_rs::Encoding {
 }
 
 /// Detects the encoding, and returns it with the length of the byte order mark.
-fn detect(bytes: &[u8]) -> (Encoding, usize) {
+fn detect_encoding(bytes: &[u8]) -> (Encoding, usize) {
     // Without a byte order mark, two ASCII characters reveal UTF-16: supported files start with `<?`, `Wi` or
     // `RE`.
     let plain = |byte: u8| byte.is_ascii_graphic() || byte.is_ascii_whitespace();
@@ -156,7 +156,7 @@ fn detect(bytes: &[u8]) -> (Encoding, usize) {
     }
 }
 
-fn utf8(mut bytes: Vec<u8>, bom_len: usize) -> Result<String, Undecodable> {
+fn decode_utf8(mut bytes: Vec<u8>, bom_len: usize) -> Result<String, Undecodable> {
     let nul = memchr(0, &bytes);
     bytes.drain(..bom_len);
     let text = String::from_utf8(bytes);
@@ -173,7 +173,7 @@ fn utf8(mut bytes: Vec<u8>, bom_len: usize) -> Result<String, Undecodable> {
     })
 }
 
-fn utf16(bytes: &[u8], bom_len: usize, unit: fn([u8; 2]) -> u16) -> Result<String, Undecodable> {
+fn decode_utf16(bytes: &[u8], bom_len: usize, unit: fn([u8; 2]) -> u16) -> Result<String, Undecodable> {
     if let Some(offset) = memmem::find(bytes, b"\0\r\n\0") {
         let reason =
             "UTF-16 damaged by a conversion of line endings (in .gitattributes, mark such files as `binary`)";
@@ -212,11 +212,11 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn le(text: &str) -> Vec<u8> {
+    fn utf16_le(text: &str) -> Vec<u8> {
         text.encode_utf16().flat_map(u16::to_le_bytes).collect()
     }
 
-    fn be(text: &str) -> Vec<u8> {
+    fn utf16_be(text: &str) -> Vec<u8> {
         text.encode_utf16().flat_map(u16::to_be_bytes).collect()
     }
 
@@ -229,8 +229,8 @@ mod tests {
     fn a_byte_order_mark_sets_the_encoding_and_is_removed() {
         assert_eq!(decoded("a\r\né".as_bytes()), ("a\r\né".into(), Encoding::Utf8));
         assert_eq!(decoded("\u{feff}é".as_bytes()), ("é".into(), Encoding::Utf8Bom));
-        assert_eq!(decoded(&le("\u{feff}a\r\n😀")), ("a\r\n😀".into(), Encoding::Utf16Le));
-        assert_eq!(decoded(&be("\u{feff}a\r\n😀")), ("a\r\n😀".into(), Encoding::Utf16Be));
+        assert_eq!(decoded(&utf16_le("\u{feff}a\r\n😀")), ("a\r\n😀".into(), Encoding::Utf16Le));
+        assert_eq!(decoded(&utf16_be("\u{feff}a\r\n😀")), ("a\r\n😀".into(), Encoding::Utf16Be));
         assert_eq!(decoded(b""), (String::new(), Encoding::Utf8));
         assert_eq!(decoded(&[0xff, 0xfe]), (String::new(), Encoding::Utf16Le));
         assert_eq!(decoded("\u{feff}\u{feff}".as_bytes()).0, "\u{feff}", "only one mark is taken off");
@@ -239,8 +239,8 @@ mod tests {
     #[test]
     fn utf16_without_a_mark_is_recognised() {
         for text in ["Windows Registry Editor Version 5.00\r\n", "<?xml?>", "REGEDIT4\r\n", "\r\n<a/>"] {
-            assert_eq!(decoded(&le(text)), (text.into(), Encoding::Utf16Le));
-            assert_eq!(decoded(&be(text)), (text.into(), Encoding::Utf16Be));
+            assert_eq!(decoded(&utf16_le(text)), (text.into(), Encoding::Utf16Le));
+            assert_eq!(decoded(&utf16_be(text)), (text.into(), Encoding::Utf16Be));
         }
         assert_eq!(decoded(b"REGEDIT4\r\n").1, Encoding::Utf8);
     }
@@ -278,8 +278,8 @@ mod tests {
             }
             let marked = format!("\u{feff}{text}");
             prop_assert_eq!(&decoded(marked.as_bytes()).0, &text);
-            prop_assert_eq!(&decoded(&le(&marked)).0, &text);
-            prop_assert_eq!(&decoded(&be(&marked)).0, &text);
+            prop_assert_eq!(&decoded(&utf16_le(&marked)).0, &text);
+            prop_assert_eq!(&decoded(&utf16_be(&marked)).0, &text);
         }
     }
 }

@@ -8,8 +8,8 @@ use crate::source::Located;
 use crate::survey::script::{Script, Step};
 
 impl Survey {
-    /// Returns a copy with all configuration changes of a script applied.
-    pub fn after(&self, script: &Script) -> Survey {
+    /// Returns a copy of the survey with all configuration changes of a script applied.
+    pub fn with_script_applied(&self, script: &Script) -> Survey {
         let mut survey = self.clone();
         for line in &script.lines {
             survey.apply(&line.step);
@@ -17,8 +17,15 @@ impl Survey {
         survey
     }
 
-    /// Applies one step's changes to the registry, files, checkpoints or replica modes. Other steps are
-    /// ignored.
+    /// Former name of [`Self::with_script_applied`].
+    #[deprecated(note = "renamed: `with_script_applied`")]
+    #[doc(hidden)]
+    pub fn after(&self, script: &Script) -> Survey {
+        self.with_script_applied(script)
+    }
+
+    /// Applies a script step's changes to the survey's registry values, files, checkpoints or replica modes.
+    /// Other steps are ignored.
     pub fn apply(&mut self, step: &Step) {
         match step {
             Step::RegistryEdit { node, key, value_name, data } => {
@@ -52,9 +59,10 @@ impl Survey {
                 self.checkpoints.retain(|checkpoint| !removed(checkpoint));
             }
             Step::ModifyReplica { availability_group, node, change } => {
-                let position = self.replica_on(*availability_group, *node).map(|replica| replica.position);
+                let position =
+                    self.replica_on_node(*availability_group, *node).map(|replica| replica.document_index);
                 if let Some(replica) =
-                    self.replicas.iter_mut().find(|replica| Some(replica.position) == position)
+                    self.replicas.iter_mut().find(|replica| Some(replica.document_index) == position)
                 {
                     replica.modes = Some(change.apply_to(replica.modes))
                         .filter(|modes| modes.is_valid())
@@ -67,7 +75,7 @@ impl Survey {
 
     fn replace_file(&mut self, at: FileLocation, path: &str, content: Option<&ConfigurationFile>) {
         let wanted = canonical(path);
-        let same = |file: &FileFacts| file.at == at && file.canonical == wanted;
+        let same = |file: &FileFacts| file.at == at && file.canonical_path == wanted;
         self.files.retain(|file| !(same(file) && content.is_none()));
         if let Some(content) = content {
             match self.files.iter_mut().find(|file| same(file)) {

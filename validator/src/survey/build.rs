@@ -12,7 +12,7 @@ use super::placement::Placement;
 use super::registry::CheckpointFacts;
 use super::*;
 use crate::reader::Reader;
-use crate::reader::names::{choice, unknown_name};
+use crate::reader::names::{parse_keyword_field, report_unknown_name};
 use crate::source::SourceId;
 use crate::source::files::resolve;
 use crate::syntax::field::Field;
@@ -21,8 +21,8 @@ use crate::syntax::nearest::nearest;
 const MAX_NODES_BEFORE_2012: usize = 16;
 
 impl Survey {
-    /// Resolves the names in `document` and loads the files that it refers to. Errors are reported to
-    /// `reader`.
+    /// Builds the survey of an estate file: resolves the names in `document` and loads the files that it
+    /// refers to. Errors are reported to `reader`.
     pub fn build(mut document: EstateDocument, source: SourceId, reader: &mut Reader<'_>) -> Survey {
         let place = Place::new(source, 0..0);
         let mut survey = Survey {
@@ -38,19 +38,19 @@ impl Survey {
             folders: Vec::new(),
             checkpoints: Vec::new(),
             clients: Vec::new(),
-            callers: Vec::new(),
+            calling_clients: Vec::new(),
             replicas: Vec::new(),
             name_problems: Vec::new(),
             place,
-            ssis: Vec::new(),
-            installed: HashMap::new(),
+            ssis_resource_indexes: Vec::new(),
+            service_installations: HashMap::new(),
             sql_servers: Vec::new(),
             dependency_problems: Vec::new(),
             identifier_problems: OnceLock::new(),
             all_nodes: Owners::default(),
             assumed_services: BTreeSet::new(),
-            unknown: BTreeSet::new(),
-            listed: BTreeSet::new(),
+            unknown_keys: BTreeSet::new(),
+            locations_with_file_lists: BTreeSet::new(),
             node_names: NameIndex::default(),
             network_names: NameIndex::default(),
             group_names: NameIndex::default(),
@@ -81,36 +81,41 @@ impl Survey {
     /// Finds the SSIS resources. At most one per possible node is kept, because a node cannot run the service
     /// twice.
     fn resolve_ssis_resources(&mut self, reader: &mut Reader<'_>) {
-        self.ssis = self.find_ssis_resources();
-        if let Some(beyond) = self.ssis.get(NodeSet::CAPACITY) {
-            let name = self.resources[*beyond].name.clone();
+        self.ssis_resource_indexes = self.find_ssis_resources();
+        if let Some(first_excess) = self.ssis_resource_indexes.get(NodeSet::CAPACITY) {
+            let name = self.resources[*first_excess].name.clone();
             let message = format!(
                 "{} resources run the SSIS service; the limit is {}",
-                self.ssis.len(),
+                self.ssis_resource_indexes.len(),
                 NodeSet::CAPACITY
             );
             reader
                 .report("SYN008", name.value, name.place, message)
                 .help("a node can run only one SSIS service per release");
-            self.ssis.truncate(NodeSet::CAPACITY);
+            self.ssis_resource_indexes.truncate(NodeSet::CAPACITY);
         }
     }
 
     fn resolve_versions(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
-        self.windows = choice(
+        self.windows = parse_keyword_field(
             reader,
             &document.windows_server,
             WindowsVersion::named,
             &WindowsVersion::ALL.map(|(_, name)| name),
         );
-        self.sql = choice(reader, &document.sql_server, SqlVersion::named, &LITERALS.map(|row| row.name));
+        self.sql = parse_keyword_field(
+            reader,
+            &document.sql_server,
+            SqlVersion::named,
+            &LITERALS.map(|row| row.name),
+        );
         let profiles: Vec<Profile> =
             LITERALS.iter().map(|row| profile_of(row.version)).chain([SEED_STRICT]).collect();
         let names: Vec<&str> = profiles.iter().map(|profile| profile.name).collect();
         let named =
             |name: &str| profiles.iter().copied().find(|profile| profile.name.eq_ignore_ascii_case(name));
         self.profile = match document.profile.value() {
-            Some(_) => choice(reader, &document.profile, named, &names),
+            Some(_) => parse_keyword_field(reader, &document.profile, named, &names),
             None => self.sql.map(profile_of),
         };
         if document.windows_server.0.is_none() && callers::has_cluster(document) {
@@ -126,25 +131,25 @@ impl Survey {
         }
     }
 
-    /// Returns an object's name, and records a problem if it is missing or a duplicate. `taken` registers the
-    /// name and returns the location of an earlier use.
-    fn name(
+    /// Returns the name of a node, role or other object, and records a problem if it is missing or a
+    /// duplicate. `register` stores the name and returns the location of an earlier use.
+    fn register_name(
         &mut self,
         kind: &'static str,
         name: &Field<String>,
-        whole: Place,
-        taken: impl FnOnce(&mut Survey, &str) -> Option<Place>,
+        table_place: Place,
+        register: impl FnOnce(&mut Survey, &str) -> Option<Place>,
     ) -> Located<String> {
         match name.located() {
             Some(name) if !name.value.trim().is_empty() => {
-                if let Some(first) = taken(self, name.value) {
+                if let Some(first) = register(self, name.value) {
                     let (name, place) = (name.value.clone(), name.place);
                     self.name_problems.push(NameProblem { kind, name, place, first: Some(first) });
                 }
                 name.map(|name| name.trim().to_owned())
             }
             _ => {
-                let place = name.place().unwrap_or(whole);
+                let place = name.place().unwrap_or(table_place);
                 self.name_problems.push(NameProblem { kind, name: String::new(), place, first: None });
                 Located::new(String::new(), place)
             }
@@ -163,30 +168,30 @@ impl Survey {
             reader.report("SYN003", "node", place, message).help("describe one cluster per estate");
         }
         if let Some(windows) = self.windows.filter(|windows| *windows < WindowsVersion::Ws2012)
-            && let Some(beyond) = document.node.get(MAX_NODES_BEFORE_2012)
+            && let Some(first_excess) = document.node.get(MAX_NODES_BEFORE_2012)
         {
             let message =
                 format!("a cluster of Windows Server {windows} has at most {MAX_NODES_BEFORE_2012} nodes");
             reader
-                .report("SYN011", "node", beyond.place, message)
+                .report("SYN011", "node", first_excess.place, message)
                 .help("more need Windows Server 2012 or later; correct `windows-server`");
         }
         let mut numbers = BTreeSet::new();
         for (position, node) in document.node.iter().enumerate() {
-            let name = self.name("node", &node.value.name, node.place, |survey, name| {
-                let first = survey.node_names.take(name, survey.nodes.len())?;
+            let name = self.register_name("node", &node.value.name, node.place, |survey, name| {
+                let first = survey.node_names.insert_first(name, survey.nodes.len())?;
                 Some(survey.nodes[first].name.place)
             });
             let number = node.value.node_id.value().copied();
             let registry = node.value.registry.located().and_then(|file| {
                 let path = resolve(&reader.sources.get(file.place.source).name, file.value);
-                reader.registry_values(&path, Some(file.place))
+                reader.load_registry_values(&path, Some(file.place))
             });
             self.nodes.push(NodeFacts {
                 number: number.unwrap_or_else(|| u16::try_from(position + 1).unwrap_or(u16::MAX)),
                 registry_known: registry.is_some(),
                 registry: registry.unwrap_or_default(),
-                services: self.services_of(&node.value.service, reader),
+                services: self.resolve_services(&node.value.service, reader),
                 dcom: node
                     .value
                     .dcom_access
@@ -195,7 +200,7 @@ impl Survey {
                 name,
             });
             for (service, facts) in self.nodes[position].services.iter().enumerate() {
-                let places = self.installed.entry(folded(&facts.name.value)).or_default();
+                let places = self.service_installations.entry(folded(&facts.name.value)).or_default();
                 if places.last().is_none_or(|(node, _)| *node != position) {
                     places.push((position, service));
                 }
@@ -214,7 +219,7 @@ impl Survey {
         }
     }
 
-    fn services_of(
+    fn resolve_services(
         &self,
         services: &[Located<crate::document::estate::ServiceDocument>],
         reader: &mut Reader<'_>,
@@ -243,15 +248,15 @@ impl Survey {
         let node = self.node(name.value);
         if node.is_none() {
             let names = self.nodes.iter().map(|node| node.name.value.as_str());
-            unknown_name(reader, "node", name, names);
+            report_unknown_name(reader, "node", name, names);
         }
         node
     }
 
     fn resolve_networks(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         for network in &document.network {
-            let name = self.name("network", &network.value.name, network.place, |survey, name| {
-                let first = survey.network_names.take(name, survey.networks.len())?;
+            let name = self.register_name("network", &network.value.name, network.place, |survey, name| {
+                let first = survey.network_names.insert_first(name, survey.networks.len())?;
                 Some(survey.networks[first].name.place)
             });
             let nodes = match network.value.nodes.value() {
@@ -264,7 +269,7 @@ impl Survey {
         }
         if document.network.is_empty() {
             let name = Located::new(ONLY_NETWORK.to_owned(), self.place);
-            self.network_names.take(ONLY_NETWORK, 0);
+            self.network_names.insert_first(ONLY_NETWORK, 0);
             self.networks.push(NetworkFacts { name, nodes: self.all_nodes.to_vec() });
         }
     }
@@ -272,8 +277,8 @@ impl Survey {
     fn resolve_groups(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         self.groups.reserve(document.group.len());
         for group in &document.group {
-            let name = self.name("group", &group.value.name, group.place, |survey, name| {
-                let first = survey.group_names.take(name, survey.groups.len())?;
+            let name = self.register_name("group", &group.value.name, group.place, |survey, name| {
+                let first = survey.group_names.insert_first(name, survey.groups.len())?;
                 Some(survey.groups[first].name.place)
             });
             let owner = group.value.owner_node.located().and_then(|owner| self.resolve_node(owner, reader));
@@ -285,7 +290,7 @@ impl Survey {
                 owner,
                 preferred,
                 members: Vec::new(),
-                hosts: Owners::default(),
+                common_owners: Owners::default(),
             });
         }
     }
@@ -294,12 +299,13 @@ impl Survey {
         self.resources.reserve(document.resource.len());
         self.resource_names.0.reserve(document.resource.len());
         for resource in &document.resource {
-            let name = self.name("resource", &resource.value.name, resource.place, |survey, name| {
-                let first = survey.resource_names.take(name, survey.resources.len())?;
-                Some(survey.resources[first].name.place)
-            });
-            let group = self.group_of(&resource.value.group, &name, reader);
-            let kind = self.kind_of(&resource.value.kind, &name, reader);
+            let name =
+                self.register_name("resource", &resource.value.name, resource.place, |survey, name| {
+                    let first = survey.resource_names.insert_first(name, survey.resources.len())?;
+                    Some(survey.resources[first].name.place)
+                });
+            let group = self.resolve_resource_group(&resource.value.group, &name, reader);
+            let kind = self.resolve_resource_type(&resource.value.kind, &name, reader);
             let listed = resource.value.possible_owners.value().map_or(&[][..], Vec::as_slice);
             let (known, unknown): (Vec<_>, Vec<_>) =
                 listed.iter().partition(|owner| self.node(&owner.value).is_some());
@@ -320,7 +326,7 @@ impl Survey {
             });
         }
         for group in 0..self.groups.len() {
-            self.groups[group].hosts = self.find_hosts_of(group);
+            self.groups[group].common_owners = self.find_common_owners(group);
         }
         for (index, resource) in document.resource.iter().enumerate() {
             if let Some(written) = resource.value.depends_on.located() {
@@ -332,7 +338,7 @@ impl Survey {
         }
     }
 
-    fn group_of(
+    fn resolve_resource_group(
         &self,
         group: &Field<String>,
         resource: &Located<String>,
@@ -346,19 +352,24 @@ impl Survey {
         };
         let known = self.group(written.value);
         if known.is_none() {
-            unknown_name(reader, "role", written, self.groups.iter().map(|group| group.name.value.as_str()));
+            report_unknown_name(
+                reader,
+                "role",
+                written,
+                self.groups.iter().map(|group| group.name.value.as_str()),
+            );
         }
         known
     }
 
-    fn kind_of(
+    fn resolve_resource_type(
         &self,
         kind: &Field<String>,
         resource: &Located<String>,
         reader: &mut Reader<'_>,
     ) -> ResourceType {
         let Some(written) = kind.located() else {
-            if self.is_unknown(unknown::Table::Resource(self.resources.len()), "type") {
+            if self.is_unknown(unknown::TableRef::Resource(self.resources.len()), "type") {
                 return ResourceType::Other;
             }
             let message = format!("the resource `{}` has no `type`", resource.value);
@@ -389,11 +400,11 @@ impl Survey {
             let known = self.resource(resource.value);
             if known.is_none() {
                 let names = self.resources.iter().map(|resource| resource.name.value.as_str());
-                unknown_name(reader, "resource", resource, names);
+                report_unknown_name(reader, "resource", resource, names);
             }
             let copy = checkpoint.value.copy.located().and_then(|file| {
                 let path = resolve(&reader.sources.get(file.place.source).name, file.value);
-                reader.registry_values(&path, Some(file.place))
+                reader.load_registry_values(&path, Some(file.place))
             });
             self.checkpoints.push(CheckpointFacts {
                 position: Some(position),
@@ -406,8 +417,8 @@ impl Survey {
 
     fn resolve_clients(&mut self, document: &EstateDocument, positions: &[usize]) {
         for (client, &position) in document.client.iter().zip(positions) {
-            let name = self.name("client", &client.value.name, client.place, |survey, name| {
-                let first = survey.client_names.take(name, survey.clients.len())?;
+            let name = self.register_name("client", &client.value.name, client.place, |survey, name| {
+                let first = survey.client_names.insert_first(name, survey.clients.len())?;
                 Some(survey.clients[first].name.place)
             });
             let computer = client.value.computer.text().unwrap_or(&name.value).to_owned();
@@ -431,14 +442,19 @@ impl Survey {
     fn check_name_references(&self, reader: &mut Reader<'_>) {
         let document = &self.document;
         let words = Placement::NAMED.map(|(word, _)| word);
-        choice(reader, &document.ssis.placement, Placement::named, &words);
+        parse_keyword_field(reader, &document.ssis.placement, Placement::named, &words);
         if let Some(group) = document.ssis.group.located().filter(|group| self.group(group.value).is_none()) {
-            unknown_name(reader, "role", group, self.groups.iter().map(|group| group.name.value.as_str()));
+            report_unknown_name(
+                reader,
+                "role",
+                group,
+                self.groups.iter().map(|group| group.name.value.as_str()),
+            );
         }
         let resource = document.ssis.resource.located();
         if let Some(resource) = resource.filter(|resource| self.resource(resource.value).is_none()) {
             let names = self.resources.iter().map(|resource| resource.name.value.as_str());
-            unknown_name(reader, "resource", resource, names);
+            report_unknown_name(reader, "resource", resource, names);
         }
         for (resource, facts) in
             self.resources.iter().enumerate().filter(|(_, facts)| !facts.unknown_owners.is_empty())
@@ -447,7 +463,7 @@ impl Survey {
             if !self.is_ssis(resource) {
                 for owner in &facts.unknown_owners {
                     let names = self.nodes.iter().map(|node| node.name.value.as_str());
-                    unknown_name(reader, "node", owner.as_ref(), names);
+                    report_unknown_name(reader, "node", owner.as_ref(), names);
                 }
             }
         }
@@ -455,16 +471,16 @@ impl Survey {
             let group = promise.value.group.located();
             if let Some(group) = group.filter(|group| self.group(group.value).is_none()) {
                 let names = self.groups.iter().map(|group| group.name.value.as_str());
-                unknown_name(reader, "role", group, names);
+                report_unknown_name(reader, "role", group, names);
             }
             let resource = promise.value.resource.located();
             if let Some(resource) = resource.filter(|resource| self.resource(resource.value).is_none()) {
                 let names = self.resources.iter().map(|resource| resource.name.value.as_str());
-                unknown_name(reader, "resource", resource, names);
+                report_unknown_name(reader, "resource", resource, names);
             }
             let client = promise.value.client.located();
             if let Some(client) = client.filter(|client| self.client(client.value).is_none()) {
-                unknown_name(
+                report_unknown_name(
                     reader,
                     "client",
                     client,

@@ -7,7 +7,7 @@ use crate::document::estate::{NodeDocument, UnitsDocument};
 use crate::source::Place;
 
 /// Converts a `capacity` or `load` table to the model's type.
-fn units(document: &UnitsDocument) -> Units {
+fn to_units(document: &UnitsDocument) -> Units {
     Units { cpu: document.cpu.value().copied(), memory: document.memory.value().copied() }
 }
 
@@ -19,7 +19,7 @@ pub struct Load(Vec<(usize, Units)>);
 
 #[allow(deprecated, reason = "the type stays")]
 impl Load {
-    /// Adds the load of a resource.
+    /// Adds the CPU and memory load of a resource to the node's total.
     pub fn add(&mut self, resource: usize, units: Units) {
         if units != Units::default() {
             self.0.push((resource, units));
@@ -50,14 +50,14 @@ impl Survey {
 
     /// Returns the capacity of a node, falling back to the default in `[nodes]`.
     pub fn capacity_of(&self, node: usize) -> Units {
-        let own = units(&self.document.node[node].value.capacity);
-        let common = units(&self.document.nodes.capacity);
+        let own = to_units(&self.document.node[node].value.capacity);
+        let common = to_units(&self.document.nodes.capacity);
         Units { cpu: own.cpu.or(common.cpu), memory: own.memory.or(common.memory) }
     }
 
     /// Returns the CPU and memory that a resource needs while it is online.
     pub fn load_of(&self, resource: usize) -> Units {
-        units(&self.document.resource[resource].value.load)
+        to_units(&self.document.resource[resource].value.load)
     }
 }
 

@@ -6,7 +6,7 @@ use petgraph::algo::kosaraju_scc;
 use petgraph::graph::DiGraph;
 
 use super::Survey;
-use super::unknown::Table;
+use super::unknown::TableRef;
 use crate::document::values::Dependencies;
 use crate::source::{Located, Place};
 use crate::words::lists;
@@ -14,9 +14,9 @@ use crate::words::lists;
 /// The dependencies of a resource: an AND of parts, each an OR of resource names.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Expression {
-    /// The parts that must all be satisfied. Each needs at least one of its resources online.
+    /// The OR lists of the dependency expression. Each list needs at least one of its resources online.
     pub parts: Vec<Vec<Provider>>,
-    /// The syntax error, if the expression could not be parsed.
+    /// The syntax error, if the dependency expression could not be parsed.
     pub error: Option<Located<String>>,
 }
 
@@ -25,12 +25,12 @@ pub struct Expression {
 pub struct Provider {
     /// The resource name as written.
     pub name: Located<String>,
-    /// The index of the resource, if one has that name.
+    /// The index of the named resource. `None` if no resource has that name.
     pub resource: Option<usize>,
 }
 
 impl Expression {
-    /// Iterates over all resource references, in written order.
+    /// Iterates over the resources that a dependency expression names, in written order.
     pub fn providers(&self) -> impl Iterator<Item = &Provider> {
         self.parts.iter().flatten()
     }
@@ -44,7 +44,7 @@ impl Expression {
                 error: None,
             },
             Dependencies::Expression(text) => {
-                match parse_name_list(text, &find).map_or_else(|| parse(text), Ok) {
+                match parse_name_list(text, &find).map_or_else(|| parse_expression(text), Ok) {
                     Ok(parts) => Expression {
                         parts: parts
                             .into_iter()
@@ -66,10 +66,10 @@ impl Expression {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-enum Token {
+enum DependencyToken {
     Name(String),
-    Open,
-    Close,
+    OpenParen,
+    CloseParen,
     And,
     Or,
 }
@@ -83,8 +83,8 @@ fn parse_name_list(text: &str, find: impl Fn(&str) -> Option<usize>) -> Option<V
     names.into_iter().map(|name| find(name).map(|_| vec![name.to_owned()])).collect()
 }
 
-/// Parses an expression such as `([a] or [b]) and [c]`. An empty text means no dependencies.
-pub(crate) fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
+/// Parses a dependency expression such as `([a] or [b]) and [c]`. An empty text means no dependencies.
+pub(crate) fn parse_expression(text: &str) -> Result<Vec<Vec<String>>, String> {
     let mut tokens = tokenize(text)?.into_iter().peekable();
     let mut parts = Vec::new();
     if tokens.peek().is_none() {
@@ -92,9 +92,9 @@ pub(crate) fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
     }
     loop {
         match tokens.next() {
-            Some(Token::Name(name)) => {
+            Some(DependencyToken::Name(name)) => {
                 let mut alternatives = vec![name];
-                while tokens.next_if_eq(&Token::Or).is_some() {
+                while tokens.next_if_eq(&DependencyToken::Or).is_some() {
                     alternatives.push(expect_name(tokens.next())?);
                 }
                 if alternatives.len() > 1 && (tokens.peek().is_some() || !parts.is_empty()) {
@@ -102,75 +102,80 @@ pub(crate) fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
                 }
                 parts.push(alternatives);
             }
-            Some(Token::Open) => parts.push(parse_or_list(&mut tokens)?),
+            Some(DependencyToken::OpenParen) => parts.push(parse_or_list(&mut tokens)?),
             other => return Err(unexpected_token_message(other, "a name in square brackets or `(`")),
         }
         match tokens.next() {
             None => return Ok(parts),
-            Some(Token::And) => {}
+            Some(DependencyToken::And) => {}
             other => return Err(unexpected_token_message(other, "`and`")),
         }
     }
 }
 
-fn parse_or_list(tokens: &mut impl Iterator<Item = Token>) -> Result<Vec<String>, String> {
+fn parse_or_list(tokens: &mut impl Iterator<Item = DependencyToken>) -> Result<Vec<String>, String> {
     let mut alternatives = vec![expect_name(tokens.next())?];
     loop {
         match tokens.next() {
-            Some(Token::Close) => return Ok(alternatives),
-            Some(Token::Or) => alternatives.push(expect_name(tokens.next())?),
-            Some(Token::And) => return Err("an `or` list may not contain an `and`".to_owned()),
+            Some(DependencyToken::CloseParen) => return Ok(alternatives),
+            Some(DependencyToken::Or) => alternatives.push(expect_name(tokens.next())?),
+            Some(DependencyToken::And) => return Err("an `or` list may not contain an `and`".to_owned()),
             other => return Err(unexpected_token_message(other, "`or` or `)`")),
         }
     }
 }
 
-fn expect_name(token: Option<Token>) -> Result<String, String> {
+fn expect_name(token: Option<DependencyToken>) -> Result<String, String> {
     match token {
-        Some(Token::Name(name)) => Ok(name),
+        Some(DependencyToken::Name(name)) => Ok(name),
         other => Err(unexpected_token_message(other, "a name in square brackets")),
     }
 }
 
-fn unexpected_token_message(token: Option<Token>, expected: &str) -> String {
+fn unexpected_token_message(token: Option<DependencyToken>, expected: &str) -> String {
     let found = match token {
         None => "the end".to_owned(),
-        Some(Token::Name(name)) => format!("`[{name}]`"),
-        Some(Token::Open) => "`(`".to_owned(),
-        Some(Token::Close) => "`)`".to_owned(),
-        Some(Token::And) => "`and`".to_owned(),
-        Some(Token::Or) => "`or`".to_owned(),
+        Some(DependencyToken::Name(name)) => format!("`[{name}]`"),
+        Some(DependencyToken::OpenParen) => "`(`".to_owned(),
+        Some(DependencyToken::CloseParen) => "`)`".to_owned(),
+        Some(DependencyToken::And) => "`and`".to_owned(),
+        Some(DependencyToken::Or) => "`or`".to_owned(),
     };
     format!("expected {expected}, found {found}")
 }
 
-fn tokenize(text: &str) -> Result<Vec<Token>, String> {
+fn tokenize(text: &str) -> Result<Vec<DependencyToken>, String> {
     let mut tokens = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
-        let token_length = match first {
-            '(' => (Token::Open, 1),
-            ')' => (Token::Close, 1),
+        let token_and_length = match first {
+            '(' => (DependencyToken::OpenParen, 1),
+            ')' => (DependencyToken::CloseParen, 1),
             '[' => {
                 let end = rest.find(']').ok_or("a `[` is never closed")?;
-                (Token::Name(rest[1..end].trim().to_owned()), end + 1)
+                (DependencyToken::Name(rest[1..end].trim().to_owned()), end + 1)
             }
             _ => {
                 let word: String = rest.chars().take_while(|c| c.is_alphanumeric()).collect();
                 match word.to_lowercase().as_str() {
-                    "and" => (Token::And, word.len()),
-                    "or" => (Token::Or, word.len()),
-                    _ => return Err(format!("names need square brackets; found `{}`", shortened(rest))),
+                    "and" => (DependencyToken::And, word.len()),
+                    "or" => (DependencyToken::Or, word.len()),
+                    _ => {
+                        return Err(format!(
+                            "names need square brackets; found `{}`",
+                            truncate_for_message(rest)
+                        ));
+                    }
                 }
             }
         };
-        tokens.push(token_length.0);
-        rest = rest[token_length.1..].trim_start();
+        tokens.push(token_and_length.0);
+        rest = rest[token_and_length.1..].trim_start();
     }
     Ok(tokens)
 }
 
-fn shortened(text: &str) -> String {
+fn truncate_for_message(text: &str) -> String {
     text.chars().take(30).collect()
 }
 
@@ -184,18 +189,18 @@ pub enum DependencyProblem {
         /// The message and location of the syntax error.
         why: Located<String>,
     },
-    /// The expression names a resource that does not exist.
+    /// The dependency expression names a resource that does not exist.
     Unknown {
         /// The index of the dependent resource.
         resource: usize,
-        /// The unknown resource name.
+        /// The name in the dependency expression that matches no resource.
         name: Located<String>,
     },
-    /// The expression names a resource in another role.
+    /// The dependency expression names a resource in another role, which Windows does not allow.
     OtherGroup {
         /// The index of the dependent resource.
         resource: usize,
-        /// The name of the other resource, as written.
+        /// The name of the resource in the other role, as the dependency expression spells it.
         name: Located<String>,
         /// The index of the resource in the other role.
         provider: usize,
@@ -204,7 +209,7 @@ pub enum DependencyProblem {
     Cycle {
         /// The indexes of the resources in the cycle, in ascending order.
         members: Vec<usize>,
-        /// The source location where the first member depends on another.
+        /// The source location where the first resource of the cycle depends on another one in it.
         place: Place,
     },
 }
@@ -232,11 +237,11 @@ impl Survey {
                 }
             }
         }
-        problems.extend(self.cycles());
+        problems.extend(self.find_dependency_cycles());
         problems
     }
 
-    fn cycles(&self) -> Vec<DependencyProblem> {
+    fn find_dependency_cycles(&self) -> Vec<DependencyProblem> {
         let mut graph = DiGraph::<(), ()>::new();
         let nodes: Vec<_> = self.resources.iter().map(|_| graph.add_node(())).collect();
         for (resource, facts) in self.resources.iter().enumerate() {
@@ -274,18 +279,20 @@ impl Survey {
     /// reports invalid ones.
     pub fn dependencies_are_known(&self, resource: usize) -> bool {
         let expression = &self.resources[resource].depends_on;
-        !self.is_unknown(Table::Resource(resource), "depends-on")
+        !self.is_unknown(TableRef::Resource(resource), "depends-on")
             && expression.error.is_none()
             && expression.providers().all(|provider| provider.resource.is_some())
     }
 
-    /// Whether `resource` can be online only if `provider` is, directly or transitively. An OR with another
-    /// alternative does not count.
+    /// Whether `resource` can be online only if `provider` is, through direct or transitive dependencies. A
+    /// dependency that has an `or` alternative does not count.
     pub fn requires(&self, resource: usize, provider: usize) -> bool {
         let mut known: BTreeMap<usize, bool> = BTreeMap::new();
         for next in self.transitive_dependencies(resource) {
             let is_met = |alternative: &Provider| {
-                alternative.resource.is_some_and(|of| of == provider || known.get(&of) == Some(&true))
+                alternative
+                    .resource
+                    .is_some_and(|index| index == provider || known.get(&index) == Some(&true))
             };
             let answer = self.resources[next].depends_on.parts.iter().any(|part| part.iter().all(is_met));
             known.insert(next, answer);
@@ -296,18 +303,19 @@ impl Survey {
     /// Lists a resource and its transitive dependencies, dependencies first. Each appears once, even in a
     /// cycle.
     pub(crate) fn transitive_dependencies(&self, resource: usize) -> Vec<usize> {
-        let providers =
-            |of: usize| self.resources[of].depends_on.providers().filter_map(|provider| provider.resource);
+        let providers = |index: usize| {
+            self.resources[index].depends_on.providers().filter_map(|provider| provider.resource)
+        };
         let mut seen = BTreeSet::from([resource]);
         let mut order = Vec::new();
-        let mut open = vec![(resource, providers(resource))];
-        while let Some((of, rest)) = open.last_mut() {
+        let mut stack = vec![(resource, providers(resource))];
+        while let Some((index, rest)) = stack.last_mut() {
             match rest.next() {
-                Some(next) if seen.insert(next) => open.push((next, providers(next))),
+                Some(next) if seen.insert(next) => stack.push((next, providers(next))),
                 Some(_) => {}
                 None => {
-                    order.push(*of);
-                    open.pop();
+                    order.push(*index);
+                    stack.pop();
                 }
             }
         }
@@ -319,14 +327,15 @@ impl Survey {
 mod tests {
     use super::*;
 
-    fn read(text: &str) -> Result<Vec<Vec<String>>, String> {
-        parse(text)
+    fn parse_parts(text: &str) -> Result<Vec<Vec<String>>, String> {
+        parse_expression(text)
     }
 
     #[test]
     fn the_grammar_is_an_and_of_or_lists() {
         let names = |text| {
-            read(text).map(|parts| parts.iter().map(|part| part.join("|")).collect::<Vec<_>>().join("&"))
+            parse_parts(text)
+                .map(|parts| parts.iter().map(|part| part.join("|")).collect::<Vec<_>>().join("&"))
         };
         assert_eq!(names("([a] or [b]) and ([c])"), Ok("a|b&c".to_owned()));
         assert_eq!(names("[a] and [b] AND [c d]"), Ok("a&b&c d".to_owned()));
@@ -349,7 +358,7 @@ mod tests {
             "[a])",
             "ä",
         ] {
-            assert!(read(text).is_err(), "{text}");
+            assert!(parse_parts(text).is_err(), "{text}");
         }
     }
 }

@@ -8,37 +8,37 @@ use super::{ResourceType, Survey, folded, same_name};
 use crate::document::estate::AccountDocument;
 use crate::source::Located;
 
-/// An SPN that the estate lists for an account.
+/// A Kerberos service principal name (SPN) that the estate lists for an account.
 #[derive(Debug, Clone)]
-pub(crate) struct StatedSpn<'a> {
+pub(crate) struct DeclaredSpn<'a> {
     pub(crate) spn: Located<&'a str>,
-    /// The `sAMAccountName` of the account.
-    pub(crate) owner: String,
+    /// The `sAMAccountName` of the account on which the SPN is registered.
+    pub(crate) owner_account: String,
 }
 
 /// Resolves account names as people write them to `sAMAccountName`s.
 ///
-/// Active Directory Users and Computers shows computers and managed service accounts without their `$`. A name
-/// therefore gets one if the estate uses the account with `$` and has no account without it.
+/// Active Directory Users and Computers shows computers and managed service accounts without their `$`. A
+/// name therefore gets one if the estate uses the account with `$` and has no account without it.
 #[derive(Debug)]
 pub(crate) struct AccountNames {
-    /// The folded names of the accounts that the estate uses or states exactly.
-    known: BTreeSet<String>,
+    /// The lowercase names of the accounts for which the estate shows whether they end in `$`.
+    known_names: BTreeSet<String>,
 }
 
 impl AccountNames {
-    /// The name of an entry in a list of accounts and groups.
-    pub(crate) fn resolve(&self, written: &str) -> String {
-        let name = without_domain(written);
+    /// Returns the `sAMAccountName` that an entry in a list of accounts and groups refers to.
+    pub(crate) fn resolve_name(&self, written: &str) -> String {
+        let name = strip_domain(written);
         let with_dollar = format!("{name}$");
-        let is_known = |name: &str| self.known.contains(&folded(name));
+        let is_known = |name: &str| self.known_names.contains(&folded(name));
         if is_known(&with_dollar) && !is_known(&name) { with_dollar } else { name }
     }
 
-    /// The name of an account of `[directory]`; `None` if it has none.
-    pub(crate) fn of(&self, account: &AccountDocument) -> Option<String> {
+    /// Returns the `sAMAccountName` of an account in `[directory]`, or `None` if the account has no name.
+    pub(crate) fn resolve_account(&self, account: &AccountDocument) -> Option<String> {
         let written = account.name.text().filter(|name| !name.trim().is_empty())?;
-        Some(exact_name(account).unwrap_or_else(|| self.resolve(written)))
+        Some(unambiguous_account_name(account).unwrap_or_else(|| self.resolve_name(written)))
     }
 }
 
@@ -46,46 +46,55 @@ impl Survey {
     pub(crate) fn account_names(&self) -> AccountNames {
         let document = &self.document;
         let nodes = self.nodes.iter().map(|node| node.name.value.clone());
-        let network_names = self.of_kind(ResourceType::NetworkName).filter_map(|name| self.dns_name(name));
+        let network_names =
+            self.resources_of_type(ResourceType::NetworkName).filter_map(|name| self.dns_name(name));
         let workstations = self.clients.iter().map(|client| client.computer.clone());
         let servers =
             document.service.iter().filter_map(|service| service.value.computer.text()).map(str::to_owned);
         let computers = nodes.chain(network_names).chain(workstations).chain(servers);
         let computers = computers.map(|name| format!("{}$", name.split('.').next().unwrap_or(&name)));
         let services =
-            document.node.iter().flat_map(|node| &node.value.service).map(|one| &one.value.account);
+            document.node.iter().flat_map(|node| &node.value.service).map(|service| &service.value.account);
         let services = services
             .chain(document.resource.iter().map(|resource| &resource.value.service_account))
             .chain(document.replica.iter().map(|replica| &replica.value.account))
             .chain(document.service.iter().map(|service| &service.value.account));
         let users = self.clients.iter().map(|client| client.user.as_str());
-        let logons = services.filter_map(|account| account.text()).chain(users).map(without_domain);
-        let stated = document.directory.account.iter().filter_map(|account| exact_name(&account.value));
-        AccountNames { known: computers.chain(logons).chain(stated).map(|name| folded(&name)).collect() }
+        let logons = services.filter_map(|account| account.text()).chain(users).map(strip_domain);
+        let stated =
+            document.directory.account.iter().filter_map(|account| unambiguous_account_name(&account.value));
+        AccountNames {
+            known_names: computers.chain(logons).chain(stated).map(|name| folded(&name)).collect(),
+        }
     }
 
-    /// Every SPN in `[directory]`, in the order of the file.
-    pub(crate) fn stated_spns(&self) -> Vec<StatedSpn<'_>> {
+    /// Returns every service principal name (SPN) in `[directory]`, in file order.
+    pub(crate) fn declared_spns(&self) -> Vec<DeclaredSpn<'_>> {
         let (accounts, mut stated) = (&self.document.directory.account, Vec::new());
         if accounts.is_empty() {
             return stated;
         }
         let names = self.account_names();
         for account in accounts {
-            let Some(owner) = names.of(&account.value) else { continue };
+            let Some(owner) = names.resolve_account(&account.value) else { continue };
             for spn in account.value.service_principal_name.value().into_iter().flatten() {
-                stated
-                    .push(StatedSpn { spn: Located::new(spn.value.trim(), spn.place), owner: owner.clone() });
+                stated.push(DeclaredSpn {
+                    spn: Located::new(spn.value.trim(), spn.place),
+                    owner_account: owner.clone(),
+                });
             }
         }
         stated
     }
 
-    /// The account of a failover cluster instance as it is written: on the resource, or on its service on a node.
+    /// Returns the service account of a SQL Server failover cluster instance, as written on its resource or
+    /// else on its service on a node.
     pub(crate) fn clustered_sql_account(&self, resource: usize, instance: &str) -> Option<&str> {
         let owners = &self.resources[resource].owners;
-        let installed =
-            self.installed(&sql_service_name(instance)).iter().filter(|(node, _)| owners.contains(node));
+        let installed = self
+            .installations_of(&sql_service_name(instance))
+            .iter()
+            .filter(|(node, _)| owners.contains(node));
         let mut on_nodes = installed.filter_map(|(node, service)| {
             self.document.node[*node].value.service[*service].value.account.text()
         });
@@ -93,24 +102,24 @@ impl Survey {
     }
 }
 
-/// The name of the Windows service of a SQL Server instance.
+/// Returns the name of the Windows service of a SQL Server instance.
 fn sql_service_name(instance: &str) -> String {
     if same_name(instance, "MSSQLSERVER") { instance.to_owned() } else { format!("MSSQL${instance}") }
 }
 
-/// The `sAMAccountName` of an account that may be written with its domain.
-pub(crate) fn without_domain(written: &str) -> String {
+/// Returns the `sAMAccountName` of an account name that may include a domain.
+pub(crate) fn strip_domain(written: &str) -> String {
     match NetworkIdentity::of(written) {
         NetworkIdentity::Account(account) => account,
         NetworkIdentity::Machine => written.trim().to_owned(),
     }
 }
 
-/// The name of an account whose own keys tell whether it ends in `$`.
-fn exact_name(account: &AccountDocument) -> Option<String> {
-    let name = without_domain(account.name.text()?);
+/// Returns the `sAMAccountName` of an account, if its name, kind or flags show whether the name ends in `$`.
+fn unambiguous_account_name(account: &AccountDocument) -> Option<String> {
+    let name = strip_domain(account.name.text()?);
     let flags = account.user_account_control.value();
-    let has = |flag: &str| flags.is_some_and(|flags| flags.iter().any(|one| same_name(&one.value, flag)));
+    let has = |flag: &str| flags.is_some_and(|flags| flags.iter().any(|set| same_name(&set.value, flag)));
     let kind = account.kind.text();
     if name.ends_with('$') || has("NORMAL_ACCOUNT") || kind.is_some_and(|kind| same_name(kind, "user")) {
         return Some(name);

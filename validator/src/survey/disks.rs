@@ -18,7 +18,7 @@ impl Survey {
     }
 
     /// Returns the names of the disks that are Cluster Shared Volumes.
-    pub(crate) fn shared_volumes(&self) -> Vec<String> {
+    pub(crate) fn shared_volume_names(&self) -> Vec<String> {
         let is_shared = |resource: &usize| {
             let volumes = &self.document.resource[*resource].value.volumes;
             volumes.iter().any(|volume| self.path_kind(&volume.value) == PathKind::ClusterStorage)
@@ -30,16 +30,17 @@ impl Survey {
     }
 
     /// Returns the data disks of a role, except those that are meant to stay offline.
-    pub(crate) fn data_disks_in(&self, role: usize) -> Vec<usize> {
-        let is_used = |one: &usize| self.is_data_disk(*one) && self.should_be_online(*one) != Some(false);
+    pub(crate) fn data_disks_in_role(&self, role: usize) -> Vec<usize> {
+        let is_used =
+            |index: &usize| self.is_data_disk(*index) && self.should_be_online(*index) != Some(false);
         self.resources_in(role).filter(is_used).collect()
     }
 
     /// Whether a resource depends on a disk, directly or transitively. An invalid dependency counts, because
     /// it may be on a disk.
     pub(crate) fn depends_on_disk(&self, resource: usize) -> bool {
-        let may_be_disk = |one: &usize| {
-            let facts = &self.resources[*one];
+        let may_be_disk = |index: &usize| {
+            let facts = &self.resources[*index];
             facts.kind == ResourceType::PhysicalDisk
                 || facts.depends_on.error.is_some()
                 || facts.depends_on.providers().any(|provider| provider.resource.is_none())

@@ -28,15 +28,15 @@ pub struct FileFacts {
     pub at: FileLocation,
     /// The Windows path of the file.
     pub path: Located<String>,
-    /// The parsed content. `None` if it could not be read, or a script deletes the file.
+    /// The parsed SSIS configuration file. `None` if it could not be read, or a script deletes it.
     pub content: Option<ConfigurationFile>,
-    /// The path, normalized for comparison.
-    pub(crate) canonical: String,
+    /// The file's path, normalized for comparison.
+    pub(crate) canonical_path: String,
 }
 
 impl FileFacts {
     pub(crate) fn new(at: FileLocation, path: Located<String>, content: Option<ConfigurationFile>) -> Self {
-        FileFacts { at, canonical: canonical(&path.value), path, content }
+        FileFacts { at, canonical_path: canonical(&path.value), path, content }
     }
 }
 
@@ -49,6 +49,6 @@ pub struct FolderFacts {
     pub path: Located<String>,
     /// The names of the SSIS packages in the folder.
     pub packages: Vec<String>,
-    /// The permissions as (account, rights). `None` if the estate states none.
+    /// The folder's permissions as (account, rights). `None` if the estate states none.
     pub grants: Option<Vec<(String, Vec<String>)>>,
 }

@@ -5,7 +5,8 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::WindowsVersion;
 
 use super::Survey;
-use crate::document::values::Unit;
+use crate::document::values::{Quantity, Unit};
+use crate::words::keywords;
 
 impl Survey {
     /// Returns the `LeaseTimeout` of an availability group, or its default.
@@ -21,17 +22,20 @@ impl Survey {
     /// Whether update KB 3153887 is installed, if the estate says so. It gives Windows Server 2012 R2 the
     /// heartbeat thresholds of 2016.
     pub(crate) fn has_heartbeat_update(&self) -> Option<bool> {
-        let (_, stated) = self
-            .document
-            .assumptions
-            .0
-            .iter()
-            .find(|(name, _)| name.value == Assumption::HeartbeatUpdate.name())?;
-        Some(stated.value.to_string() != "missing")
+        let stated = self.stated_assumption(Assumption::HeartbeatUpdate)?;
+        Some(keywords::find_keyword(&stated.to_string(), &["missing"]).is_none())
+    }
+
+    /// Returns the value that `[assumptions]` gives an assumption, under any spelling of its name.
+    pub(crate) fn stated_assumption(&self, assumption: Assumption) -> Option<&Quantity> {
+        let mut entries = self.document.assumptions.0.iter();
+        let (_, value) =
+            entries.find(|(name, _)| keywords::property_to_key(&name.value) == assumption.name())?;
+        Some(&value.value)
     }
 
     /// Returns the release whose default heartbeat thresholds apply, taking update KB 3153887 into account.
-    pub(crate) fn heartbeat_defaults(&self, windows: WindowsVersion) -> WindowsVersion {
+    pub(crate) fn release_for_heartbeat_defaults(&self, windows: WindowsVersion) -> WindowsVersion {
         match (windows, self.has_heartbeat_update()) {
             (WindowsVersion::Ws2012R2, None | Some(true)) => WindowsVersion::Ws2016,
             _ => windows,

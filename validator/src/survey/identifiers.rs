@@ -4,42 +4,43 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr};
 
-use super::unknown::Table;
+use super::unknown::TableRef;
 use super::{ResourceType, Survey, folded, paths};
 use crate::document::values::Quantity;
 use crate::source::{Located, Place};
 use crate::words::names::computer;
-use crate::words::subnets::{Subnet, prefix_length};
+use crate::words::subnets::{Subnet, parse_prefix_length};
 
 /// The invalid and duplicate IP addresses, DNS names and volumes of an estate. Keys that were not read are
 /// ignored.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct IdentifierProblems {
-    /// IP Address resources that can never come online.
-    pub(crate) invalid_addresses: Vec<(usize, AddressFlaw)>,
-    /// The duplicate identifiers, regardless of the states and owners of their resources.
-    pub(crate) clashes: Vec<Clash>,
+    /// The IP Address resources that can never come online, each with the reason.
+    pub(crate) invalid_addresses: Vec<(usize, AddressError)>,
+    /// The duplicate IP addresses, DNS names and volumes, regardless of the states and owners of their
+    /// resources.
+    pub(crate) duplicates: Vec<DuplicateIdentifier>,
 }
 
-/// The reason why an address cannot come online.
+/// The reason why an IP Address resource cannot come online.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum AddressFlaw {
+pub(crate) enum AddressError {
     Malformed,
     MalformedMask,
     /// A loopback, multicast or broadcast address.
     Reserved,
     /// The address is outside the subnet of its network, or is the subnet's first or last address.
-    NotAHostOf {
+    NotAHostInSubnet {
         network: usize,
         subnet: Subnet,
     },
-    /// The resource names no network, and no network for clients has this host address.
-    InNoNetwork,
+    /// The IP Address resource names no network, and its address is in no network that clients use.
+    OutsideClientNetworks,
 }
 
-/// The kinds of identifiers that must be unique.
+/// A kind of identifier that must be unique: IP address, DNS name or volume.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Identifier {
+pub(crate) enum UniqueIdentifierKind {
     /// An IP address, which must be unique in the network.
     Address,
     /// A DNS name, which must be unique in the domain.
@@ -50,111 +51,118 @@ pub(crate) enum Identifier {
 
 /// An IP address, DNS name or volume that is used more than once.
 #[derive(Debug, Clone)]
-pub(crate) struct Clash {
-    pub(crate) kind: Identifier,
-    /// The identifier as the first resource spells it.
+pub(crate) struct DuplicateIdentifier {
+    pub(crate) kind: UniqueIdentifierKind,
+    /// The duplicate address, name or volume, as the first resource spells it.
     pub(crate) value: String,
-    /// The resources that use the identifier, in file order.
+    /// The indexes of the resources that share the address, name or volume, in file order.
     pub(crate) resources: Vec<usize>,
-    /// The source location of each use, parallel to `resources`.
+    /// The source location where each resource uses the duplicate identifier.
     pub(crate) places: Vec<Place>,
-    /// The computer that has this name already, so that none of the resources can get it.
-    pub(crate) reserved_by: Option<ReservedBy>,
+    /// The node or cluster that already has this DNS name, so that no resource can register it.
+    pub(crate) reserved_by: Option<NameHolder>,
 }
 
 /// A node or the cluster itself, whose computer name no role can use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ReservedBy {
+pub(crate) enum NameHolder {
     Node(usize),
     Cluster,
 }
 
-impl fmt::Display for Identifier {
+impl fmt::Display for UniqueIdentifierKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Identifier::Address => "address",
-            Identifier::DnsName => "DNS name",
-            Identifier::Volume => "volume",
+            UniqueIdentifierKind::Address => "address",
+            UniqueIdentifierKind::DnsName => "DNS name",
+            UniqueIdentifierKind::Volume => "volume",
         })
     }
 }
 
 impl IdentifierProblems {
-    pub(crate) fn clashes_of(&self, kind: Identifier) -> impl Iterator<Item = &Clash> {
-        self.clashes.iter().filter(move |clash| clash.kind == kind)
+    pub(crate) fn duplicates_of_kind(
+        &self,
+        kind: UniqueIdentifierKind,
+    ) -> impl Iterator<Item = &DuplicateIdentifier> {
+        self.duplicates.iter().filter(move |clash| clash.kind == kind)
     }
 }
 
 impl Survey {
-    /// The invalid and the duplicate addresses, DNS names and volumes.
+    /// Returns the invalid and the duplicate IP addresses, DNS names and volumes of the estate.
     pub(crate) fn identifier_problems(&self) -> &IdentifierProblems {
         self.identifier_problems.get_or_init(|| {
             let client_subnets = self.client_subnets();
-            let flaw = |address| Some((address, self.address_flaw(address, client_subnets.as_deref())?));
+            let flaw =
+                |address| Some((address, self.find_address_error(address, client_subnets.as_deref())?));
             IdentifierProblems {
-                invalid_addresses: self.of_kind(ResourceType::IpAddress).filter_map(flaw).collect(),
-                clashes: self.clashes(),
+                invalid_addresses: self.resources_of_type(ResourceType::IpAddress).filter_map(flaw).collect(),
+                duplicates: self.find_duplicate_identifiers(),
             }
         })
     }
 
     /// Returns the trimmed text of a resource's key, unless it is empty or listed as unknown.
-    fn read_text(&self, resource: usize, key: &'static str) -> Option<Located<&str>> {
+    fn known_key_text(&self, resource: usize, key: &'static str) -> Option<Located<&str>> {
         let document = &self.document.resource[resource].value;
         let field = match key {
             "address" => &document.address,
             "subnet-mask" => &document.subnet_mask,
             _ => &document.dns_name,
         };
-        let text = field.located().filter(|_| !self.is_unknown(Table::Resource(resource), key))?;
+        let text = field.located().filter(|_| !self.is_unknown(TableRef::Resource(resource), key))?;
         Some(text.map(|text| text.trim())).filter(|text| !text.value.is_empty())
     }
 
-    fn address_flaw(
+    fn find_address_error(
         &self,
         resource: usize,
         client_subnets: Option<&[(usize, Subnet)]>,
-    ) -> Option<AddressFlaw> {
-        let Some(address) = parse_address(self.read_text(resource, "address")?.value) else {
-            return Some(AddressFlaw::Malformed);
+    ) -> Option<AddressError> {
+        let Some(address) = parse_address(self.known_key_text(resource, "address")?.value) else {
+            return Some(AddressError::Malformed);
         };
         if address.is_loopback() || address.is_multicast() || address == Ipv4Addr::BROADCAST {
-            return Some(AddressFlaw::Reserved);
+            return Some(AddressError::Reserved);
         }
         // A DHCP address is 0.0.0.0 until the resource is online.
         let IpAddr::V4(address) = address else { return None };
         if address.is_unspecified() {
             return None;
         }
-        let prefix = self.read_text(resource, "subnet-mask").map(|mask| prefix_length(mask.value));
+        let prefix = self.known_key_text(resource, "subnet-mask").map(|mask| parse_prefix_length(mask.value));
         if prefix == Some(None) {
-            return Some(AddressFlaw::MalformedMask);
+            return Some(AddressError::MalformedMask);
         }
         // Cloud clusters set OverrideAddressMatch for /32, probed and link-local addresses, which may then
         // lie outside the subnet.
         let document = &self.document.resource[resource].value;
         let is_probed = document.probe_port.value().is_some_and(|port| *port != 0);
-        let is_unread = |key| self.is_unknown(Table::Resource(resource), key);
+        let is_unread = |key| self.is_unknown(TableRef::Resource(resource), key);
         if prefix == Some(Some(32)) || is_probed || address.is_link_local() || is_unread("subnet-mask") {
             return None;
         }
         let excludes = |&(network, subnet): &(usize, Subnet)| {
-            (!subnet.has_host(address)).then_some(AddressFlaw::NotAHostOf { network, subnet })
+            (!subnet.is_host_address(address)).then_some(AddressError::NotAHostInSubnet { network, subnet })
         };
         if let Some(name) = document.network.text().filter(|_| !is_unread("network")) {
             let network = self.network(name)?;
-            return excludes(&(network, self.subnet_of(network)?));
+            return excludes(&(network, self.network_subnet(network)?));
         }
         match client_subnets? {
             [] => None,
             [only] => excludes(only),
-            several => several.iter().all(|one| excludes(one).is_some()).then_some(AddressFlaw::InNoNetwork),
+            several => several
+                .iter()
+                .all(|subnet| excludes(subnet).is_some())
+                .then_some(AddressError::OutsideClientNetworks),
         }
     }
 
-    fn subnet_of(&self, network: usize) -> Option<Subnet> {
+    fn network_subnet(&self, network: usize) -> Option<Subnet> {
         let document = &self.document.network.get(network)?.value;
-        let is_read = |key| !self.is_unknown(Table::Network(network), key);
+        let is_read = |key| !self.is_unknown(TableRef::Network(network), key);
         Subnet::parse(document.address.text()?, document.address_mask.text())
             .filter(|_| is_read("address") && is_read("address-mask"))
     }
@@ -162,21 +170,21 @@ impl Survey {
     /// Returns the subnets of the client networks, if all of them are known.
     fn client_subnets(&self) -> Option<Vec<(usize, Subnet)>> {
         const CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
-        if self.is_unknown(Table::Top, "network") {
+        if self.is_unknown(TableRef::TopLevel, "network") {
             return None;
         }
         let networks = self.document.network.iter().enumerate();
         networks
             .filter(|(_, network)| network.value.role.value().is_none_or(|role| *role == CLUSTER_AND_CLIENT))
-            .map(|(network, _)| Some((network, self.subnet_of(network)?)))
+            .map(|(network, _)| Some((network, self.network_subnet(network)?)))
             .collect()
     }
 
-    fn clashes(&self) -> Vec<Clash> {
-        let mut users: BTreeMap<(Identifier, String), Clash> = BTreeMap::new();
+    fn find_duplicate_identifiers(&self) -> Vec<DuplicateIdentifier> {
+        let mut users: BTreeMap<(UniqueIdentifierKind, String), DuplicateIdentifier> = BTreeMap::new();
         for resource in 0..self.resources.len() {
-            for (kind, key, written) in self.identifiers_of(resource) {
-                let clash = users.entry((kind, key)).or_insert_with(|| Clash {
+            for (kind, key, written) in self.resource_identifiers(resource) {
+                let clash = users.entry((kind, key)).or_insert_with(|| DuplicateIdentifier {
                     kind,
                     value: written.value.to_owned(),
                     resources: Vec::new(),
@@ -189,47 +197,50 @@ impl Survey {
                 }
             }
         }
-        let cluster = self.document.cluster.name.text().map(|name| (name, ReservedBy::Cluster));
+        let cluster = self.document.cluster.name.text().map(|name| (name, NameHolder::Cluster));
         let nodes =
-            self.nodes.iter().zip(0..).map(|(node, at)| (node.name.value.as_str(), ReservedBy::Node(at)));
+            self.nodes.iter().zip(0..).map(|(node, at)| (node.name.value.as_str(), NameHolder::Node(at)));
         for (name, owner) in cluster.into_iter().chain(nodes) {
-            let Some(clash) = users.get_mut(&(Identifier::DnsName, folded(computer(name)))) else { continue };
+            let Some(clash) = users.get_mut(&(UniqueIdentifierKind::DnsName, folded(computer(name)))) else {
+                continue;
+            };
             clash.reserved_by = Some(owner);
             // One network name in the core group is expected to have the cluster's name.
             let is_core =
                 |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
-            if let (ReservedBy::Cluster, Some(own)) = (owner, clash.resources.iter().position(is_core)) {
+            if let (NameHolder::Cluster, Some(own)) = (owner, clash.resources.iter().position(is_core)) {
                 clash.resources.remove(own);
                 clash.places.remove(own);
             }
         }
-        let count = |clash: &Clash| clash.resources.len() + usize::from(clash.reserved_by.is_some());
+        let count =
+            |clash: &DuplicateIdentifier| clash.resources.len() + usize::from(clash.reserved_by.is_some());
         users.into_values().filter(|clash| count(clash) > 1).collect()
     }
 
     /// Returns the identifiers of a resource as (kind, normalized form, written form).
-    fn identifiers_of(&self, resource: usize) -> Vec<(Identifier, String, Located<&str>)> {
+    fn resource_identifiers(&self, resource: usize) -> Vec<(UniqueIdentifierKind, String, Located<&str>)> {
         let facts = &self.resources[resource];
-        let is_read = |key| !self.is_unknown(Table::Resource(resource), key);
+        let is_read = |key| !self.is_unknown(TableRef::Resource(resource), key);
         let dns_name = |name: Located<&str>| folded(computer(name.value));
         match facts.kind {
             ResourceType::IpAddress => {
-                Vec::from_iter(self.read_text(resource, "address").and_then(|written| {
+                Vec::from_iter(self.known_key_text(resource, "address").and_then(|written| {
                     let address = parse_address(written.value).filter(|address| !address.is_unspecified())?;
-                    Some((Identifier::Address, address.to_string(), written))
+                    Some((UniqueIdentifierKind::Address, address.to_string(), written))
                 }))
             }
             ResourceType::NetworkName | ResourceType::DistributedNetworkName if is_read("dns-name") => {
                 let by_default = (facts.kind == ResourceType::NetworkName)
                     .then(|| Located::new(facts.name.value.as_str(), facts.name.place));
-                let name = self.read_text(resource, "dns-name").or(by_default);
-                Vec::from_iter(name.map(|name| (Identifier::DnsName, dns_name(name), name)))
+                let name = self.known_key_text(resource, "dns-name").or(by_default);
+                Vec::from_iter(name.map(|name| (UniqueIdentifierKind::DnsName, dns_name(name), name)))
             }
             ResourceType::PhysicalDisk if is_read("volumes") => {
                 let volumes = self.document.resource[resource].value.volumes.iter();
                 volumes
                     .map(|volume| Located::new(volume.value.as_str(), volume.place))
-                    .map(|volume| (Identifier::Volume, paths::volume(volume.value), volume))
+                    .map(|volume| (UniqueIdentifierKind::Volume, paths::volume(volume.value), volume))
                     // The root stands for any Cluster Shared Volume whose folder is not known.
                     .filter(|(_, path, _)| paths::has_drive(path) && path != paths::CLUSTER_STORAGE)
                     .collect()

@@ -1,6 +1,6 @@
 //! Queries about initial states: which resources are meant to be online, and which of them a role needs.
 
-use super::unknown::Table;
+use super::unknown::TableRef;
 use super::{Survey, same_name};
 
 impl Survey {
@@ -18,7 +18,7 @@ impl Survey {
     pub(crate) fn should_be_online(&self, resource: usize) -> Option<bool> {
         let document = &self.document.resource[resource].value;
         let is_offline = self.is_resource_in_state(resource, "Offline");
-        let by_state = (!self.is_unknown(Table::Resource(resource), "state")).then_some(!is_offline);
+        let by_state = (!self.is_unknown(TableRef::Resource(resource), "state")).then_some(!is_offline);
         match document.persistent_state.value() {
             Some(persistent) if persistent.0 => Some(true),
             _ => by_state,
@@ -26,17 +26,17 @@ impl Survey {
     }
 
     /// Whether the role of `resource` is certainly unusable while the resources that `is_lost` selects are
-    /// down. The core group does not count, nor does an address that has a working alternative.
-    pub(crate) fn role_needs(&self, resource: usize, is_lost: impl Fn(usize) -> bool) -> bool {
+    /// down. False for the core cluster group, and for an IP address that has a working alternative.
+    pub(crate) fn is_required_by_role(&self, resource: usize, is_lost: impl Fn(usize) -> bool) -> bool {
         let Some(role) = self.resources[resource].group.filter(|role| !self.groups[*role].is_core()) else {
             return false;
         };
         let mut parts = self
             .resources_in(role)
-            .flat_map(|one| &self.resources[one].depends_on.parts)
+            .flat_map(|member| &self.resources[member].depends_on.parts)
             .filter(|part| part.iter().any(|provider| provider.resource == Some(resource)))
             .peekable();
-        let is_read = |one| !self.is_unknown(Table::Resource(one), "depends-on");
+        let is_read = |member| !self.is_unknown(TableRef::Resource(member), "depends-on");
         let is_needed = match parts.peek() {
             None => self.resources_in(role).all(is_read),
             Some(_) => parts.any(|part| part.iter().all(|provider| provider.resource.is_some_and(&is_lost))),

@@ -9,24 +9,27 @@ pub(crate) use crate::words::registry::key as relative;
 
 /// How a checkpoint's registry key relates to the expected SSIS configuration key.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum KeyMatch {
-    /// The key is the expected one, or a parent of it.
-    Covers,
-    /// The key is correct except for doubled backslashes, as copied from Markdown source.
+pub(crate) enum CheckpointKeyMatch {
+    /// The checkpoint's registry key is the SSIS configuration key, or a parent of it.
+    CoversExpected,
+    /// The registry key is correct except for doubled backslashes, as copied from Markdown source.
     DoubledBackslashes,
-    /// The key is the configuration key of another SQL Server release.
+    /// The registry key is the SSIS configuration key of another SQL Server release.
     OtherRelease(SqlVersion),
-    /// The key has nothing to do with SSIS.
+    /// The registry key has nothing to do with SSIS.
     Unrelated,
     /// The key looks like an SSIS key, but does not contain the configuration entry.
     MissesConfigurationPath,
-    /// Windows would reject the key, for this reason.
+    /// Windows would reject the registry key as a checkpoint, for the given reason.
     Invalid(&'static str),
 }
 
 /// Whether a checkpoint of `key` includes the registry key `expected`.
-pub(crate) fn covers(key: &str, expected: &str) -> bool {
-    matches!(classify(key, expected), KeyMatch::Covers | KeyMatch::DoubledBackslashes)
+pub(crate) fn checkpoint_covers(key: &str, expected: &str) -> bool {
+    matches!(
+        classify_checkpoint_key(key, expected),
+        CheckpointKeyMatch::CoversExpected | CheckpointKeyMatch::DoubledBackslashes
+    )
 }
 
 /// Whether a registry value is the one that holds the path of a release's SSIS configuration file.
@@ -65,31 +68,35 @@ pub(crate) fn rejection_reason(key: &str) -> Option<&'static str> {
 }
 
 /// Whether two spellings denote the same registry key.
-pub(crate) fn same(a: &str, b: &str) -> bool {
+pub(crate) fn is_same_key(a: &str, b: &str) -> bool {
     let normal = |key: &str| relative(key).to_lowercase();
     normal(a) == normal(b)
 }
 
-pub(crate) fn classify(key: &str, expected: &str) -> KeyMatch {
+pub(crate) fn classify_checkpoint_key(key: &str, expected: &str) -> CheckpointKeyMatch {
     if let Some(why) = rejection_reason(key) {
-        return KeyMatch::Invalid(why);
+        return CheckpointKeyMatch::Invalid(why);
     }
     let trimmed = key.trim().trim_end_matches('\\');
     let single = collapse_backslashes(trimmed);
     if is_at_or_below(expected, &single) && !single.is_empty() {
-        return if single == trimmed { KeyMatch::Covers } else { KeyMatch::DoubledBackslashes };
+        return if single == trimmed {
+            CheckpointKeyMatch::CoversExpected
+        } else {
+            CheckpointKeyMatch::DoubledBackslashes
+        };
     }
     if let Some(row) = LITERALS.iter().find(|row| row.configuration_key.eq_ignore_ascii_case(&single)) {
-        return KeyMatch::OtherRelease(row.version);
+        return CheckpointKeyMatch::OtherRelease(row.version);
     }
     if looks_like_ssis_key(&single) {
-        return KeyMatch::MissesConfigurationPath;
+        return CheckpointKeyMatch::MissesConfigurationPath;
     }
-    KeyMatch::Unrelated
+    CheckpointKeyMatch::Unrelated
 }
 
 /// Normalizes a checkpoint key: lower case, single backslashes, and no trailing backslash.
-pub(crate) fn normalized_root(key: &str) -> String {
+pub(crate) fn normalize_checkpoint_key(key: &str) -> String {
     collapse_backslashes(key.trim().trim_end_matches('\\')).to_ascii_lowercase()
 }
 
@@ -106,32 +113,50 @@ pub(crate) fn collapse_backslashes(key: &str) -> String {
 mod tests {
     use super::*;
 
-    const KEY: &str = r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile";
+    const CONFIGURATION_KEY: &str = r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile";
 
     #[test]
     fn checkpoint_keys_are_classified() {
-        assert_eq!(classify(KEY, KEY), KeyMatch::Covers);
-        assert_eq!(classify(&KEY.to_lowercase(), KEY), KeyMatch::Covers);
         assert_eq!(
-            classify(r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS", KEY),
-            KeyMatch::Covers,
+            classify_checkpoint_key(CONFIGURATION_KEY, CONFIGURATION_KEY),
+            CheckpointKeyMatch::CoversExpected
+        );
+        assert_eq!(
+            classify_checkpoint_key(&CONFIGURATION_KEY.to_lowercase(), CONFIGURATION_KEY),
+            CheckpointKeyMatch::CoversExpected
+        );
+        assert_eq!(
+            classify_checkpoint_key(r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS", CONFIGURATION_KEY),
+            CheckpointKeyMatch::CoversExpected,
             "a parent covers it"
         );
-        assert_eq!(classify(&KEY.replace('\\', r"\\"), KEY), KeyMatch::DoubledBackslashes);
-        assert_eq!(classify(&KEY.replace("130", "100"), KEY), KeyMatch::OtherRelease(SqlVersion::Sql2008));
-        assert_eq!(classify(r"SOFTWARE\Contoso\Assistant", KEY), KeyMatch::Unrelated);
+        assert_eq!(
+            classify_checkpoint_key(&CONFIGURATION_KEY.replace('\\', r"\\"), CONFIGURATION_KEY),
+            CheckpointKeyMatch::DoubledBackslashes
+        );
+        assert_eq!(
+            classify_checkpoint_key(&CONFIGURATION_KEY.replace("130", "100"), CONFIGURATION_KEY),
+            CheckpointKeyMatch::OtherRelease(SqlVersion::Sql2008)
+        );
+        assert_eq!(
+            classify_checkpoint_key(r"SOFTWARE\Contoso\Assistant", CONFIGURATION_KEY),
+            CheckpointKeyMatch::Unrelated
+        );
         for wrong in [
-            format!(r"HKEY_LOCAL_MACHINE\{KEY}"),
-            format!(r"hklm\{KEY}"),
-            format!(r"HKLM:\{KEY}"),
-            format!(r"\{KEY}"),
-            KEY.replace("ServiceConfigFile", "ServiceConfig"),
+            format!(r"HKEY_LOCAL_MACHINE\{CONFIGURATION_KEY}"),
+            format!(r"hklm\{CONFIGURATION_KEY}"),
+            format!(r"HKLM:\{CONFIGURATION_KEY}"),
+            format!(r"\{CONFIGURATION_KEY}"),
+            CONFIGURATION_KEY.replace("ServiceConfigFile", "ServiceConfig"),
         ] {
             assert!(
-                matches!(classify(&wrong, KEY), KeyMatch::Invalid(_) | KeyMatch::MissesConfigurationPath),
+                matches!(
+                    classify_checkpoint_key(&wrong, CONFIGURATION_KEY),
+                    CheckpointKeyMatch::Invalid(_) | CheckpointKeyMatch::MissesConfigurationPath
+                ),
                 "{wrong}"
             );
-            assert!(!covers(&wrong, KEY));
+            assert!(!checkpoint_covers(&wrong, CONFIGURATION_KEY));
         }
     }
 }

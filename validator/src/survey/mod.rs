@@ -47,14 +47,14 @@ use registry::{CheckpointFacts, RegistryValues};
 pub use crate::words::names::{folded, same_name};
 pub use crate::words::resource_types::ResourceType;
 
-/// The version-specific SSIS service name and registry key that rules expect.
+/// The version-specific SSIS service name and registry key that validation rules expect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Profile {
-    /// The name of the profile, such as `seed-strict` or `sql2016`.
+    /// The name of the profile of expected SSIS names, such as `seed-strict` or `sql2016`.
     pub name: &'static str,
     /// The expected name of the SSIS Windows service.
     pub service_name: &'static str,
-    /// The expected version number in registry keys and paths, such as `130`.
+    /// The expected SQL Server version number in registry keys and paths, such as `130`.
     pub number: &'static str,
     /// The expected registry key for the path of the configuration file, relative to HKLM.
     pub configuration_key: &'static str,
@@ -97,7 +97,8 @@ pub struct Survey {
     pub windows: Option<WindowsVersion>,
     /// The SQL Server release, if the file states a valid one.
     pub sql: Option<SqlVersion>,
-    /// The SSIS names that rules expect. `None` if no release or profile is stated.
+    /// The SSIS service name and registry key that validation rules expect. `None` if the file states neither
+    /// a SQL Server release nor a profile.
     pub profile: Option<Profile>,
     /// The cluster nodes, in file order.
     pub nodes: Vec<NodeFacts>,
@@ -109,26 +110,27 @@ pub struct Survey {
     pub resources: Vec<ResourceFacts>,
     /// The drive letters and mount points of the clustered disks.
     pub volumes: paths::Volumes,
-    /// Files on nodes, disks and shares.
+    /// The SSIS configuration files on nodes, disks and shares.
     pub files: Vec<FileFacts>,
-    /// Folders on nodes, disks and shares.
+    /// The SSIS package folders on nodes, disks and shares.
     pub folders: Vec<FolderFacts>,
     /// The registry checkpoints of all resources.
     pub checkpoints: Vec<CheckpointFacts>,
-    /// The clients that use SSIS, in the order of the file. `document` has only these.
+    /// The clients that use SSIS, in file order. Clients that only start a `[[call]]` are left out, also from
+    /// `document`.
     pub clients: Vec<ClientFacts>,
-    /// The clients that make calls, in the order of the file.
-    pub(crate) callers: Vec<Located<ClientDocument>>,
-    /// Replicas, by the resource of their availability group and then in the order of the file.
+    /// The clients that start a `[[call]]` to a service, in file order.
+    pub(crate) calling_clients: Vec<Located<ClientDocument>>,
+    /// The availability group replicas, sorted by the resource index of their group and then in file order.
     pub(crate) replicas: Vec<replicas::ReplicaFacts>,
-    /// Duplicate and missing names. Any of these prevents a simulation.
+    /// The duplicate and missing names of nodes, roles and other objects. Any of them prevents a simulation.
     pub name_problems: Vec<NameProblem>,
     /// The source location for findings about the file as a whole.
     pub place: Place,
     /// The indexes of the resources that run SSIS. Cached, because every SSIS rule needs them.
-    ssis: Vec<usize>,
+    ssis_resource_indexes: Vec<usize>,
     /// Maps a lowercase service name to its installations, as (node index, service index) in node order.
-    installed: HashMap<String, Vec<(usize, usize)>>,
+    service_installations: HashMap<String, Vec<(usize, usize)>>,
     sql_servers: Vec<(usize, String, String)>,
     dependency_problems: Vec<DependencyProblem>,
     identifier_problems: OnceLock<identifiers::IdentifierProblems>,
@@ -137,9 +139,9 @@ pub struct Survey {
     /// index, name).
     pub(crate) assumed_services: BTreeSet<(usize, String)>,
     /// The keys listed under `unknown`, whose values were not read from the real cluster.
-    pub(crate) unknown: BTreeSet<(unknown::Table, &'static str)>,
+    pub(crate) unknown_keys: BTreeSet<(unknown::TableRef, &'static str)>,
     /// The nodes, disks and shares for which the estate lists files or folders, even if the list is empty.
-    listed: BTreeSet<files::FileLocation>,
+    locations_with_file_lists: BTreeSet<files::FileLocation>,
     node_names: NameIndex,
     pub(crate) network_names: NameIndex,
     pub(crate) group_names: NameIndex,
@@ -156,8 +158,8 @@ impl NameIndex {
         self.0.get(&folded(name)).copied()
     }
 
-    /// Returns the indexes, sorted by name.
-    pub(crate) fn ordered(&self) -> Vec<usize> {
+    /// Returns the indexes of the objects, sorted by object name.
+    pub(crate) fn indexes_sorted_by_name(&self) -> Vec<usize> {
         let mut named: Vec<(&str, usize)> =
             self.0.iter().map(|(name, index)| (name.as_str(), *index)).collect();
         named.sort_unstable();
@@ -165,13 +167,13 @@ impl NameIndex {
     }
 
     /// Registers a name for `index`. If it is already in use, returns the index of the earlier object.
-    fn take(&mut self, name: &str, index: usize) -> Option<usize> {
+    fn insert_first(&mut self, name: &str, index: usize) -> Option<usize> {
         let first = *self.0.entry(folded(name)).or_insert(index);
         (first != index).then_some(first)
     }
 }
 
-/// A name that is missing or not unique.
+/// A node, role or other object whose name is missing or not unique.
 #[derive(Debug, Clone)]
 pub struct NameProblem {
     /// The kind of object, such as "node" or "resource".
@@ -180,7 +182,7 @@ pub struct NameProblem {
     pub name: String,
     /// The source location of the name, or of the object that lacks one.
     pub place: Place,
-    /// The source location of the first use of a duplicate name.
+    /// The source location of the first use of a duplicate name. `None` if the name is missing.
     pub first: Option<Place>,
 }
 
@@ -189,7 +191,7 @@ pub struct NameProblem {
 pub struct NodeFacts {
     /// The computer name of the node.
     pub name: Located<String>,
-    /// The NodeID, which orders the nodes.
+    /// The node's cluster NodeID, which orders the nodes.
     pub number: u16,
     /// The values in the node's registry export.
     pub registry: RegistryValues,
@@ -231,7 +233,7 @@ pub struct GroupFacts {
     pub preferred: Vec<usize>,
     /// The indexes of the resources in the role.
     pub members: Vec<usize>,
-    hosts: Owners,
+    common_owners: Owners,
 }
 
 impl GroupFacts {
@@ -241,12 +243,13 @@ impl GroupFacts {
     }
 }
 
-/// A list of node indexes. It is reference-counted, so that resources with default owners can share one list.
+/// The indexes of the nodes that can own a resource or role. The list is reference-counted, so that resources
+/// with default owners can share it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Owners(Arc<[usize]>);
 
 impl Owners {
-    fn is_shared_with(&self, other: &Owners) -> bool {
+    fn ptr_eq(&self, other: &Owners) -> bool {
         Arc::ptr_eq(&self.0, &other.0)
     }
 }
@@ -303,13 +306,13 @@ pub struct ClientFacts {
     pub name: Located<String>,
     /// The name of the computer that the user works on.
     pub computer: String,
-    /// The index of that computer among the nodes, if it is a cluster node.
+    /// The index of the client's computer among the nodes, if it is a cluster node.
     pub node: Option<usize>,
     /// The account name of the user.
     pub user: String,
     /// The account names of the user and the user's groups.
     pub principals: Vec<String>,
-    /// The server name typed in Management Studio, when stated.
+    /// The server name that the user types in Management Studio, if the estate states it.
     pub connects_to: Option<Located<String>>,
     /// The client's position among all `[[client]]` tables of the file.
     pub position: usize,
@@ -317,9 +320,16 @@ pub struct ClientFacts {
 
 impl ClientFacts {
     /// Whether an access list entry matches the client's user or one of the user's groups.
+    pub fn matches_principal(&self, name: &str) -> bool {
+        accounts::entry_includes(name, &self.user)
+            || self.principals.iter().any(|group| accounts::entry_names_account(name, group))
+    }
+
+    /// Former name of [`Self::matches_principal`].
+    #[deprecated(note = "renamed: `matches_principal`")]
+    #[doc(hidden)]
     pub fn is_meant_by(&self, name: &str) -> bool {
-        accounts::includes(name, &self.user)
-            || self.principals.iter().any(|group| accounts::names_account(name, group))
+        self.matches_principal(name)
     }
 }
 
@@ -344,25 +354,32 @@ impl Survey {
 
     /// Finds the index of a role by name, which may have the prefix `role:`.
     pub fn group(&self, name: &str) -> Option<usize> {
-        self.group_names.get(name).or_else(|| self.group_names.get(names::of_role(name)?))
+        self.group_names.get(name).or_else(|| self.group_names.get(names::strip_role_prefix(name)?))
     }
 
     /// Finds the index of a resource by name, which may have the prefix `resource:`.
     pub fn resource(&self, name: &str) -> Option<usize> {
-        self.resource_names.get(name).or_else(|| self.resource_names.get(names::of_resource(name)?))
+        self.resource_names.get(name).or_else(|| self.resource_names.get(names::strip_resource_prefix(name)?))
     }
 
     /// Iterates over the clients that have an explicit `user`.
-    pub fn stated_users(&self) -> impl Iterator<Item = &ClientFacts> {
+    pub fn clients_with_explicit_user(&self) -> impl Iterator<Item = &ClientFacts> {
         let stated =
             |(_, document): &(&ClientFacts, &Located<ClientDocument>)| document.value.user.0.is_some();
         self.clients.iter().zip(&self.document.client).filter(stated).map(|(client, _)| client)
     }
 
+    /// Former name of [`Self::clients_with_explicit_user`].
+    #[deprecated(note = "renamed: `clients_with_explicit_user`")]
+    #[doc(hidden)]
+    pub fn stated_users(&self) -> impl Iterator<Item = &ClientFacts> {
+        self.clients_with_explicit_user()
+    }
+
     /// Lists the clients that are not cluster nodes, for use in a message.
     pub fn describe_client_computers(&self) -> String {
-        let third = self.clients.iter().filter(|client| client.node.is_none());
-        let names: Vec<&str> = third.map(|client| client.name.value.as_str()).collect();
+        let non_nodes = self.clients.iter().filter(|client| client.node.is_none());
+        let names: Vec<&str> = non_nodes.map(|client| client.name.value.as_str()).collect();
         if names.is_empty() { "any client computer".to_owned() } else { names.join(", ") }
     }
 
@@ -384,18 +401,25 @@ impl Survey {
     }
 
     /// Iterates over the indexes of the resources of one type.
-    pub fn of_kind(&self, kind: ResourceType) -> impl Iterator<Item = usize> {
+    pub fn resources_of_type(&self, kind: ResourceType) -> impl Iterator<Item = usize> {
         (0..self.resources.len()).filter(move |resource| self.resources[*resource].kind == kind)
+    }
+
+    /// Former name of [`Self::resources_of_type`].
+    #[deprecated(note = "renamed: `resources_of_type`")]
+    #[doc(hidden)]
+    pub fn of_kind(&self, kind: ResourceType) -> impl Iterator<Item = usize> {
+        self.resources_of_type(kind)
     }
 
     /// Returns the nodes that are possible owners of every resource in a role.
     pub fn hosts_of(&self, group: usize) -> &[usize] {
-        &self.groups[group].hosts
+        &self.groups[group].common_owners
     }
 
-    fn find_hosts_of(&self, group: usize) -> Owners {
+    fn find_common_owners(&self, group: usize) -> Owners {
         let lists = self.resources_in(group).map(|resource| &self.resources[resource].owners);
-        let mut own_lists = lists.filter(|owners| !owners.is_shared_with(&self.all_nodes));
+        let mut own_lists = lists.filter(|owners| !owners.ptr_eq(&self.all_nodes));
         let Some(first) = own_lists.next() else { return self.all_nodes.clone() };
         let mut hosts: Vec<usize> =
             self.all_nodes.iter().copied().filter(|node| first.contains(node)).collect();
@@ -423,7 +447,8 @@ impl Survey {
         self.describe_possible_owners(resource)
     }
 
-    /// Whether all names are unique and all dependencies are valid, which lowering requires.
+    /// Whether all names are unique and all dependencies are valid, so that the estate can be converted to
+    /// the simulator's model.
     pub fn is_sound(&self) -> bool {
         self.name_problems.is_empty() && self.dependency_problems.is_empty()
     }

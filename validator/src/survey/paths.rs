@@ -53,7 +53,7 @@ pub fn volume(written: &str) -> String {
     if is_letter { format!("{path}:") } else { path }
 }
 
-/// Expands a leading `%ProgramFiles%`, `%ProgramW6432%` or `%SystemDrive%`, ignoring case.
+/// Expands a leading `%ProgramFiles%`, `%ProgramW6432%` or `%SystemDrive%` in a path, ignoring case.
 pub fn expand(path: &str) -> String {
     let trimmed = path.trim();
     for (variable, value) in
@@ -77,7 +77,8 @@ pub fn has_drive(path: &str) -> bool {
 /// Maps each normalized drive letter or mount point to the resource index of its clustered disk.
 pub type Volumes = HashMap<String, usize>;
 
-/// Classifies a path. If several clustered volumes contain it, the longest match wins.
+/// Returns the kind of storage that a Windows path points to. If several clustered volumes contain the path,
+/// the longest match wins.
 pub fn kind(path: &str, volumes: &Volumes) -> PathKind {
     let path = canonical(path);
     let ends = path.rmatch_indices('\\').map(|(end, _)| end);
@@ -136,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_of_paths() {
+    fn file_name_and_unc_host_are_extracted() {
         assert_eq!(file_name(r"S:\SSIS\MsDtsSrvr.ini.xml"), "MsDtsSrvr.ini.xml");
         assert_eq!(unc_host(r"\\FS1\ssis\x").as_deref(), Some("fs1"));
         assert_eq!(unc_host(r"S:\x"), None);

@@ -14,7 +14,7 @@ pub enum Placement {
 }
 
 impl Placement {
-    /// Each variant with its keyword in estate files.
+    /// Each SSIS placement with its keyword in estate files.
     pub const NAMED: [(&'static str, Placement); 2] =
         [("same-group", Placement::SameGroup), ("different-group", Placement::DifferentGroup)];
 
@@ -23,7 +23,7 @@ impl Placement {
         Placement::NAMED.iter().find(|(known, _)| *known == word.trim()).map(|(_, placement)| *placement)
     }
 
-    /// Returns the keyword that estate files use.
+    /// Returns the keyword for this SSIS placement in estate files.
     pub fn name(self) -> &'static str {
         match self {
             Placement::SameGroup => "same-group",

@@ -10,9 +10,9 @@ const REQUIRED_DEPENDENCIES: [(ResourceType, ResourceType, &str); 3] = [
 ];
 
 impl Survey {
-    /// Lists the types that a resource requires but does not depend on. An unresolved dependency may be of
-    /// any type.
-    pub(crate) fn missing_providers(&self, resource: usize) -> impl Iterator<Item = &'static str> {
+    /// Lists the resource types that a resource must depend on, but does not. An unresolved dependency may be
+    /// of any type.
+    pub(crate) fn missing_dependency_types(&self, resource: usize) -> impl Iterator<Item = &'static str> {
         let facts = &self.resources[resource];
         let has = move |required: ResourceType| {
             facts.depends_on.providers().any(|provider| {

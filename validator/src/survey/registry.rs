@@ -24,7 +24,14 @@ pub struct CheckpointFacts {
 
 impl CheckpointFacts {
     /// Creates an edit that changes the checkpoint's key. `None` if a script added the checkpoint.
-    pub fn with_key(&self, key: &str) -> Option<Edit> {
+    pub fn change_key_edit(&self, key: &str) -> Option<Edit> {
         Some(Edit::set(EstateTable::Listed("checkpoint", self.position?), "key", key))
+    }
+
+    /// Former name of [`Self::change_key_edit`].
+    #[deprecated(note = "renamed: `change_key_edit`")]
+    #[doc(hidden)]
+    pub fn with_key(&self, key: &str) -> Option<Edit> {
+        self.change_key_edit(key)
     }
 }

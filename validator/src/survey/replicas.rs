@@ -8,7 +8,7 @@ use super::{NameProblem, ResourceType, ServiceFacts, Survey, folded, same_name};
 use crate::document::estate::ServiceDocument;
 use crate::document::replica::ReplicaDocument;
 use crate::reader::Reader;
-use crate::reader::names::{choice, unknown_name};
+use crate::reader::names::{parse_keyword_field, report_unknown_name};
 use crate::source::Located;
 use crate::syntax::field::Field;
 use crate::words::accounts::same_account;
@@ -16,28 +16,28 @@ use crate::words::keywords::same_word;
 use crate::words::names::{self, DEFAULT_INSTANCE};
 
 /// The only key of a replica that `unknown` can list.
-const STATE_KEY: &str = "synchronization-state";
+const SYNCHRONIZATION_STATE_KEY: &str = "synchronization-state";
 
 /// A replica of an availability group, with its instance resolved.
 #[derive(Debug, Clone)]
 pub(crate) struct ReplicaFacts {
-    /// The index of the replica in `document.replica`.
-    pub(crate) position: usize,
+    /// The index of the replica among the `[[replica]]` tables of the estate file.
+    pub(crate) document_index: usize,
     /// The resource index of the availability group.
     pub(crate) availability_group: usize,
     /// The name of the replica, as in SQL Server's `replica_server_name`.
     pub(crate) name: Located<String>,
     /// The SQL Server instance that hosts the replica.
     pub(crate) instance: InstanceRef,
-    /// The availability mode and the failover mode.
+    /// The replica's availability mode and failover mode.
     pub(crate) modes: ReplicaModes,
-    /// The initial synchronization state, as stated or derived from the availability mode.
-    pub(crate) state: SynchronizationState,
+    /// The replica's initial synchronization state, as stated or derived from its availability mode.
+    pub(crate) synchronization_state: SynchronizationState,
     /// Whether the synchronization state was not read from the real cluster.
     pub(crate) state_is_unknown: bool,
-    /// The service account, as stated on the replica or on its instance.
-    pub(crate) account: Option<Located<String>>,
-    /// The permissions that `NT AUTHORITY\SYSTEM` lacks; `None` when they are not stated.
+    /// The SQL Server service account, as stated on the replica or on its instance.
+    pub(crate) service_account: Option<Located<String>>,
+    /// The SQL Server permissions that `NT AUTHORITY\SYSTEM` lacks. `None` if the estate does not state them.
     pub(crate) missing_permissions: Option<Vec<SystemPermission>>,
 }
 
@@ -51,18 +51,18 @@ pub(crate) enum InstanceRef {
 }
 
 /// Parses a T-SQL keyword in any spelling, and reports an invalid one.
-pub(crate) fn keyword<T: Copy>(
+pub(crate) fn parse_sql_keyword<T: Copy>(
     reader: &mut Reader<'_>,
     field: &Field<String>,
     named: &[(&str, T)],
 ) -> Option<T> {
     let find =
         |written: &str| named.iter().find(|(name, _)| same_word(name, written)).map(|(_, value)| *value);
-    choice(reader, field, find, &named.iter().map(|(name, _)| *name).collect::<Vec<_>>())
+    parse_keyword_field(reader, field, find, &named.iter().map(|(name, _)| *name).collect::<Vec<_>>())
 }
 
-/// The name of the Windows service of an instance.
-fn service_name(instance: &str) -> String {
+/// Returns the name of the Windows service of a SQL Server instance.
+fn sql_service_name(instance: &str) -> String {
     if same_name(instance, DEFAULT_INSTANCE) {
         DEFAULT_INSTANCE.to_owned()
     } else {
@@ -71,25 +71,25 @@ fn service_name(instance: &str) -> String {
 }
 
 impl Survey {
-    /// The replicas of an availability group, in the order in which they were added.
+    /// Iterates over the replicas of an availability group, in file order.
     pub(crate) fn replicas_of(&self, resource: usize) -> impl Iterator<Item = &ReplicaFacts> + Clone {
         let first = self.replicas.partition_point(|replica| replica.availability_group < resource);
         self.replicas[first..].iter().take_while(move |replica| replica.availability_group == resource)
     }
 
-    /// The availability group of a role, if the estate states its replicas.
-    pub(crate) fn availability_group_in(&self, group: usize) -> Option<usize> {
+    /// Returns the resource index of a role's availability group, if the estate states its replicas.
+    pub(crate) fn availability_group_in_role(&self, group: usize) -> Option<usize> {
         self.resources_in(group).find(|resource| self.replicas_of(*resource).next().is_some())
     }
 
     /// Finds an availability group with replicas by the name of its role, or of any resource in that role.
-    pub(crate) fn availability_group_named(&self, name: &str) -> Option<usize> {
+    pub(crate) fn find_availability_group(&self, name: &str) -> Option<usize> {
         let of_resource = self.resource(name).and_then(|resource| self.resources[resource].group);
-        self.availability_group_in(self.group(name).or(of_resource)?)
+        self.availability_group_in_role(self.group(name).or(of_resource)?)
     }
 
-    /// The nodes on which the instance of a replica can run.
-    pub(crate) fn replica_nodes<'a>(&'a self, replica: &'a ReplicaFacts) -> &'a [usize] {
+    /// Returns the nodes on which the SQL Server instance of a replica can run.
+    pub(crate) fn possible_replica_nodes<'a>(&'a self, replica: &'a ReplicaFacts) -> &'a [usize] {
         match &replica.instance {
             InstanceRef::StandAlone(node, _) => std::slice::from_ref(node),
             InstanceRef::Clustered(sql) => {
@@ -98,47 +98,53 @@ impl Survey {
         }
     }
 
-    /// The node on which the instance of a replica is when a scenario starts.
-    pub(crate) fn replica_node(&self, replica: &ReplicaFacts) -> Option<usize> {
+    /// Returns the node on which the SQL Server instance of a replica runs when a scenario starts.
+    pub(crate) fn initial_replica_node(&self, replica: &ReplicaFacts) -> Option<usize> {
         let stated = match replica.instance {
             InstanceRef::StandAlone(..) => None,
             InstanceRef::Clustered(sql) => {
                 self.resources[sql].group.and_then(|group| self.groups[group].owner)
             }
         };
-        stated.or_else(|| self.replica_nodes(replica).first().copied())
+        stated.or_else(|| self.possible_replica_nodes(replica).first().copied())
     }
 
     /// Returns the replica of an availability group that can run on a node, preferring a stand-alone one.
-    pub(crate) fn replica_on(&self, resource: usize, node: usize) -> Option<&ReplicaFacts> {
-        let there = self.replicas_of(resource).filter(|replica| self.replica_nodes(replica).contains(&node));
-        there.min_by_key(|replica| matches!(replica.instance, InstanceRef::Clustered(_)))
+    pub(crate) fn replica_on_node(&self, resource: usize, node: usize) -> Option<&ReplicaFacts> {
+        let candidates =
+            self.replicas_of(resource).filter(|replica| self.possible_replica_nodes(replica).contains(&node));
+        candidates.min_by_key(|replica| matches!(replica.instance, InstanceRef::Clustered(_)))
     }
 
-    /// The primary replica when a scenario starts: the one on the owner node of the role, or else the first.
-    pub(crate) fn primary_of(&self, resource: usize) -> Option<&ReplicaFacts> {
+    /// Returns the primary replica when a scenario starts: the replica on the role's owner node, or else the
+    /// first.
+    pub(crate) fn initial_primary(&self, resource: usize) -> Option<&ReplicaFacts> {
         let owner = self.resources[resource].group.and_then(|group| self.groups[group].owner);
-        owner.and_then(|owner| self.replica_on(resource, owner)).or_else(|| self.replicas_of(resource).next())
+        owner
+            .and_then(|owner| self.replica_on_node(resource, owner))
+            .or_else(|| self.replicas_of(resource).next())
     }
 
     /// Resolves `[[replica]]`, and adds the SQL Server services that the replicas imply to their nodes.
     pub(super) fn resolve_replicas(&mut self, reader: &mut Reader<'_>) {
         for (position, written) in self.document.replica.clone().iter().enumerate() {
-            let Some(replica) = self.replica(position, written, reader) else { continue };
-            if self.check_no_conflict(&replica, reader) {
-                let after = |known: &ReplicaFacts| known.availability_group <= replica.availability_group;
-                self.replicas.insert(self.replicas.partition_point(after), replica);
+            let Some(replica) = self.resolve_replica(position, written, reader) else { continue };
+            if self.check_replica_is_unique(&replica, reader) {
+                let sorts_before =
+                    |known: &ReplicaFacts| known.availability_group <= replica.availability_group;
+                self.replicas.insert(self.replicas.partition_point(sorts_before), replica);
             }
         }
         // If a replica was rejected, these checks would report false errors about the remaining ones.
         if self.replicas.len() == self.document.replica.len() {
-            let mut resources: Vec<usize> = self.replicas.iter().map(|one| one.availability_group).collect();
+            let mut resources: Vec<usize> =
+                self.replicas.iter().map(|replica| replica.availability_group).collect();
             resources.dedup();
-            resources.into_iter().for_each(|resource| self.check_role(resource, reader));
+            resources.into_iter().for_each(|resource| self.check_availability_group_role(resource, reader));
         }
     }
 
-    fn replica(
+    fn resolve_replica(
         &mut self,
         position: usize,
         written: &Located<ReplicaDocument>,
@@ -172,26 +178,26 @@ impl Survey {
             .and_then(|name| self.resolve_availability_group(name, reader));
         let name = document.replica_server_name.located();
         let instance = name.and_then(|name| self.resolve_instance(name, reader));
-        let availability = keyword(reader, &document.availability_mode, AvailabilityMode::NAMED);
-        let failover = keyword(reader, &document.failover_mode, FailoverMode::NAMED);
-        let stated = keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
+        let availability = parse_sql_keyword(reader, &document.availability_mode, AvailabilityMode::NAMED);
+        let failover = parse_sql_keyword(reader, &document.failover_mode, FailoverMode::NAMED);
+        let stated = parse_sql_keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
         let modes = ReplicaModes { availability: availability?, failover: failover? };
-        let usual = match modes.is_synchronous() {
+        let default_state = match modes.is_synchronous() {
             true => SynchronizationState::Synchronized,
             false => SynchronizationState::Synchronizing,
         };
         let replica = ReplicaFacts {
-            position,
+            document_index: position,
             availability_group: resource?,
             name: name?.map(Clone::clone),
             instance: instance?,
             modes,
-            state: stated.unwrap_or(usual),
+            synchronization_state: stated.unwrap_or(default_state),
             state_is_unknown: lists_state_as_unknown(document, reader) && stated.is_none(),
-            account: self.account_of(instance?, &document.account, reader),
-            missing_permissions: missing_permissions(document, reader),
+            service_account: self.resolve_service_account(instance?, &document.account, reader),
+            missing_permissions: find_missing_permissions(document, reader),
         };
-        check_modes(&replica, document, reader);
+        check_replica_modes(&replica, document, reader);
         Some(replica)
     }
 
@@ -202,8 +208,14 @@ impl Survey {
         let of_role = || self.resources_in(self.group(name.value)?).find(is_group);
         let found = self.resource(name.value).filter(is_group).or_else(of_role);
         if found.is_none() {
-            let groups = self.resources.iter().filter(|one| one.kind == ResourceType::AvailabilityGroup);
-            unknown_name(reader, "availability group", name, groups.map(|one| one.name.value.as_str()));
+            let groups =
+                self.resources.iter().filter(|resource| resource.kind == ResourceType::AvailabilityGroup);
+            report_unknown_name(
+                reader,
+                "availability group",
+                name,
+                groups.map(|group| group.name.value.as_str()),
+            );
         }
         found
     }
@@ -214,7 +226,7 @@ impl Survey {
             None => (name.value.as_str(), None),
         };
         if let Some(node) = self.node(host) {
-            let service = Located::new(service_name(instance.unwrap_or(DEFAULT_INSTANCE)), name.place);
+            let service = Located::new(sql_service_name(instance.unwrap_or(DEFAULT_INSTANCE)), name.place);
             return Some(InstanceRef::StandAlone(node, self.ensure_service(node, service)));
         }
         let clustered = self.sql_servers.iter().find(|(_, virtual_name, its_instance)| {
@@ -224,14 +236,14 @@ impl Survey {
         if clustered.is_none() {
             let nodes = self.nodes.iter().map(|node| node.name.value.as_str());
             let known = nodes.chain(self.sql_servers.iter().map(|(_, name, _)| name.as_str()));
-            unknown_name(reader, "node or failover cluster instance", name, known);
+            report_unknown_name(reader, "node or failover cluster instance", name, known);
         }
         clustered.map(|(sql, ..)| InstanceRef::Clustered(*sql))
     }
 
     /// Returns the index of a service on a node, and adds the service if the estate does not list it.
     fn ensure_service(&mut self, node: usize, name: Located<String>) -> usize {
-        let places = self.installed.entry(folded(&name.value)).or_default();
+        let places = self.service_installations.entry(folded(&name.value)).or_default();
         let at = match places.binary_search_by_key(&node, |(node, _)| *node) {
             Ok(known) => return places[known].1,
             Err(at) => at,
@@ -244,7 +256,7 @@ impl Survey {
         position
     }
 
-    fn account_of(
+    fn resolve_service_account(
         &self,
         instance: InstanceRef,
         own: &Field<String>,
@@ -269,7 +281,7 @@ impl Survey {
 
     /// Whether no earlier replica of the same availability group uses this instance or node (`ag:AG-01`).
     /// Reports a conflict.
-    fn check_no_conflict(&mut self, replica: &ReplicaFacts, reader: &mut Reader<'_>) -> bool {
+    fn check_replica_is_unique(&mut self, replica: &ReplicaFacts, reader: &mut Reader<'_>) -> bool {
         let collides = |known: &&ReplicaFacts| match (known.instance, replica.instance) {
             (InstanceRef::StandAlone(one, _), InstanceRef::StandAlone(other, _)) => one == other,
             (one, other) => one == other,
@@ -289,19 +301,21 @@ impl Survey {
     }
 
     /// Checks that a role has only one availability group, and that its owner node has a replica.
-    fn check_role(&self, resource: usize, reader: &mut Reader<'_>) {
+    fn check_availability_group_role(&self, resource: usize, reader: &mut Reader<'_>) {
         let Some(group) = self.resources[resource].group else { return };
         let (role, name) = (&self.groups[group], &self.resources[resource].name);
-        if self.availability_group_in(group) != Some(resource) {
+        if self.availability_group_in_role(group) != Some(resource) {
             let message = format!("the role `{}` has more than one availability group", role.name.value);
             reader.report("SYN003", &name.value, name.place, message).help("give each one a role of its own");
         }
         let is_offline = self.document.resource[resource].value.state.text() == Some("Offline");
         let Some(owner) = role.owner.filter(|_| !is_offline) else { return };
-        let (node, replica) = (&self.nodes[owner].name.value, self.replica_on(resource, owner));
+        let (node, replica) = (&self.nodes[owner].name.value, self.replica_on_node(resource, owner));
         let message = match replica.map(|replica| (replica, replica.instance)) {
             None => format!("`{}` is online on {node}, which has no replica of it", name.value),
-            Some((replica, InstanceRef::Clustered(_))) if self.replica_node(replica) != Some(owner) => {
+            Some((replica, InstanceRef::Clustered(_)))
+                if self.initial_replica_node(replica) != Some(owner) =>
+            {
                 format!(
                     "`{}` is online on {node}, but its instance `{}` is not",
                     name.value, replica.name.value
@@ -317,22 +331,28 @@ impl Survey {
 }
 
 fn lists_state_as_unknown(document: &ReplicaDocument, reader: &mut Reader<'_>) -> bool {
-    for key in document.unknown.iter().filter(|key| !same_word(&key.value, STATE_KEY)) {
+    for key in document.unknown.iter().filter(|key| !same_word(&key.value, SYNCHRONIZATION_STATE_KEY)) {
         let message = format!("`{}` of a replica cannot be unknown", key.value);
-        reader.report("SYN003", &key.value, key.place, message).help(format!("only `{STATE_KEY}` can"));
+        reader
+            .report("SYN003", &key.value, key.place, message)
+            .help(format!("only `{SYNCHRONIZATION_STATE_KEY}` can"));
     }
     !document.unknown.is_empty()
 }
 
-fn missing_permissions(document: &ReplicaDocument, reader: &mut Reader<'_>) -> Option<Vec<SystemPermission>> {
+fn find_missing_permissions(
+    document: &ReplicaDocument,
+    reader: &mut Reader<'_>,
+) -> Option<Vec<SystemPermission>> {
     let written = document.granted_to_system.value()?.iter();
-    let granted: Vec<SystemPermission> =
-        written.filter_map(|one| keyword(reader, &Field::of(one.clone()), SystemPermission::NAMED)).collect();
+    let granted: Vec<SystemPermission> = written
+        .filter_map(|one| parse_sql_keyword(reader, &Field::of(one.clone()), SystemPermission::NAMED))
+        .collect();
     Some(SystemPermission::NAMED.iter().map(|(_, one)| *one).filter(|one| !granted.contains(one)).collect())
 }
 
 /// Reports modes that SQL Server does not accept (`ag:AG-04`, `AG-91`).
-fn check_modes(replica: &ReplicaFacts, document: &ReplicaDocument, reader: &mut Reader<'_>) {
+fn check_replica_modes(replica: &ReplicaFacts, document: &ReplicaDocument, reader: &mut Reader<'_>) {
     let (what, help) = match replica.instance {
         _ if !replica.modes.is_valid() => ("asynchronous", "use MANUAL, or SYNCHRONOUS_COMMIT"),
         InstanceRef::Clustered(_) if replica.modes.is_automatic() => {

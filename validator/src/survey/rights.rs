@@ -2,23 +2,24 @@
 
 use super::files::FolderFacts;
 use crate::words::accounts;
-use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, plain};
+use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, canonical_keyword};
 
 /// The folder rights that matter for SSIS packages (`seed:085`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Rights {
-    /// Whether the right List Folders is granted.
+    /// Whether the folder right List Folders is granted.
     pub list: bool,
-    /// Whether the right Read is granted.
+    /// Whether the folder right Read is granted.
     pub read: bool,
-    /// Whether the right Write is granted.
+    /// Whether the folder right Write is granted.
     pub write: bool,
 }
 
 impl Rights {
-    /// Parses the name of a Windows right. Modify and Full Control include all three.
+    /// Parses the name of a Windows folder right. Modify and Full Control include listing, reading and
+    /// writing.
     pub fn of(word: &str) -> Rights {
-        let (list, read, write) = match plain(word, RIGHTS) {
+        let (list, read, write) = match canonical_keyword(word, RIGHTS) {
             Some("Modify" | "Full Control") => (true, true, true),
             Some(READ_AND_EXECUTE) => (true, true, false),
             right => (right == Some("List Folders"), right == Some("Read"), right == Some("Write")),
@@ -34,13 +35,21 @@ impl Rights {
         }
     }
 
-    /// Whether both List Folders and Write are granted, as Microsoft's procedure requires.
-    pub fn lists_and_writes(self) -> bool {
+    /// Whether both folder rights List Folders and Write are granted, as Microsoft's procedure for clustering
+    /// SSIS requires.
+    pub fn can_list_and_write(self) -> bool {
         self.list && self.write
     }
 
+    /// Former name of [`Self::can_list_and_write`].
+    #[deprecated(note = "renamed: `can_list_and_write`")]
+    #[doc(hidden)]
+    pub fn lists_and_writes(self) -> bool {
+        self.can_list_and_write()
+    }
+
     /// Describes which of List Folders and Write are missing, for a message.
-    pub fn lacking(self) -> &'static str {
+    pub fn describe_missing(self) -> &'static str {
         match (self.list, self.write) {
             (false, false) => "has neither List Folders nor Write",
             (false, true) => "does not have List Folders",
@@ -49,9 +58,23 @@ impl Rights {
         }
     }
 
+    /// Former name of [`Self::describe_missing`].
+    #[deprecated(note = "renamed: `describe_missing`")]
+    #[doc(hidden)]
+    pub fn lacking(self) -> &'static str {
+        self.describe_missing()
+    }
+
     /// Whether a permission entry applies to an account, directly or through a group such as `Everyone`.
+    pub fn entry_applies_to(name: &str, account: &str) -> bool {
+        accounts::entry_includes(name, account)
+    }
+
+    /// Former name of [`Self::entry_applies_to`].
+    #[deprecated(note = "renamed: `entry_applies_to`")]
+    #[doc(hidden)]
     pub fn is_for(name: &str, account: &str) -> bool {
-        accounts::includes(name, account)
+        Self::entry_applies_to(name, account)
     }
 }
 
@@ -63,7 +86,7 @@ impl FolderFacts {
 
     /// Combines the rights of all permission entries whose account satisfies `is_meant`.
     pub fn rights_of(&self, is_meant: impl Fn(&str) -> bool) -> Rights {
-        let mine = self.grants.iter().flatten().filter(|(who, _)| is_meant(who));
-        mine.flat_map(|(_, words)| words).fold(Rights::default(), |sum, word| sum.union(Rights::of(word)))
+        let matching = self.grants.iter().flatten().filter(|(who, _)| is_meant(who));
+        matching.flat_map(|(_, words)| words).fold(Rights::default(), |sum, word| sum.union(Rights::of(word)))
     }
 }

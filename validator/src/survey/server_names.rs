@@ -18,7 +18,8 @@ pub enum Host {
 }
 
 impl Survey {
-    /// Classifies a short host name or IP address.
+    /// Returns what a short host name or IP address refers to: a node, the cluster, an IP Address resource,
+    /// the local computer or another host.
     pub fn host(&self, host: &str) -> Host {
         const LOCAL_HOST_NAMES: [&str; 5] = [".", "(local)", "localhost", "127.0.0.1", "::1"];
         let cluster = self.document.cluster.name.text();
@@ -26,7 +27,7 @@ impl Survey {
             let address = self.document.resource[*resource].value.address.text();
             address.is_some_and(|address| same_name(address, host))
         };
-        match (self.node(host), self.of_kind(ResourceType::IpAddress).find(has_address)) {
+        match (self.node(host), self.resources_of_type(ResourceType::IpAddress).find(has_address)) {
             _ if LOCAL_HOST_NAMES.iter().any(|name| same_name(name, host)) => Host::Here,
             (Some(node), _) => Host::Node(node),
             _ if cluster.is_some_and(|name| same_name(name, host)) => Host::Cluster,
@@ -61,7 +62,7 @@ pub fn split_server_name(server_name: &str) -> (String, Option<String>) {
 }
 
 /// Whether `server_name` refers to the SQL Server instance `instance` at the network name `name`.
-pub fn server_name_means(server_name: &str, name: &str, instance: &str) -> bool {
+pub fn server_name_matches(server_name: &str, name: &str, instance: &str) -> bool {
     let (host, wanted) = split_server_name(server_name);
     let has_port = server_name.contains(',');
     let same_instance = match wanted {
@@ -71,18 +72,23 @@ pub fn server_name_means(server_name: &str, name: &str, instance: &str) -> bool 
     !name.is_empty() && same_name(&host, name) && same_instance
 }
 
+/// Former name of [`server_name_matches`].
+#[deprecated(note = "renamed: `server_name_matches`")]
+#[doc(hidden)]
+pub use self::server_name_matches as server_name_means;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn protocol_port_and_domain_of_a_server_name_are_ignored() {
-        assert!(server_name_means("SQLV1", "sqlv1", "MSSQLSERVER"));
-        assert!(server_name_means("tcp:sqlv1.contoso.com,1433", "SQLV1", "MSSQLSERVER"));
-        assert!(server_name_means(r"SQLV1\INST1", "SQLV1", "inst1"));
-        assert!(!server_name_means("SQLV1", "SQLV1", "INST1"), "a named instance needs its name");
-        assert!(!server_name_means("SQLV2", "SQLV1", "MSSQLSERVER"));
-        assert!(!server_name_means("", "", "MSSQLSERVER"));
+        assert!(server_name_matches("SQLV1", "sqlv1", "MSSQLSERVER"));
+        assert!(server_name_matches("tcp:sqlv1.contoso.com,1433", "SQLV1", "MSSQLSERVER"));
+        assert!(server_name_matches(r"SQLV1\INST1", "SQLV1", "inst1"));
+        assert!(!server_name_matches("SQLV1", "SQLV1", "INST1"), "a named instance needs its name");
+        assert!(!server_name_matches("SQLV2", "SQLV1", "MSSQLSERVER"));
+        assert!(!server_name_matches("", "", "MSSQLSERVER"));
         assert_eq!(split_server_name("."), (".".to_owned(), None));
         assert_eq!(split_server_name("10.0.0.5").0, "10.0.0.5");
     }

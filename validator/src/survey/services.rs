@@ -15,12 +15,19 @@ impl Survey {
     pub fn service_on_owners(&self, resource: usize) -> Vec<(usize, usize)> {
         let Some(name) = self.service_name(resource) else { return Vec::new() };
         let owners = &self.resources[resource].owners;
-        self.installed(name.value).iter().filter(|(node, _)| owners.contains(node)).copied().collect()
+        self.installations_of(name.value).iter().filter(|(node, _)| owners.contains(node)).copied().collect()
     }
 
     /// Returns (node index, service index) for each node that has the named service, in file order.
+    pub fn installations_of(&self, service: &str) -> &[(usize, usize)] {
+        self.service_installations.get(&folded(service)).map_or(&[], Vec::as_slice)
+    }
+
+    /// Former name of [`Self::installations_of`].
+    #[deprecated(note = "renamed: `installations_of`")]
+    #[doc(hidden)]
     pub fn installed(&self, service: &str) -> &[(usize, usize)] {
-        self.installed.get(&folded(service)).map_or(&[], Vec::as_slice)
+        self.installations_of(service)
     }
 
     /// Returns the distinct accounts under which the service of a resource runs on its possible owners.
@@ -47,18 +54,25 @@ impl Survey {
     }
 
     /// Returns the registry value that names the configuration file of a node's unclustered SSIS service.
-    pub fn stand_alone_entry(&self, node: usize) -> Option<&RegistryValue> {
+    pub fn stand_alone_path_value(&self, node: usize) -> Option<&RegistryValue> {
         let entries = Survey::configuration_entries(self.ssis_release_on(node)?);
         self.nodes[node].registry.iter().find(|value| {
             !value.data.trim().is_empty() && entries.iter().any(|(key, name)| value.is(key, name))
         })
     }
 
+    /// Former name of [`Self::stand_alone_path_value`].
+    #[deprecated(note = "renamed: `stand_alone_path_value`")]
+    #[doc(hidden)]
+    pub fn stand_alone_entry(&self, node: usize) -> Option<&RegistryValue> {
+        self.stand_alone_path_value(node)
+    }
+
     /// Returns the configuration file of a node's unclustered SSIS service: the one that the registry names,
     /// or else the default one. `None` if the estate does not include that file.
     pub fn stand_alone_configuration(&self, node: usize) -> Option<&ConfigurationFile> {
         let release = self.ssis_release_on(node)?;
-        let entry = self.stand_alone_entry(node);
+        let entry = self.stand_alone_path_value(node);
         let path = entry.map_or_else(|| release.default_configuration_file(), |value| value.data.clone());
         self.file_at(&path, node)?.content.as_ref()
     }

@@ -3,23 +3,24 @@
 use callboard_sim::model::service::NetworkIdentity;
 
 use super::{ResourceType, Survey, same_name};
-use crate::words::names::after;
+use crate::words::names::strip_prefix_ignore_case;
 
 const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
 
 /// A SQL Server that clients reach under a host name.
 pub(crate) struct SqlHost {
-    /// The server's name in a message, with its kind.
+    /// The phrase for this SQL Server in a message, such as "SQL Server on `SQLV1`".
     pub(crate) description: String,
-    /// The instance, if other instances may share the host name.
+    /// The SQL Server instance name, if other instances may share the host name.
     instance: Option<String>,
-    /// The accounts that it runs as, depending on the node.
-    pub(crate) accounts: Vec<String>,
+    /// The accounts that the SQL Server runs as, which may differ from node to node.
+    pub(crate) service_accounts: Vec<String>,
 }
 
 impl SqlHost {
-    /// Whether clients ask for it with this port or instance name. The port of a named instance is not known.
-    pub(crate) fn answers_at(&self, endpoint: Option<&str>) -> bool {
+    /// Whether clients reach this SQL Server under a port or instance name. The port of a named instance is
+    /// not known.
+    pub(crate) fn matches_endpoint(&self, endpoint: Option<&str>) -> bool {
         match (self.instance.as_deref(), endpoint) {
             (None, _) => true,
             (Some(instance), None | Some("1433")) => same_name(instance, DEFAULT_INSTANCE),
@@ -28,9 +29,10 @@ impl SqlHost {
     }
 }
 
-/// Every failover cluster instance, listener and local instance whose account is stated, with its host name.
-pub(crate) fn all(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
-    clustered_instances(survey).chain(listeners(survey)).chain(local_instances(survey))
+/// Iterates over the failover cluster instances, listeners and stand-alone instances whose service account is
+/// stated, each with its host name.
+pub(crate) fn all_sql_hosts(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
+    clustered_instances(survey).chain(listener_hosts(survey)).chain(stand_alone_instances(survey))
 }
 
 fn clustered_instances(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
@@ -41,40 +43,54 @@ fn clustered_instances(survey: &Survey) -> impl Iterator<Item = (String, SqlHost
         let accounts = [host].into_iter().chain(nodes).map(|computer| identity.on(computer)).collect();
         Some((
             host.clone(),
-            SqlHost { description: format!("SQL Server on `{host}`"), instance: None, accounts },
+            SqlHost {
+                description: format!("SQL Server on `{host}`"),
+                instance: None,
+                service_accounts: accounts,
+            },
         ))
     })
 }
 
-/// A listener answers as the account of whichever replica is primary. A group with an unknown account is skipped.
-fn listeners(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
-    let names =
-        survey.of_kind(ResourceType::NetworkName).chain(survey.of_kind(ResourceType::DistributedNetworkName));
+/// Iterates over the availability group listeners. A listener runs as the account of whichever replica is
+/// primary, so a group with an unknown account is skipped.
+fn listener_hosts(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
+    let names = survey
+        .resources_of_type(ResourceType::NetworkName)
+        .chain(survey.resources_of_type(ResourceType::DistributedNetworkName));
     names.filter_map(|name| {
-        let group = survey.availability_group_in(survey.resources[name].group?)?;
+        let group = survey.availability_group_in_role(survey.resources[name].group?)?;
         let dns_name = survey.document.resource[name].value.dns_name.text();
         let host = dns_name.unwrap_or(&survey.resources[name].name.value).to_owned();
         let accounts = survey.replicas_of(group).map(|replica| {
-            let node = &survey.nodes[survey.replica_node(replica)?].name.value;
-            Some(NetworkIdentity::of(&replica.account.as_ref()?.value).on(node))
+            let node = &survey.nodes[survey.initial_replica_node(replica)?].name.value;
+            Some(NetworkIdentity::of(&replica.service_account.as_ref()?.value).on(node))
         });
         let description = format!("SQL Server behind the listener `{host}`");
-        Some((host, SqlHost { description, instance: None, accounts: accounts.collect::<Option<_>>()? }))
+        Some((
+            host,
+            SqlHost { description, instance: None, service_accounts: accounts.collect::<Option<_>>()? },
+        ))
     })
 }
 
-/// The SQL Server services of the nodes. That of a failover cluster instance does not answer under a node's name.
-fn local_instances(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
+/// Iterates over the SQL Server services that clients reach under a node's name, which excludes those of
+/// failover cluster instances.
+fn stand_alone_instances(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
     survey.document.node.iter().flat_map(move |node| {
         node.value.service.iter().filter_map(move |service| {
             let (host, name) = (node.value.name.text()?, service.value.name.text()?);
-            let instance = if same_name(name, DEFAULT_INSTANCE) { name } else { after(name, "MSSQL$")? };
+            let instance = if same_name(name, DEFAULT_INSTANCE) {
+                name
+            } else {
+                strip_prefix_ignore_case(name, "MSSQL$")?
+            };
             let is_clustered =
                 survey.sql_servers().iter().any(|(.., clustered)| same_name(clustered, instance));
             let server = SqlHost {
                 description: format!("`{name}` on `{host}`"),
                 instance: Some(instance.to_owned()),
-                accounts: vec![NetworkIdentity::of(service.value.account.text()?).on(host)],
+                service_accounts: vec![NetworkIdentity::of(service.value.account.text()?).on(host)],
             };
             (!is_clustered).then(|| (host.to_owned(), server))
         })

@@ -8,7 +8,7 @@ use super::files::{ConfigurationFile, FileFacts, FileLocation};
 use super::keys;
 use super::paths::{self, PathKind};
 use super::registry::{CheckpointFacts, RegistryValue};
-use super::server_names::server_name_means;
+use super::server_names::server_name_matches;
 use super::{NodeFacts, Profile, ResourceType, Survey, profile_of, same_name};
 use crate::artefact::service_configuration::FolderKind;
 use crate::document::estate::IntendedDocument;
@@ -32,10 +32,10 @@ impl Survey {
         self.document.resource[resource].value.service_name.located()
     }
 
-    /// The resources that run the SSIS service, or are meant to: named by `[ssis] resource`, or derived from their
-    /// service name or command line.
+    /// Returns the resources that run the SSIS service, or are meant to: the one that `[ssis] resource`
+    /// names, and those recognized by service name or command line.
     pub fn ssis_resources(&self) -> Vec<usize> {
-        self.ssis.clone()
+        self.ssis_resource_indexes.clone()
     }
 
     pub(super) fn find_ssis_resources(&self) -> Vec<usize> {
@@ -44,7 +44,7 @@ impl Survey {
 
     /// Whether a resource runs the SSIS service, or is meant to.
     pub fn is_ssis(&self, resource: usize) -> bool {
-        self.ssis.contains(&resource)
+        self.ssis_resource_indexes.contains(&resource)
     }
 
     fn runs_ssis(&self, resource: usize) -> bool {
@@ -76,7 +76,8 @@ impl Survey {
             })
     }
 
-    /// The release whose SSIS service a resource runs: derived from its service name, else the estate's.
+    /// Returns the SQL Server release whose SSIS service a resource runs, derived from its service name or
+    /// else taken from the estate.
     pub fn ssis_version(&self, resource: usize) -> Option<SqlVersion> {
         let by_name = self.service_name(resource).and_then(|name| {
             let mut versions = ssis_versions_of_service(name.value);
@@ -106,12 +107,12 @@ impl Survey {
         // Releases are side by side only if the stated one is installed too. Otherwise it is a version
         // mismatch (SSIS022).
         let stated = self.sql.map(|stated| stated.literals().service_name);
-        let beside = stated.is_none_or(|stated| {
+        let has_stated_release = stated.is_none_or(|stated| {
             let has =
                 |node: &NodeFacts| node.services.iter().any(|known| same_name(&known.name.value, stated));
             self.nodes.iter().any(has)
         });
-        named && beside && self.resources[resource].owners.iter().any(installed)
+        named && has_stated_release && self.resources[resource].owners.iter().any(installed)
     }
 
     /// Returns the SSIS names to expect for a resource: the stated `profile`, or else those of its intended
@@ -129,7 +130,7 @@ impl Survey {
     }
 
     pub(super) fn find_sql_servers(&self) -> Vec<(usize, String, String)> {
-        self.of_kind(ResourceType::SqlServer)
+        self.resources_of_type(ResourceType::SqlServer)
             .map(|resource| {
                 let document = &self.document.resource[resource].value;
                 let instance = document.instance_name.text().unwrap_or("MSSQLSERVER").to_owned();
@@ -172,8 +173,9 @@ impl Survey {
                 .text()
                 .and_then(|name| self.resources[self.find_sql_server(name)?].group),
         ];
-        let role =
-            roles.into_iter().find(|role| self.ssis.iter().any(|one| self.resources[*one].group == *role));
+        let role = roles.into_iter().find(|role| {
+            self.ssis_resource_indexes.iter().any(|other| self.resources[*other].group == *role)
+        });
         role.is_none_or(|role| role == self.resources[ssis].group).then_some(&stated.intended)
     }
 
@@ -184,14 +186,14 @@ impl Survey {
 
     /// Whether a path lies in another role that has its own SSIS resource.
     fn is_in_other_ssis_role(&self, ssis: usize, path: &str) -> bool {
-        self.ssis.iter().any(|other| {
+        self.ssis_resource_indexes.iter().any(|other| {
             !self.shares_group(*other, ssis) && self.resources[*other].group == self.role_of_path(path)
         })
     }
 
     /// Returns the configuration file of an SSIS resource in another role, if the registry points this
     /// resource at it.
-    pub(crate) fn other_roles_configuration(&self, ssis: usize) -> Option<&ConfigurationFile> {
+    pub(crate) fn configuration_of_other_role(&self, ssis: usize) -> Option<&ConfigurationFile> {
         let (node, path) = self
             .configured_paths(ssis)
             .into_iter()
@@ -202,15 +204,20 @@ impl Survey {
     /// Whether the registry assigns a configuration file to another SSIS resource of the same role, and not
     /// to this one.
     pub(crate) fn belongs_to_other_ssis(&self, ssis: usize, file: &FileFacts) -> bool {
-        let reads = |one: usize| {
-            self.configured_paths(one).iter().any(|(_, path)| paths::canonical(path) == file.canonical)
+        let reads = |resource: usize| {
+            self.configured_paths(resource)
+                .iter()
+                .any(|(_, path)| paths::canonical(path) == file.canonical_path)
         };
         self.other_ssis_in_role(ssis).any(reads) && !reads(ssis)
     }
 
     /// Iterates over the other SSIS resources in the same role.
     pub(crate) fn other_ssis_in_role(&self, ssis: usize) -> impl Iterator<Item = usize> {
-        self.ssis.iter().copied().filter(move |other| *other != ssis && self.shares_group(*other, ssis))
+        self.ssis_resource_indexes
+            .iter()
+            .copied()
+            .filter(move |other| *other != ssis && self.shares_group(*other, ssis))
     }
 
     /// Whether a node's configuration path belongs to another SSIS resource of the same service. This
@@ -218,9 +225,9 @@ impl Survey {
     pub(crate) fn has_path_of_other_ssis(&self, ssis: usize, version: SqlVersion, node: usize) -> bool {
         let owner = self.resources[ssis].group.and_then(|group| self.groups[group].owner);
         let key = version.literals().configuration_key;
-        self.ssis.len() > 1
+        self.ssis_resource_indexes.len() > 1
             && owner != Some(node)
-            && self.checkpoints_of(ssis).any(|checkpoint| keys::covers(&checkpoint.key.value, key))
+            && self.checkpoints_of(ssis).any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, key))
             && self.nodes[node]
                 .registry
                 .iter()
@@ -231,13 +238,13 @@ impl Survey {
     pub(crate) fn find_sql_server(&self, written: &str) -> Option<usize> {
         self.sql_servers()
             .iter()
-            .find(|(_, name, instance)| server_name_means(written, name, instance))
+            .find(|(_, name, instance)| server_name_matches(written, name, instance))
             .map(|(sql, ..)| *sql)
     }
 
     /// Returns the SQL Server whose msdb an SSIS resource should serve: the stated one, the one in its role,
     /// the only one, or the first that its configuration names.
-    pub fn sql_for(&self, ssis: usize) -> Option<usize> {
+    pub fn sql_server_for_ssis(&self, ssis: usize) -> Option<usize> {
         let servers = self.sql_servers();
         if let Some(intended) =
             self.intended_configuration_for(ssis).and_then(|stated| stated.server_name.text())
@@ -246,17 +253,33 @@ impl Survey {
         }
         let own = servers.iter().find(|(sql, ..)| self.resources[*sql].group == self.resources[ssis].group);
         let only = if servers.len() == 1 { servers.first() } else { None };
-        own.or(only).map(|(resource, ..)| *resource).or_else(|| self.sql_named_for(ssis).first().copied())
+        own.or(only)
+            .map(|(resource, ..)| *resource)
+            .or_else(|| self.configured_sql_servers(ssis).first().copied())
     }
 
-    /// The SQL Servers that the configuration of an SSIS resource names, in the order of the file.
-    pub fn sql_named_for(&self, ssis: usize) -> Vec<usize> {
+    /// Former name of [`Self::sql_server_for_ssis`].
+    #[deprecated(note = "renamed: `sql_server_for_ssis`")]
+    #[doc(hidden)]
+    pub fn sql_for(&self, ssis: usize) -> Option<usize> {
+        self.sql_server_for_ssis(ssis)
+    }
+
+    /// Returns the SQL Server resources that the configuration of an SSIS resource names, in file order.
+    pub fn configured_sql_servers(&self, ssis: usize) -> Vec<usize> {
         let folders = self.shared_configurations(ssis).flat_map(|file| file.folders(FolderKind::SqlServer));
         let mut named: Vec<usize> = Vec::new();
         for server_name in folders.filter_map(|folder| folder.location.as_ref()) {
             named.extend(self.find_sql_server(&server_name.value).filter(|sql| !named.contains(sql)));
         }
         named
+    }
+
+    /// Former name of [`Self::configured_sql_servers`].
+    #[deprecated(note = "renamed: `configured_sql_servers`")]
+    #[doc(hidden)]
+    pub fn sql_named_for(&self, ssis: usize) -> Vec<usize> {
+        self.configured_sql_servers(ssis)
     }
 
     /// Returns the two (key, value name) pairs under which the registry can hold the path of a release's
@@ -290,17 +313,17 @@ impl Survey {
 
     /// Finds registry values on a node that could be mistaken for the one at `key`, such as in the 32-bit
     /// registry or of another release. Each comes with a label.
-    pub fn entries_elsewhere(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
+    pub fn misplaced_path_values(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
         const IN_32_BIT_REGISTRY_LABEL: &str =
             "only in the 32-bit registry, which the 64-bit service does not read";
         const OTHER_RELEASE_LABEL: &str = "the entry of another release";
         const NAMED_VALUE_LABEL: &str =
             "a value with that name, but the entry must be the key's default value";
-        let of_32_bit = key.replacen(r"SOFTWARE\", r"SOFTWARE\WOW6432Node\", 1);
+        let wow64_key = key.replacen(r"SOFTWARE\", r"SOFTWARE\WOW6432Node\", 1);
         let label = |value: &RegistryValue| {
             let is_other = |row: &Literals| value.key.eq_ignore_ascii_case(row.configuration_key);
             match () {
-                () if value.key.eq_ignore_ascii_case(&of_32_bit) => Some(IN_32_BIT_REGISTRY_LABEL),
+                () if value.key.eq_ignore_ascii_case(&wow64_key) => Some(IN_32_BIT_REGISTRY_LABEL),
                 () if value.key.eq_ignore_ascii_case(key) => {
                     (!value.name.is_empty()).then_some(NAMED_VALUE_LABEL)
                 }
@@ -308,6 +331,13 @@ impl Survey {
             }
         };
         self.nodes[node].registry.iter().filter_map(|value| Some((value, label(value)?))).collect()
+    }
+
+    /// Former name of [`Self::misplaced_path_values`].
+    #[deprecated(note = "renamed: `misplaced_path_values`")]
+    #[doc(hidden)]
+    pub fn entries_elsewhere(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
+        self.misplaced_path_values(node, key)
     }
 
     /// Classifies a path as local, on a clustered disk, on a share, and so on.
@@ -322,16 +352,23 @@ impl Survey {
             FileLocation::Local(owner) => owner == node,
             FileLocation::Disk(_) | FileLocation::Share => true,
         };
-        self.files.iter().filter(here).find(|file| file.canonical == canonical)
+        self.files.iter().filter(here).find(|file| file.canonical_path == canonical)
     }
 
     /// Returns the SQL Server release whose default SSIS configuration file is at `path`, if any.
-    pub fn is_default_configuration_file(path: &str) -> Option<&'static Literals> {
+    pub fn release_of_default_file(path: &str) -> Option<&'static Literals> {
         let canonical = paths::canonical(path);
         if !canonical.starts_with(&paths::canonical(PROGRAM_FILES)) {
             return None;
         }
         LITERALS.iter().find(|row| paths::canonical(&row.version.default_configuration_file()) == canonical)
+    }
+
+    /// Former name of [`Self::release_of_default_file`].
+    #[deprecated(note = "renamed: `release_of_default_file`")]
+    #[doc(hidden)]
+    pub fn is_default_configuration_file(path: &str) -> Option<&'static Literals> {
+        Self::release_of_default_file(path)
     }
 
     /// Returns the configuration files on shared storage that an SSIS resource should read. These are the
@@ -406,7 +443,7 @@ impl Survey {
     ) -> Option<&CheckpointFacts> {
         let key = version.literals().configuration_key;
         let covering = |checkpoint: &&CheckpointFacts| {
-            checkpoint.copy.is_some() && keys::covers(&checkpoint.key.value, key)
+            checkpoint.copy.is_some() && keys::checkpoint_covers(&checkpoint.key.value, key)
         };
         let has_none = self.checkpointed_path_value(ssis, version).is_none();
         self.checkpoints_of(ssis).find(covering).filter(|_| has_none)

@@ -14,7 +14,7 @@ use crate::source::Place;
 pub struct StoreFolder<'a> {
     /// The resource index of the disk that holds the folder.
     pub disk: usize,
-    /// The path, as the configuration file writes it.
+    /// The package folder's path, as the SSIS configuration file spells it.
     pub path: &'a str,
     /// The source location of the path in the configuration file.
     pub place: Place,
@@ -31,7 +31,8 @@ impl StoreFolder<'_> {
 }
 
 impl Survey {
-    /// Every `StorePath` of an SSIS resource's shared configuration that lies on a disk of its group.
+    /// Returns each package folder (`StorePath`) in an SSIS resource's shared configuration that is on a disk
+    /// of its role.
     pub fn store_folders(&self, ssis: usize) -> Vec<StoreFolder<'_>> {
         let mut stores: Vec<StoreFolder<'_>> = Vec::new();
         let folders = self.shared_configurations(ssis).flat_map(|file| file.folders(FolderKind::FileSystem));
@@ -57,7 +58,7 @@ impl Survey {
     }
 
     /// Finds the `[[share]]` that contains a path.
-    pub(crate) fn share_of(&self, path: &str) -> Option<&ShareDocument> {
+    pub(crate) fn share_containing(&self, path: &str) -> Option<&ShareDocument> {
         let holds = |share: &str| is_at_or_below(&canonical(path), &canonical(share));
         self.document
             .share
@@ -66,14 +67,16 @@ impl Survey {
             .find(|share| share.path.text().is_some_and(holds))
     }
 
-    /// The folders that the estate lists on a disk.
+    /// Iterates over the folders that the estate lists on a disk.
     pub fn folders_on(&self, disk: usize) -> impl Iterator<Item = &FolderFacts> {
         self.folders.iter().filter(move |folder| folder.at == FileLocation::Disk(disk))
     }
 
-    /// The folder `Packages` on a disk of the SSIS resource's group, when there is exactly one.
+    /// Returns the path of the folder `Packages` on the disks of an SSIS resource's role, if there is exactly
+    /// one and the role has no other SSIS resource.
     pub fn only_packages_folder(&self, ssis: usize) -> Option<&str> {
-        let disks = self.of_kind(ResourceType::PhysicalDisk).filter(|disk| self.shares_group(*disk, ssis));
+        let disks =
+            self.resources_of_type(ResourceType::PhysicalDisk).filter(|disk| self.shares_group(*disk, ssis));
         let mut found = disks
             .flat_map(|disk| self.folders_on(disk))
             .map(|folder| folder.path.value.as_str())
@@ -106,7 +109,8 @@ impl Survey {
         self.describe_missing_volume(path)
     }
 
-    /// The configuration file on a disk of the SSIS resource's group, when there is exactly one.
+    /// Returns the path of the configuration file on the disks of an SSIS resource's role, if there is
+    /// exactly one.
     pub fn only_configuration_file(&self, ssis: usize) -> Option<&str> {
         let own_disk = |file: &&FileFacts| match file.at {
             FileLocation::Disk(disk) => {

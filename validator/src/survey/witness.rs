@@ -14,12 +14,12 @@ pub(crate) enum ShareServer {
     AccessPoint(usize),
     /// The cluster's own name, where the estate lists no resource for it.
     Cluster,
-    /// Whichever node accesses the share, as with `\\localhost\witness`.
+    /// The node that accesses the share, whichever it is, as with `\\localhost\witness`.
     Localhost,
 }
 
 /// Returns the server of a UNC path: its address, or its name without the DNS suffix.
-pub(crate) fn server_of(path: &str) -> Option<String> {
+pub(crate) fn unc_server_name(path: &str) -> Option<String> {
     let path = path.trim();
     let long_form = path.get(..8).filter(|start| start.eq_ignore_ascii_case(r"\\?\UNC\"));
     let host = unc_host(&long_form.map_or(path.to_owned(), |start| format!(r"\\{}", &path[start.len()..])))?;
@@ -31,8 +31,9 @@ pub(crate) fn server_of(path: &str) -> Option<String> {
 }
 
 impl Survey {
-    /// Finds a server, as [`server_of`] gives it, among the nodes, names and addresses of the cluster.
-    pub(crate) fn share_server(&self, server: &str) -> Option<ShareServer> {
+    /// Finds a file server, named as by [`unc_server_name`], among the nodes, network names and IP addresses
+    /// of the cluster.
+    pub(crate) fn find_share_server(&self, server: &str) -> Option<ShareServer> {
         let address = server.parse::<IpAddr>().ok();
         let answers = |resource: &usize| {
             let document = &self.document.resource[*resource].value;
@@ -60,7 +61,7 @@ impl Survey {
         match self.host(server) {
             Host::Here => Some(ShareServer::Localhost),
             Host::Cluster => Some(
-                self.of_kind(ResourceType::NetworkName)
+                self.resources_of_type(ResourceType::NetworkName)
                     .find(is_core)
                     .map_or(ShareServer::Cluster, ShareServer::AccessPoint),
             ),
@@ -76,10 +77,10 @@ mod tests {
     #[test]
     fn every_spelling_of_a_path_gives_the_same_server() {
         for path in [r"\\N1\w", r" \\n1.contoso.com\w$\", "//N1/w", r"\\?\UNC\N1\w", r"\\n1.contoso.com.\w"] {
-            assert_eq!(server_of(path).as_deref(), Some("n1"), "{path}");
+            assert_eq!(unc_server_name(path).as_deref(), Some("n1"), "{path}");
         }
-        assert_eq!(server_of(r"\\192.0.2.7\w").as_deref(), Some("192.0.2.7"));
-        assert_eq!(server_of(r"\\2001-db8--7.ipv6-literal.net\w").as_deref(), Some("2001:db8::7"));
-        assert_eq!(server_of(r"C:\witness"), None);
+        assert_eq!(unc_server_name(r"\\192.0.2.7\w").as_deref(), Some("192.0.2.7"));
+        assert_eq!(unc_server_name(r"\\2001-db8--7.ipv6-literal.net\w").as_deref(), Some("2001:db8::7"));
+        assert_eq!(unc_server_name(r"C:\witness"), None);
     }
 }

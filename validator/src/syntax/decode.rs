@@ -7,7 +7,7 @@ use std::fmt;
 use serde::de::value::{StrDeserializer, StringDeserializer, U32Deserializer};
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 
-use super::field::{FIELD, LOCATED, LOCATED_FIELDS};
+use super::field::{FIELD_TYPE_NAME, LOCATED_FIELDS, LOCATED_TYPE_NAME};
 use super::nearest::nearest;
 use super::tree::{Node, Table, Tree};
 use super::{Complaint, Complaints};
@@ -20,18 +20,18 @@ pub fn decode<T: DeserializeOwned + Default>(tree: Tree) -> (T, Vec<Complaint>) 
     (document, complaints.into_list())
 }
 
-/// Like [`decode`], but also returns the keys whose values were rejected.
+/// Deserializes a tree into `T`, and returns it with all errors and the keys whose values were rejected.
 pub(crate) fn decode_with_rejected_keys<T: DeserializeOwned + Default>(tree: Tree) -> (T, Complaints) {
     let complaints = RefCell::new(Complaints::default());
     let document = T::deserialize(TreeDeserializer { tree, complaints: &complaints }).unwrap_or_default();
     (document, complaints.into_inner())
 }
 
-/// A deserialization error. `reported` prevents it from being recorded again as it propagates.
+/// A deserialization error, with a flag that keeps it from being reported again as it propagates.
 #[derive(Debug)]
 struct DecodeError {
     message: String,
-    reported: bool,
+    is_reported: bool,
 }
 
 impl fmt::Display for DecodeError {
@@ -44,7 +44,7 @@ impl std::error::Error for DecodeError {}
 
 impl de::Error for DecodeError {
     fn custom<M: fmt::Display>(message: M) -> Self {
-        DecodeError { message: message.to_string(), reported: false }
+        DecodeError { message: message.to_string(), is_reported: false }
     }
 
     fn invalid_length(length: usize, expected: &dyn de::Expected) -> Self {
@@ -62,48 +62,48 @@ struct TreeDeserializer<'a> {
     complaints: &'a RefCell<Complaints>,
 }
 
-/// The context needed to report an error in one value.
+/// The source location and error list that are needed to report an error in one TOML value.
 #[derive(Clone, Copy)]
 struct ErrorContext<'a> {
     place: Place,
-    number: Option<Number>,
+    number: Option<NumericValue>,
     complaints: &'a RefCell<Complaints>,
 }
 
 /// A numeric value, kept so that the help can suggest putting it in quotes.
 #[derive(Clone, Copy)]
-enum Number {
+enum NumericValue {
     Integer(i64),
     Float(f64),
 }
 
-impl fmt::Display for Number {
+impl fmt::Display for NumericValue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Number::Integer(number) => number.fmt(f),
-            Number::Float(number) => write!(f, "{number:?}"),
+            NumericValue::Integer(number) => number.fmt(f),
+            NumericValue::Float(number) => write!(f, "{number:?}"),
         }
     }
 }
 
 impl ErrorContext<'_> {
-    fn reported<T>(self, result: Result<T, DecodeError>) -> Result<T, DecodeError> {
+    fn report_on_error<T>(self, result: Result<T, DecodeError>) -> Result<T, DecodeError> {
         result.map_err(|error| self.report(error))
     }
 
     fn report(self, error: DecodeError) -> DecodeError {
-        if !error.reported {
+        if !error.is_reported {
             let mut complaints = self.complaints.borrow_mut();
-            let key = complaints.key;
+            let key = complaints.current_key;
             complaints.rejected_keys.insert(key);
             complaints.push("SYN003", self.place, || {
-                (reword_serde_error(&error.message), self.help_for(key, &error.message))
+                (reword_serde_error(&error.message), self.help_for_error(key, &error.message))
             });
         }
-        DecodeError { reported: true, ..error }
+        DecodeError { is_reported: true, ..error }
     }
 
-    fn help_for(self, key: &str, message: &str) -> Option<String> {
+    fn help_for_error(self, key: &str, message: &str) -> Option<String> {
         match (key, self.number) {
             ("windows-server" | "sql-server", _) => {
                 Some("write the year of the release in quotes, such as `\"2016\"`".to_owned())
@@ -114,7 +114,7 @@ impl ErrorContext<'_> {
             (_, Some(number)) if message.ends_with("expected a string") => {
                 Some(format!("write it in quotes: `\"{number}\"`"))
             }
-            (_, Some(Number::Float(number)))
+            (_, Some(NumericValue::Float(number)))
                 if message.ends_with("or text") || message.contains("a duration") =>
             {
                 Some(format!(
@@ -125,10 +125,10 @@ impl ErrorContext<'_> {
         }
     }
 
-    fn check_keys(self, entries: &Table, known: &'static [&'static str]) {
+    fn report_unknown_keys(self, entries: &Table, known: &'static [&'static str]) {
         for (key, _) in entries.iter().filter(|(key, _)| !known.contains(&key.value.as_str())) {
             self.complaints.borrow_mut().push("SYN002", key.place, || {
-                let help = match nearest(&keywords::key(&key.value), known.iter().copied()) {
+                let help = match nearest(&keywords::property_to_key(&key.value), known.iter().copied()) {
                     Some(near) => format!("did you mean `{near}`?"),
                     None => format!("allowed here: {}", known.join(", ")),
                 };
@@ -154,7 +154,7 @@ impl<'a> TreeDeserializer<'a> {
     /// Returns the items of an array. A single string counts as an array of one. Any other value is reported
     /// and treated as empty.
     fn into_items(self) -> ArrayItems<'a> {
-        let at = self.at();
+        let context = self.error_context();
         let items = match self.tree.node {
             Node::Array(items) => items,
             Node::String(_) => vec![self.tree],
@@ -164,32 +164,32 @@ impl<'a> TreeDeserializer<'a> {
                 } else {
                     ""
                 };
-                at.report(de::Error::custom(format!("expected an array, found {}{hint}", other.kind())));
+                context.report(de::Error::custom(format!("expected an array, found {}{hint}", other.kind())));
                 Vec::new()
             }
         };
-        ArrayItems { at, items: items.into_iter() }
+        ArrayItems { context: context, items: items.into_iter() }
     }
 
     /// Returns the entries of a table. Any other value is reported and treated as empty.
     fn into_entries(self, known: &'static [&'static str]) -> TableEntries<'a> {
-        let at = self.at();
+        let context = self.error_context();
         let entries = match self.tree.node {
             Node::Table(entries) => entries,
             other => {
-                at.report(de::Error::custom(format!("expected a table, found {}", other.kind())));
-                at.complaints.borrow_mut().rejected_keys.extend(known);
+                context.report(de::Error::custom(format!("expected a table, found {}", other.kind())));
+                context.complaints.borrow_mut().rejected_keys.extend(known);
                 Vec::new()
             }
         };
-        at.check_keys(&entries, known);
-        TableEntries { at, entries: entries.into_iter(), value: None, known: Some(known) }
+        context.report_unknown_keys(&entries, known);
+        TableEntries { context: context, entries: entries.into_iter(), value: None, known_keys: Some(known) }
     }
 
-    fn at(&self) -> ErrorContext<'a> {
+    fn error_context(&self) -> ErrorContext<'a> {
         let number = match self.tree.node {
-            Node::Integer(number) => Some(Number::Integer(number)),
-            Node::Float(number) => Some(Number::Float(number)),
+            Node::Integer(number) => Some(NumericValue::Integer(number)),
+            Node::Float(number) => Some(NumericValue::Float(number)),
             _ => None,
         };
         ErrorContext { place: self.tree.place, number, complaints: self.complaints }
@@ -227,19 +227,21 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
     type Error = DecodeError;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
-        let at = self.at();
+        let context = self.error_context();
         let result = match self.tree.node {
             Node::String(text) => visitor.visit_string(text),
             Node::Integer(number) => visitor.visit_i64(number),
             Node::Float(number) => visitor.visit_f64(number),
             Node::Boolean(value) => visitor.visit_bool(value),
-            Node::Array(items) => visitor.visit_seq(ArrayItems { at, items: items.into_iter() }),
+            Node::Array(items) => {
+                visitor.visit_seq(ArrayItems { context: context, items: items.into_iter() })
+            }
             Node::Table(entries) => {
                 let entries = entries.into_iter();
-                visitor.visit_map(TableEntries { at, entries, value: None, known: None })
+                visitor.visit_map(TableEntries { context: context, entries, value: None, known_keys: None })
             }
         };
-        at.reported(result)
+        context.report_on_error(result)
     }
 
     /// Deserializes a table key, which is always a string.
@@ -260,8 +262,8 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
         visitor: V,
     ) -> Result<V::Value, DecodeError> {
         match name {
-            FIELD => visitor.visit_newtype_struct(self),
-            _ => self.at().reported(visitor.visit_newtype_struct(self)),
+            FIELD_TYPE_NAME => visitor.visit_newtype_struct(self),
+            _ => self.error_context().report_on_error(visitor.visit_newtype_struct(self)),
         }
     }
 
@@ -271,10 +273,10 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, DecodeError> {
-        if name == LOCATED {
+        if name == LOCATED_TYPE_NAME {
             return visitor.visit_map(LocatedFields::new(self.tree.place, self));
         }
-        self.at().reported(visitor.visit_map(self.into_entries(fields)))
+        self.error_context().report_on_error(visitor.visit_map(self.into_entries(fields)))
     }
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
@@ -282,22 +284,22 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
-        let at = self.at();
+        let context = self.error_context();
         visitor.visit_map(match self.tree.node {
             Node::Table(entries) => {
-                TableEntries { at, entries: entries.into_iter(), value: None, known: None }
+                TableEntries { context: context, entries: entries.into_iter(), value: None, known_keys: None }
             }
             _ => self.into_entries(&[]),
         })
     }
 
     fn deserialize_bool<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
-        let meant = match &self.tree.node {
-            Node::String(text) => keywords::yes_or_no(text),
-            Node::Integer(number) => keywords::yes_or_no(&number.to_string()),
+        let parsed = match &self.tree.node {
+            Node::String(text) => keywords::parse_bool(text),
+            Node::Integer(number) => keywords::parse_bool(&number.to_string()),
             _ => None,
         };
-        if let Some(yes) = meant {
+        if let Some(yes) = parsed {
             self.tree.node = Node::Boolean(yes);
         }
         self.deserialize_any(visitor)
@@ -323,7 +325,7 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
 }
 
 struct ArrayItems<'a> {
-    at: ErrorContext<'a>,
+    context: ErrorContext<'a>,
     items: std::vec::IntoIter<Tree>,
 }
 
@@ -334,7 +336,7 @@ impl<'de> SeqAccess<'de> for ArrayItems<'_> {
         &mut self,
         seed: S,
     ) -> Result<Option<S::Value>, DecodeError> {
-        let complaints = self.at.complaints;
+        let complaints = self.context.complaints;
         // An invalid item was already reported. It ends this list, but decoding of the document continues.
         Ok(self.items.next().and_then(|tree| seed.deserialize(TreeDeserializer { tree, complaints }).ok()))
     }
@@ -345,20 +347,20 @@ impl<'de> SeqAccess<'de> for ArrayItems<'_> {
 }
 
 struct TableEntries<'a> {
-    at: ErrorContext<'a>,
+    context: ErrorContext<'a>,
     entries: std::vec::IntoIter<(Located<String>, Tree)>,
     value: Option<Tree>,
-    known: Option<&'static [&'static str]>,
+    known_keys: Option<&'static [&'static str]>,
 }
 
 impl TableEntries<'_> {
     /// Advances to the next key, skipping those that the target struct does not have.
-    fn next_known(&mut self) -> Option<Located<String>> {
+    fn next_known_key(&mut self) -> Option<Located<String>> {
         loop {
             let (key, value) = self.entries.next()?;
-            if let Some(known) = self.known {
+            if let Some(known) = self.known_keys {
                 let Some(name) = known.iter().find(|name| **name == key.value) else { continue };
-                self.at.complaints.borrow_mut().key = name;
+                self.context.complaints.borrow_mut().current_key = name;
             }
             self.value = Some(value);
             return Some(key);
@@ -370,12 +372,12 @@ impl<'de> MapAccess<'de> for TableEntries<'_> {
     type Error = DecodeError;
 
     fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DecodeError> {
-        self.next_known().map(|key| seed.deserialize(KeyDeserializer(key))).transpose()
+        self.next_known_key().map(|key| seed.deserialize(KeyDeserializer(key))).transpose()
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DecodeError> {
         let tree = self.value.take().expect("serde asks for a value after its key");
-        seed.deserialize(TreeDeserializer { tree, complaints: self.at.complaints })
+        seed.deserialize(TreeDeserializer { tree, complaints: self.context.complaints })
     }
 }
 
@@ -455,11 +457,11 @@ mod tests {
 
     type ErrorSummary = (&'static str, String, Option<String>);
 
-    fn read(text: &str) -> (Example, Vec<ErrorSummary>) {
+    fn decode_example(text: &str) -> (Example, Vec<ErrorSummary>) {
         let mut sources = Sources::default();
         let source = sources.add("x.toml", text);
         let (tree, _) = parse(source, text);
-        let (thing, complaints) = decode(tree);
+        let (example, complaints) = decode(tree);
         let shown = |complaint: Complaint| {
             (
                 complaint.code,
@@ -467,35 +469,35 @@ mod tests {
                 complaint.help,
             )
         };
-        (thing, complaints.into_iter().map(shown).collect())
+        (example, complaints.into_iter().map(shown).collect())
     }
 
     #[test]
     fn values_keep_their_source_locations() {
         let text = "name = \"a\"\nowners = [\"x\", \"y\"]\n[online]\nDisk = 3\n";
-        let (thing, complaints) = read(text);
+        let (example, complaints) = decode_example(text);
         assert_eq!(complaints, []);
-        assert_eq!(thing.name.text(), Some("a"));
-        assert_eq!(&text[thing.owners.value().unwrap()[1].place.span()], "\"y\"");
-        assert_eq!(&text[thing.online.0[0].0.place.span()], "Disk");
+        assert_eq!(example.name.text(), Some("a"));
+        assert_eq!(&text[example.owners.value().unwrap()[1].place.span()], "\"y\"");
+        assert_eq!(&text[example.online.0[0].0.place.span()], "Disk");
     }
 
     #[test]
     fn all_errors_are_reported_in_one_pass() {
         let text =
             "nmae = 1\nname = 2\nrestart-threshold = \"x\"\n[[part]]\nrestart-treshold = 1\nname = \"ok\"\n";
-        let (thing, complaints) = read(text);
+        let (example, complaints) = decode_example(text);
         let codes: Vec<_> = complaints.iter().map(|(code, ..)| *code).collect();
         assert_eq!(codes, ["SYN002", "SYN003", "SYN003", "SYN002"], "{complaints:?}");
         assert_eq!(complaints[0].2.as_deref(), Some("did you mean `name`?"));
         assert!(complaints[2].1.ends_with("@ \"x\""), "{complaints:?}");
-        assert_eq!(thing.part[0].value.name.text(), Some("ok"));
+        assert_eq!(example.part[0].value.name.text(), Some("ok"));
     }
 
     #[test]
     fn a_number_out_of_range_is_an_error() {
-        let (thing, complaints) = read("restart-threshold = -1\n");
-        assert_eq!(thing.restart_threshold.value(), None);
+        let (example, complaints) = decode_example("restart-threshold = -1\n");
+        assert_eq!(example.restart_threshold.value(), None);
         assert_eq!(complaints.len(), 1);
     }
 }

@@ -24,41 +24,42 @@ use super::tree::{Node, NodeFactory, Table, Tree};
 use crate::source::{Located, Place};
 use builder::{KeyedList, Subtable, TableBuilder};
 
-/// The maximum nesting depth, equal to that of the `toml` crate.
+/// The maximum nesting depth of TOML values, equal to that of the `toml` crate.
 const MAX_DEPTH: u32 = 80;
 
-/// The target size of a chunk in bytes, chosen so that its tokens stay in the CPU cache.
+/// The size in bytes of the chunks in which TOML is parsed, chosen so that a chunk's tokens stay in the CPU
+/// cache.
 pub(super) const CHUNK_SIZE: usize = 32 * 1024;
 
 /// Parses a file in chunks of about `chunk` bytes. Returns `None` if the file needs the general parser.
-pub(super) fn read(text: &str, chunk: usize, values: &mut NodeFactory) -> Option<Table> {
+pub(super) fn parse_in_chunks(text: &str, chunk: usize, values: &mut NodeFactory) -> Option<Table> {
     let root = TableBuilder::new(values.place(0..0), false);
-    let mut reading = ChunkParser {
+    let mut parser = ChunkParser {
         source: Source::new(""),
-        begin: 0,
-        values,
+        chunk_offset: 0,
+        node_factory: values,
         root,
-        current: Vec::new(),
+        current_table_path: Vec::new(),
         header: None,
         key: None,
-        open: Vec::new(),
+        unclosed_values: Vec::new(),
         needs_fallback: false,
     };
     let mut tokens = Vec::new();
-    for chunk in chunks(text, chunk) {
-        reading.read_chunk(chunk, text, &mut tokens)?;
+    for chunk in split_into_chunks(text, chunk) {
+        parser.parse_chunk(chunk, text, &mut tokens)?;
     }
-    Some(reading.root.into_table())
+    Some(parser.root.into_table())
 }
 
-/// Whether the text has a stretch without table headers that is longer than in any real estate file.
+/// Whether a TOML text has a stretch without table headers that is longer than in any real estate file.
 pub(super) fn has_huge_chunk(text: &str) -> bool {
-    chunks(text, CHUNK_SIZE).any(|chunk| chunk.len() > 32 * CHUNK_SIZE)
+    split_into_chunks(text, CHUNK_SIZE).any(|chunk| chunk.len() > 32 * CHUNK_SIZE)
 }
 
 /// Splits a text into chunks at table headers. A split at a false header inside an array or string causes a
 /// syntax error, so the general parser takes over.
-fn chunks(text: &str, chunk: usize) -> impl Iterator<Item = Range<usize>> {
+fn split_into_chunks(text: &str, chunk: usize) -> impl Iterator<Item = Range<usize>> {
     let mut begin = 0;
     std::iter::from_fn(move || {
         let rest = text.as_bytes().get(begin..).filter(|rest| !rest.is_empty())?;
@@ -69,35 +70,35 @@ fn chunks(text: &str, chunk: usize) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// An array or inline table that is not closed yet.
-enum OpenValue {
+enum UnclosedValue {
     Array { start: usize, items: Vec<Tree> },
-    Inline { start: usize, key: Option<Located<String>>, entries: KeyedList<Tree> },
+    InlineTable { start: usize, key: Option<Located<String>>, entries: KeyedList<Tree> },
 }
 
-struct Header {
+struct TableHeader {
     is_array_of_tables: bool,
     start: usize,
     path: Vec<Located<String>>,
 }
 
 struct ChunkParser<'t, 'v> {
-    /// The chunk that is being parsed.
+    /// The chunk of TOML text that is being parsed.
     source: Source<'t>,
-    /// The offset of that chunk in the file.
-    begin: usize,
-    values: &'v mut NodeFactory,
+    /// The byte offset in the file of the chunk that is being parsed.
+    chunk_offset: usize,
+    node_factory: &'v mut NodeFactory,
     root: TableBuilder,
     /// The path from the root to the current table, as child indexes. An array of tables means its last
     /// table.
-    current: Vec<usize>,
-    header: Option<Header>,
+    current_table_path: Vec<usize>,
+    header: Option<TableHeader>,
     key: Option<Located<String>>,
-    open: Vec<OpenValue>,
+    unclosed_values: Vec<UnclosedValue>,
     needs_fallback: bool,
 }
 
 /// Returns the content of a single-line ASCII string that needs no unescaping.
-fn plain_string(raw: &str, encoding: Option<Encoding>) -> Option<&str> {
+fn unescaped_string_content(raw: &str, encoding: Option<Encoding>) -> Option<&str> {
     let (quote, escape) = match encoding? {
         Encoding::BasicString => ('"', b'\\'),
         Encoding::LiteralString => ('\'', b'\''),
@@ -113,9 +114,10 @@ fn is_bare_key(raw: &str) -> bool {
 }
 
 impl<'t> ChunkParser<'t, '_> {
-    /// Parses one chunk. This and the following methods return `None` if the file needs the general parser.
-    fn read_chunk(&mut self, chunk: Range<usize>, text: &'t str, tokens: &mut Vec<Token>) -> Option<()> {
-        self.begin = chunk.start;
+    /// Parses one chunk of TOML text. Returns `None` if the file needs the general parser, as do the methods
+    /// that it calls.
+    fn parse_chunk(&mut self, chunk: Range<usize>, text: &'t str, tokens: &mut Vec<Token>) -> Option<()> {
+        self.chunk_offset = chunk.start;
         self.source = Source::new(&text[chunk]);
         tokens.clear();
         tokens.extend(self.source.lex());
@@ -131,35 +133,35 @@ impl<'t> ChunkParser<'t, '_> {
     }
 
     fn place(&self, span: Range<usize>) -> Place {
-        self.values.place(self.begin + span.start..self.begin + span.end)
+        self.node_factory.place(self.chunk_offset + span.start..self.chunk_offset + span.end)
     }
 
-    fn open_table(&mut self, header: Header, end: usize) -> Option<()> {
+    fn open_table(&mut self, header: TableHeader, end: usize) -> Option<()> {
         let place = self.place(header.start..end);
         let mut path = header.path;
         let key = path.pop().filter(|_| path.len() < MAX_DEPTH as usize)?;
         let mut table = &mut self.root;
-        self.current.clear();
+        self.current_table_path.clear();
         for part in path {
             let known = table.subtables.position(&part.value);
             let at = match known {
                 Some(at) => at,
                 None => {
-                    let made = TableBuilder::new(part.place, true);
-                    table.add(part, Subtable::Table(made))?
+                    let new_table = TableBuilder::new(part.place, true);
+                    table.add_subtable(part, Subtable::Table(new_table))?
                 }
             };
-            self.current.push(at);
+            self.current_table_path.push(at);
             table = table.subtable_mut(at);
         }
-        let made = TableBuilder::new(place, false);
+        let new_table = TableBuilder::new(place, false);
         let at = match (table.subtables.position(&key.value), header.is_array_of_tables) {
-            (None, true) => table.add(key, Subtable::Tables(place, vec![made]))?,
-            (None, false) => table.add(key, Subtable::Table(made))?,
+            (None, true) => table.add_subtable(key, Subtable::ArrayOfTables(place, vec![new_table]))?,
+            (None, false) => table.add_subtable(key, Subtable::Table(new_table))?,
             (Some(at), is_array_of_tables) => {
                 let (known, part) = &mut table.subtables.list[at];
                 match part {
-                    Subtable::Tables(_, tables) if is_array_of_tables => tables.push(made),
+                    Subtable::ArrayOfTables(_, tables) if is_array_of_tables => tables.push(new_table),
                     Subtable::Table(table) if !is_array_of_tables && table.implicit => {
                         (table.implicit, table.place, known.place) = (false, place, key.place);
                     }
@@ -168,46 +170,46 @@ impl<'t> ChunkParser<'t, '_> {
                 at
             }
         };
-        self.current.push(at);
+        self.current_table_path.push(at);
         Some(())
     }
 
     fn push_key(&mut self, key: Located<String>) -> Option<()> {
-        let pending = match (&mut self.header, self.open.last_mut()) {
+        let pending = match (&mut self.header, self.unclosed_values.last_mut()) {
             (Some(header), _) => {
                 header.path.push(key);
                 return Some(());
             }
-            (None, Some(OpenValue::Inline { key, .. })) => key,
-            (None, Some(OpenValue::Array { .. })) => return None,
+            (None, Some(UnclosedValue::InlineTable { key, .. })) => key,
+            (None, Some(UnclosedValue::Array { .. })) => return None,
             (None, None) => &mut self.key,
         };
         pending.replace(key).is_none().then_some(())
     }
 
     fn push_value(&mut self, value: Tree) -> Option<()> {
-        match self.open.last_mut() {
-            Some(OpenValue::Array { items, .. }) => items.push(value),
-            Some(OpenValue::Inline { key, entries, .. }) => {
+        match self.unclosed_values.last_mut() {
+            Some(UnclosedValue::Array { items, .. }) => items.push(value),
+            Some(UnclosedValue::InlineTable { key, entries, .. }) => {
                 let key = key.take().filter(|key| entries.position(&key.value).is_none())?;
                 entries.push(key, value);
             }
             None => {
                 let mut table = &mut self.root;
-                for at in &self.current {
+                for at in &self.current_table_path {
                     table = table.subtable_mut(*at);
                 }
-                let key = self.key.take().filter(|key| table.is_free(&key.value))?;
+                let key = self.key.take().filter(|key| table.is_key_unused(&key.value))?;
                 table.values.push(key, value);
             }
         }
         Some(())
     }
 
-    fn close(&mut self, end: usize) -> Option<()> {
-        let (start, node) = match self.open.pop()? {
-            OpenValue::Array { start, items } => (start, Node::Array(items)),
-            OpenValue::Inline { start, entries, .. } => (start, Node::Table(entries.list)),
+    fn close_value(&mut self, end: usize) -> Option<()> {
+        let (start, node) = match self.unclosed_values.pop()? {
+            UnclosedValue::Array { start, items } => (start, Node::Array(items)),
+            UnclosedValue::InlineTable { start, entries, .. } => (start, Node::Table(entries.list)),
         };
         let place = self.place(start..end);
         self.push_value(Tree { place, node })
@@ -221,17 +223,17 @@ impl<'t> ChunkParser<'t, '_> {
     ) -> Option<()> {
         let raw = self.source.get(Event::new_unchecked(EventKind::Scalar, encoding, span))?;
         let place = self.place(span.start()..span.end());
-        if let Some(text) = plain_string(raw.as_str(), encoding) {
-            let node = Node::String(self.values.text(text.to_owned(), place));
+        if let Some(text) = unescaped_string_content(raw.as_str(), encoding) {
+            let node = Node::String(self.node_factory.limit_string(text.to_owned(), place));
             return self.push_value(Tree { place, node });
         }
         let mut text = Cow::Borrowed("");
         let kind = raw.decode_scalar(&mut text, error);
         let node = match kind {
-            ScalarKind::String => Node::String(self.values.text(text.into_owned(), place)),
+            ScalarKind::String => Node::String(self.node_factory.limit_string(text.into_owned(), place)),
             ScalarKind::Boolean(value) => Node::Boolean(value),
-            ScalarKind::Float => NodeFactory::float(&text),
-            ScalarKind::Integer(radix) => self.values.integer(&text, radix.value(), place),
+            ScalarKind::Float => NodeFactory::parse_float(&text),
+            ScalarKind::Integer(radix) => self.node_factory.parse_integer(&text, radix.value(), place),
             ScalarKind::DateTime => return None,
         };
         self.push_value(Tree { place, node })
@@ -249,7 +251,7 @@ impl<'t> ChunkParser<'t, '_> {
     }
 
     fn begin_header(&mut self, is_array_of_tables: bool, span: Span) {
-        self.header = Some(Header { is_array_of_tables, start: span.start(), path: Vec::new() });
+        self.header = Some(TableHeader { is_array_of_tables, start: span.start(), path: Vec::new() });
     }
 
     fn end_header(&mut self, span: Span) {
@@ -281,22 +283,26 @@ impl EventReceiver for ChunkParser<'_, '_> {
     }
 
     fn inline_table_open(&mut self, span: Span, _: &mut dyn ErrorSink) -> bool {
-        self.open.push(OpenValue::Inline { start: span.start(), key: None, entries: KeyedList::default() });
+        self.unclosed_values.push(UnclosedValue::InlineTable {
+            start: span.start(),
+            key: None,
+            entries: KeyedList::default(),
+        });
         true
     }
 
     fn inline_table_close(&mut self, span: Span, _: &mut dyn ErrorSink) {
-        let closed = self.close(span.end());
+        let closed = self.close_value(span.end());
         self.fall_back_unless(closed);
     }
 
     fn array_open(&mut self, span: Span, _: &mut dyn ErrorSink) -> bool {
-        self.open.push(OpenValue::Array { start: span.start(), items: Vec::new() });
+        self.unclosed_values.push(UnclosedValue::Array { start: span.start(), items: Vec::new() });
         true
     }
 
     fn array_close(&mut self, span: Span, _: &mut dyn ErrorSink) {
-        let closed = self.close(span.end());
+        let closed = self.close_value(span.end());
         self.fall_back_unless(closed);
     }
 

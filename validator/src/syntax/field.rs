@@ -9,10 +9,10 @@ use serde::de::{Deserialize, Deserializer, IgnoredAny, MapAccess, Visitor};
 
 use crate::source::{Located, Place};
 
-/// Special type names by which `Located` asks the deserializer for a source location, and `Field` asks to
-/// handle errors itself.
-pub(super) const LOCATED: &str = "$Located";
-pub(super) const FIELD: &str = "$Field";
+/// The special type name by which `Located` asks the deserializer for a source location.
+pub(super) const LOCATED_TYPE_NAME: &str = "$Located";
+/// The special type name by which `Field` tells the deserializer that it handles errors itself.
+pub(super) const FIELD_TYPE_NAME: &str = "$Field";
 pub(super) const LOCATED_FIELDS: &[&str] = &["$source", "$start", "$end", "$value"];
 
 /// An optional value with its source location. It is `None` if the key is missing or its value is invalid.
@@ -27,35 +27,35 @@ impl<T> Default for Field<T> {
 }
 
 impl<T> Field<T> {
-    /// Creates a field that holds `value`.
+    /// Creates a document field that holds `value`.
     pub fn of(value: Located<T>) -> Field<T> {
         Field(Some(Box::new(value)))
     }
 
-    /// Returns the value, if the key is present and valid.
+    /// Returns the field's value, if its key is present and valid.
     pub fn value(&self) -> Option<&T> {
         self.0.as_deref().map(|located| &located.value)
     }
 
-    /// Returns the value with its source location, if there is one.
+    /// Returns the field's value with its source location, if its key is present and valid.
     pub fn located(&self) -> Option<Located<&T>> {
         self.0.as_deref().map(Located::as_ref)
     }
 
-    /// Returns the source location of the value, if there is one.
+    /// Returns the source location of the field's value, if its key is present and valid.
     pub fn place(&self) -> Option<Place> {
         self.0.as_ref().map(|located| located.place)
     }
 }
 
 impl Field<String> {
-    /// Returns the value as a string slice, if there is one.
+    /// Returns the field's value as a string slice, if its key is present and valid.
     pub fn text(&self) -> Option<&str> {
         self.value().map(String::as_str)
     }
 }
 
-/// A table with user-defined keys, in file order.
+/// A TOML table with user-defined keys, in file order.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entries<T>(pub Vec<(Located<String>, Located<T>)>);
 
@@ -86,7 +86,11 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Located<T> {
                 Ok(Located::new(value, Place::from_parts(source, start, end)))
             }
         }
-        deserializer.deserialize_struct(LOCATED, LOCATED_FIELDS, LocatedVisitor(std::marker::PhantomData))
+        deserializer.deserialize_struct(
+            LOCATED_TYPE_NAME,
+            LOCATED_FIELDS,
+            LocatedVisitor(std::marker::PhantomData),
+        )
     }
 }
 
@@ -108,7 +112,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Field<T> {
                 Ok(Field(Located::deserialize(deserializer).ok().map(Box::new)))
             }
         }
-        deserializer.deserialize_newtype_struct(FIELD, FieldVisitor(std::marker::PhantomData))
+        deserializer.deserialize_newtype_struct(FIELD_TYPE_NAME, FieldVisitor(std::marker::PhantomData))
     }
 }
 

@@ -6,15 +6,15 @@ use super::Complaint;
 use super::tree::{Node, Tree};
 use crate::source::{Located, Place, SourceId};
 
-/// The maximum depth of nesting.
+/// The maximum nesting depth of JSON arrays and objects.
 const MAX_DEPTH: usize = 64;
 
 /// Parses a JSON file. Returns no tree if there is a syntax error.
 pub fn parse(source: SourceId, text: &str) -> (Option<Tree>, Vec<Complaint>) {
-    let mut parser = JsonParser { source, text, at: 0, complaints: Vec::new() };
-    let tree = parser.value(0).and_then(|tree| {
+    let mut parser = JsonParser { source, text, offset: 0, complaints: Vec::new() };
+    let tree = parser.parse_value(0).and_then(|tree| {
         parser.skip_space();
-        if parser.at < text.len() {
+        if parser.offset < text.len() {
             return Err(parser.error("unexpected text after the JSON value"));
         }
         tree.ok_or_else(|| parser.error("expected a value"))
@@ -26,30 +26,30 @@ pub fn parse(source: SourceId, text: &str) -> (Option<Tree>, Vec<Complaint>) {
 struct JsonParser<'a> {
     source: SourceId,
     text: &'a str,
-    at: usize,
+    offset: usize,
     complaints: Vec<Complaint>,
 }
 
 impl JsonParser<'_> {
-    fn rest(&self) -> &str {
-        &self.text[self.at..]
+    fn remaining_text(&self) -> &str {
+        &self.text[self.offset..]
     }
 
     fn peek(&self) -> Option<char> {
-        self.rest().chars().next()
+        self.remaining_text().chars().next()
     }
 
     fn skip_space(&mut self) {
-        let rest = self.rest();
-        self.at += rest.len() - rest.trim_start_matches([' ', '\t', '\r', '\n']).len();
+        let rest = self.remaining_text();
+        self.offset += rest.len() - rest.trim_start_matches([' ', '\t', '\r', '\n']).len();
     }
 
-    fn place(&self, from: usize) -> Place {
-        Place::new(self.source, from..self.at)
+    fn place_from(&self, from: usize) -> Place {
+        Place::new(self.source, from..self.offset)
     }
 
     fn error(&self, message: &str) -> Complaint {
-        let place = Place::new(self.source, self.at..self.at);
+        let place = Place::new(self.source, self.offset..self.offset);
         Complaint { code: "SYN001", place, message: message.to_owned(), help: None, times: 1 }
     }
 
@@ -57,46 +57,46 @@ impl JsonParser<'_> {
         self.skip_space();
         let found = self.peek() == Some(wanted);
         if found {
-            self.at += wanted.len_utf8();
+            self.offset += wanted.len_utf8();
         }
         found
     }
 
-    /// Parses one value. Returns `None` for `null`.
-    fn value(&mut self, depth: usize) -> Result<Option<Tree>, Complaint> {
+    /// Parses one JSON value. Returns `None` for `null`.
+    fn parse_value(&mut self, depth: usize) -> Result<Option<Tree>, Complaint> {
         self.skip_space();
-        let from = self.at;
+        let from = self.offset;
         if depth > MAX_DEPTH {
             return Err(self.error("nested too deeply"));
         }
         let node = match self.peek() {
-            Some('{') => self.object(depth)?,
-            Some('[') => self.array(depth)?,
-            Some('"') => Node::String(self.string()?),
-            Some('-' | '0'..='9') => self.number()?,
-            _ => match self.boolean() {
+            Some('{') => self.parse_object(depth)?,
+            Some('[') => self.parse_array(depth)?,
+            Some('"') => Node::String(self.parse_string()?),
+            Some('-' | '0'..='9') => self.parse_number()?,
+            _ => match self.parse_boolean() {
                 Some(node) => node,
-                None if self.rest().starts_with("null") => {
-                    self.at += "null".len();
+                None if self.remaining_text().starts_with("null") => {
+                    self.offset += "null".len();
                     return Ok(None);
                 }
                 None => return Err(self.error("expected a value")),
             },
         };
-        Ok(Some(Tree { place: self.place(from), node }))
+        Ok(Some(Tree { place: self.place_from(from), node }))
     }
 
-    fn boolean(&mut self) -> Option<Node> {
+    fn parse_boolean(&mut self) -> Option<Node> {
         for (word, value) in [("true", true), ("false", false)] {
-            if self.rest().starts_with(word) {
-                self.at += word.len();
+            if self.remaining_text().starts_with(word) {
+                self.offset += word.len();
                 return Some(Node::Boolean(value));
             }
         }
         None
     }
 
-    fn object(&mut self, depth: usize) -> Result<Node, Complaint> {
+    fn parse_object(&mut self, depth: usize) -> Result<Node, Complaint> {
         let (mut entries, mut known) = (Vec::new(), BTreeSet::new());
         self.eat('{');
         if self.eat('}') {
@@ -104,16 +104,16 @@ impl JsonParser<'_> {
         }
         loop {
             self.skip_space();
-            let from = self.at;
+            let from = self.offset;
             if self.peek() != Some('"') {
                 return Err(self.error("expected a key in quotes"));
             }
-            let key = self.string()?;
-            let key = Located::new(key, self.place(from));
+            let key = self.parse_string()?;
+            let key = Located::new(key, self.place_from(from));
             if !self.eat(':') {
                 return Err(self.error("expected `:` after the key"));
             }
-            let value = self.value(depth + 1)?;
+            let value = self.parse_value(depth + 1)?;
             if !known.insert(key.value.clone()) {
                 let (place, message) = (key.place, format!("duplicate key `{}`", key.value));
                 self.complaints.push(Complaint { code: "SYN003", place, message, help: None, times: 1 });
@@ -129,14 +129,14 @@ impl JsonParser<'_> {
         }
     }
 
-    fn array(&mut self, depth: usize) -> Result<Node, Complaint> {
+    fn parse_array(&mut self, depth: usize) -> Result<Node, Complaint> {
         let mut items = Vec::new();
         self.eat('[');
         if self.eat(']') {
             return Ok(Node::Array(items));
         }
         loop {
-            items.extend(self.value(depth + 1)?);
+            items.extend(self.parse_value(depth + 1)?);
             if self.eat(']') {
                 return Ok(Node::Array(items));
             }
@@ -146,11 +146,11 @@ impl JsonParser<'_> {
         }
     }
 
-    /// Parses a string: finds the closing quote, and lets serde_json handle the escapes.
-    fn string(&mut self) -> Result<String, Complaint> {
-        let from = self.at;
+    /// Parses a JSON string: finds the closing quote, and lets serde_json handle the escapes.
+    fn parse_string(&mut self) -> Result<String, Complaint> {
+        let from = self.offset;
         let mut escaped = false;
-        let end = self.rest().char_indices().skip(1).find(|(_, character)| {
+        let end = self.remaining_text().char_indices().skip(1).find(|(_, character)| {
             let closes = *character == '"' && !escaped;
             escaped = *character == '\\' && !escaped;
             closes
@@ -159,7 +159,7 @@ impl JsonParser<'_> {
         let text = &self.text[from..=from + end];
         match serde_json::from_str(text) {
             Ok(value) => {
-                self.at = from + end + 1;
+                self.offset = from + end + 1;
                 Ok(value)
             }
             Err(error) => {
@@ -168,10 +168,10 @@ impl JsonParser<'_> {
         }
     }
 
-    fn number(&mut self) -> Result<Node, Complaint> {
+    fn parse_number(&mut self) -> Result<Node, Complaint> {
         let is_part = |c: char| matches!(c, '0'..='9' | '+' | '-' | '.' | 'e' | 'E');
-        let length = self.rest().find(|c| !is_part(c)).unwrap_or(self.rest().len());
-        let digits = &self.rest()[..length];
+        let length = self.remaining_text().find(|c| !is_part(c)).unwrap_or(self.remaining_text().len());
+        let digits = &self.remaining_text()[..length];
         let node = match (digits.parse(), serde_json::from_str(digits)) {
             (Ok(whole), Ok(_)) => Node::Integer(whole),
             (_, Ok(number)) => Node::Float(number),
@@ -179,7 +179,7 @@ impl JsonParser<'_> {
                 return Err(self.error(&format!("invalid JSON number: {}", message_without_position(&error))));
             }
         };
-        self.at += length;
+        self.offset += length;
         Ok(node)
     }
 }
@@ -197,14 +197,14 @@ mod tests {
     use super::*;
     use crate::source::Sources;
 
-    fn read(text: &str) -> (Option<Tree>, Vec<Complaint>) {
+    fn parse_text(text: &str) -> (Option<Tree>, Vec<Complaint>) {
         parse(Sources::default().add("x.json", text), text)
     }
 
     #[test]
     fn values_have_locations_and_nulls_are_omitted() {
         let text = "{ \"a\": [1, \"\\u00e9\\\"\", null], \"b\": null, \"c\": -1.5 }";
-        let (tree, complaints) = read(text);
+        let (tree, complaints) = parse_text(text);
         let tree = tree.unwrap();
         assert_eq!(complaints, []);
         assert_eq!(&text[tree.get("a").unwrap().place.span()], "[1, \"\\u00e9\\\"\", null]");
@@ -227,18 +227,18 @@ mod tests {
             ("\"a", 0, "this string has no closing quote"),
             ("{} x", 3, "unexpected text after the JSON value"),
         ] {
-            let (tree, complaints) = read(text);
+            let (tree, complaints) = parse_text(text);
             assert_eq!(tree, None, "{text}");
             assert_eq!((complaints[0].place.start, complaints[0].message.as_str()), (at, message), "{text}");
         }
-        assert_eq!(read(&"[".repeat(2_000_000)).1[0].message, "nested too deeply");
-        assert_eq!(read("{\"a\":1,\"a\":2}").1[0].message, "duplicate key `a`");
+        assert_eq!(parse_text(&"[".repeat(2_000_000)).1[0].message, "nested too deeply");
+        assert_eq!(parse_text("{\"a\":1,\"a\":2}").1[0].message, "duplicate key `a`");
     }
 
     proptest! {
         #[test]
         fn accepts_the_same_texts_as_serde_json(text in "[\\[\\]{}\",:a0\\-1.e\\\\un tr]{0,24}") {
-            let ours = read(&text);
+            let ours = parse_text(&text);
             let theirs: Result<serde_json::Value, _> = serde_json::from_str(&text);
             let is_null = theirs.as_ref().is_ok_and(serde_json::Value::is_null);
             prop_assert_eq!(ours.0.is_some(), theirs.is_ok() && !is_null, "{} {:?}", text, ours.1);

@@ -1,6 +1,6 @@
 //! Explains TOML syntax errors in the user's terms.
 
-use crate::words::keywords::yes_or_no;
+use crate::words::keywords::parse_bool;
 use crate::words::names::{is_invisible, is_unusual_blank};
 
 /// Returns a message and a help text for a line with a syntax error, given the parser's own message.
@@ -8,29 +8,32 @@ pub(super) fn explain_syntax_error(line: &str, parser_message: &str) -> (String,
     let line = line.trim_ascii();
     let outside = strip_strings_and_comment(line);
     let (key, value) = line.split_once('=').map_or(("", ""), |(key, value)| (key.trim(), value.trim()));
-    let both = |message: &str, help: &str| (message.to_owned(), help.to_owned());
+    let owned_pair = |message: &str, help: &str| (message.to_owned(), help.to_owned());
     if let Some(found) = outside.chars().find(|c| is_unusual_blank(*c) || is_invisible(*c)) {
         let kind = if is_invisible(found) {
             "an invisible character"
         } else {
             "a no-break space or a similar character"
         };
-        both(
+        owned_pair(
             &format!("this line has {kind}, U+{:04X}", u32::from(found)),
             "it usually comes with pasted text: type the line again",
         )
     } else if outside.contains(|c| matches!(c, '\u{2018}'..='\u{201e}' | '«' | '»')) {
-        both("this line has typographic quotes", "type straight quotes: \" or '")
+        owned_pair("this line has typographic quotes", "type straight quotes: \" or '")
     } else if outside.contains(|c| matches!(c, '\u{2010}'..='\u{2015}')) {
-        both("this line has a typographic dash", "type a plain hyphen: -")
+        owned_pair("this line has a typographic dash", "type a plain hyphen: -")
     } else if ["<<<<<<<", "=======", ">>>>>>>"].iter().any(|mark| line.starts_with(mark)) {
-        both("this line marks a merge conflict", "keep one side, and delete the markers")
+        owned_pair("this line marks a merge conflict", "keep one side, and delete the markers")
     } else if ["//", ";", "--"].iter().any(|mark| line.starts_with(mark)) {
-        both("this is not a TOML comment", "begin a comment with `#`")
+        owned_pair("this is not a TOML comment", "begin a comment with `#`")
     } else if parser_message.contains("duplicate") {
-        both(parser_message, "keep only one; a table that repeats needs double brackets, such as `[[node]]`")
+        owned_pair(
+            parser_message,
+            "keep only one; a table that repeats needs double brackets, such as `[[node]]`",
+        )
     } else if parser_message.contains("carriage return") {
-        both(
+        owned_pair(
             "lines end with a carriage return alone",
             "save the file with the line endings of Windows or Unix",
         )
@@ -38,16 +41,19 @@ pub(super) fn explain_syntax_error(line: &str, parser_message: &str) -> (String,
         && line.contains('\\')
         && ["escape", "unicode", "basic string"].iter().any(|word| parser_message.contains(word))
     {
-        both(
+        owned_pair(
             "in double quotes a backslash begins an escape",
             r"put paths and accounts in single quotes: 'S:\SSIS'",
         )
     } else if let Some(help) = missing_quotes_help(key, value) {
-        both("this value is not a number, so it needs quotes", &help)
+        owned_pair("this value is not a number, so it needs quotes", &help)
     } else if key.contains(' ') && !key.contains(['"', '\'', '{', '[']) {
-        both("this key contains a space", "join its words with hyphens; if it is a name, put it in quotes")
+        owned_pair(
+            "this key contains a space",
+            "join its words with hyphens; if it is a name, put it in quotes",
+        )
     } else {
-        both(parser_message, "fix this first; callboard checks the rest once the file is valid TOML")
+        owned_pair(parser_message, "fix this first; callboard checks the rest once the file is valid TOML")
     }
 }
 
@@ -58,7 +64,7 @@ fn missing_quotes_help(key: &str, value: &str) -> Option<String> {
     if !is_word || value.parse::<f64>().is_ok() || matches!(value, "true" | "false") {
         return None;
     }
-    Some(match yes_or_no(value) {
+    Some(match parse_bool(value) {
         Some(yes) => format!("write `{key} = {yes}`, in lower case"),
         None if value.starts_with('[') => "put each item in quotes, such as `[\"N1\", \"N2\"]`".to_owned(),
         None if value.chars().all(|c| c.is_ascii_digit() || c == ',') => {

@@ -25,7 +25,8 @@ pub struct Complaint {
     pub message: String,
     /// Advice on how to fix the error.
     pub help: Option<String>,
-    /// The number of errors that this entry represents. Above 1 for the summary of errors past the limit.
+    /// The number of errors that this entry stands for. It is above 1 for the entry that sums up the errors
+    /// past the limit per rule and file.
     pub times: usize,
 }
 
@@ -38,28 +39,28 @@ impl Complaint {
 /// Collects syntax and type errors. Past the limit per rule and file, errors are only counted.
 #[derive(Debug, Default)]
 pub(crate) struct Complaints {
-    kept: Vec<Complaint>,
+    within_limit: Vec<Complaint>,
     /// The key whose value is being decoded.
-    key: &'static str,
+    current_key: &'static str,
     /// The keys that are present, but have a value of the wrong type.
     pub(crate) rejected_keys: BTreeSet<&'static str>,
     counts: BTreeMap<(&'static str, SourceId), (usize, Option<Complaint>)>,
 }
 
 impl Complaints {
-    /// Adds an error. `form` builds its message and help, and is called only if the error is within the
-    /// limit.
+    /// Adds a syntax or type error. `describe` builds its message and help, and is called only if the error
+    /// is within the limit.
     pub(crate) fn push(
         &mut self,
         code: &'static str,
         place: Place,
-        form: impl FnOnce() -> (String, Option<String>),
+        describe: impl FnOnce() -> (String, Option<String>),
     ) {
         let (kept, more) = self.counts.entry((code, place.source)).or_default();
         if *kept < MAX_FINDINGS {
             *kept += 1;
-            let (message, help) = form();
-            self.kept.push(Complaint { help, ..Complaint::new(code, place, message) });
+            let (message, help) = describe();
+            self.within_limit.push(Complaint { help, ..Complaint::new(code, place, message) });
         } else {
             let first = more
                 .get_or_insert_with(|| Complaint { times: 0, ..Complaint::new(code, place, String::new()) });
@@ -69,14 +70,14 @@ impl Complaints {
 
     /// Returns the errors, plus one summary entry for each rule and file that exceeded the limit.
     pub(crate) fn into_list(self) -> Vec<Complaint> {
-        let mut list = self.kept;
+        let mut list = self.within_limit;
         list.extend(self.counts.into_values().filter_map(|(_, more)| more));
         list
     }
 }
 
 /// Formats a text as a TOML string on one line, with quotes and escapes.
-pub(crate) fn quoted(text: &str) -> String {
+pub(crate) fn to_toml_string(text: &str) -> String {
     if text.bytes().all(|byte| !byte.is_ascii_control() && !matches!(byte, b'"' | b'\\')) {
         return ["\"", text, "\""].concat();
     }

@@ -21,15 +21,15 @@ fn nearest_dyn<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) ->
                 best = Some((distance, candidate));
             }
         }
-        if part_of.is_none() && lower.len() >= MIN_SUBSTRING_LEN && contains(candidate, &lower) {
+        if part_of.is_none() && lower.len() >= MIN_SUBSTRING_LEN && contains_ignore_case(candidate, &lower) {
             part_of = Some(candidate);
         }
     }
     best.map(|(_, candidate)| candidate).or(part_of)
 }
 
-/// A cheap filter for an ASCII candidate: each missing letter and each difference in length costs at least
-/// one edit.
+/// Whether an ASCII candidate can be within `limit` edits of a word. This is a cheap filter: each missing
+/// letter and each difference in length costs at least one edit.
 fn may_be_near(letters: &[char], candidate: &str, limit: usize) -> bool {
     let present = || candidate.bytes().fold(0_u128, |present, byte| present | 1 << byte.to_ascii_lowercase());
     let lacking =
@@ -38,7 +38,7 @@ fn may_be_near(letters: &[char], candidate: &str, limit: usize) -> bool {
 }
 
 /// Whether `candidate` contains the lowercase word `lower`, ignoring case.
-fn contains(candidate: &str, lower: &str) -> bool {
+fn contains_ignore_case(candidate: &str, lower: &str) -> bool {
     match candidate.is_ascii() {
         true => {
             candidate.as_bytes().windows(lower.len()).any(|part| part.eq_ignore_ascii_case(lower.as_bytes()))
@@ -47,20 +47,26 @@ fn contains(candidate: &str, lower: &str) -> bool {
     }
 }
 
-/// The maximum length of a word to compare. No key is longer.
+/// The maximum length of a word for which a "did you mean" suggestion is sought. No key is longer.
 const MAX_WORD_LEN: usize = 128;
-/// The minimum length for a substring match. Shorter words occur in too many candidates.
+/// The minimum length of a word for which a name that contains it is suggested. Shorter words occur in too
+/// many names.
 const MIN_SUBSTRING_LEN: usize = 4;
 /// The maximum number of names that a message lists.
 const MAX_LISTED_NAMES: usize = 64;
 const MAX_LIST_LEN: usize = 1_500;
 
 /// Joins names with commas for a message. A long list is cut and ends with "and N more".
-pub fn listed<'a>(mut names: impl Iterator<Item = &'a str>) -> String {
-    listed_dyn(&mut names)
+pub fn join_names<'a>(mut names: impl Iterator<Item = &'a str>) -> String {
+    join_names_dyn(&mut names)
 }
 
-fn listed_dyn(names: &mut dyn Iterator<Item = &str>) -> String {
+/// Former name of [`join_names`].
+#[deprecated(note = "renamed: `join_names`")]
+#[doc(hidden)]
+pub use self::join_names as listed;
+
+fn join_names_dyn(names: &mut dyn Iterator<Item = &str>) -> String {
     let mut list = String::new();
     let (mut listed, mut more) = (0, 0);
     for name in names {

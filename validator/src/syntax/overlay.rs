@@ -8,17 +8,23 @@ use super::{Complaint, Complaints};
 use crate::words::accounts;
 use crate::words::names::folded;
 
-/// Keys that have a special meaning in overrides.
+/// The key by which an override deletes a whole entry, as in `remove = true`.
 const REMOVE_KEY: &str = "remove";
+/// The key by which an override deletes keys, as in `unset = ["key"]`.
 const UNSET_KEY: &str = "unset";
 
 /// Merges `change` into `base`. In an entry, `remove = true` deletes the entry and `unset = ["key"]` deletes
 /// keys. Returns errors, such as the removal of an entry that does not exist.
-pub fn lay_over(base: &mut Tree, change: Tree) -> Vec<Complaint> {
+pub fn merge_overrides(base: &mut Tree, change: Tree) -> Vec<Complaint> {
     let mut complaints = Complaints::default();
     merge_value(base, change, &mut complaints);
     complaints.into_list()
 }
+
+/// Former name of [`merge_overrides`].
+#[deprecated(note = "renamed: `merge_overrides`")]
+#[doc(hidden)]
+pub use self::merge_overrides as lay_over;
 
 fn merge_value(base: &mut Tree, change: Tree, complaints: &mut Complaints) {
     match (&mut base.node, change.node) {
@@ -39,7 +45,7 @@ fn merge_table(into: &mut Table, from: Table, complaints: &mut Complaints) {
         match known.get(&key.value) {
             Some(position) => merge_value(&mut into[*position].1, value, complaints),
             None if key.value == UNSET_KEY => {
-                unset(into, &value, complaints);
+                unset_keys(into, &value, complaints);
                 known = positions(into);
             }
             None => {
@@ -58,18 +64,19 @@ fn is_array_of_tables(items: &[Tree]) -> bool {
 fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complaints) {
     let mut entries: Vec<Option<Tree>> = std::mem::take(into).into_iter().map(Some).collect();
     let mut named: HashMap<String, VecDeque<usize>> = HashMap::new();
-    let note = |named: &mut HashMap<String, VecDeque<usize>>, entry: &Tree, position| {
-        if let Some(identity) = identity(entry) {
+    let add_to_index = |named: &mut HashMap<String, VecDeque<usize>>, entry: &Tree, position| {
+        if let Some(identity) = entry_identity(entry) {
             named.entry(identity).or_default().push_back(position);
         }
     };
     for (position, entry) in entries.iter().flatten().enumerate() {
-        note(&mut named, entry, position);
+        add_to_index(&mut named, entry, position);
     }
     for entry in from {
-        let of_name = identity(&entry).and_then(|identity| named.get_mut(&identity));
+        let same_named = entry_identity(&entry).and_then(|identity| named.get_mut(&identity));
         let removed = matches!(entry.get(REMOVE_KEY), Some(Tree { node: Node::Boolean(true), .. }));
-        match of_name.and_then(|of_name| if removed { of_name.pop_front() } else { of_name.front().copied() })
+        match same_named
+            .and_then(|same_named| if removed { same_named.pop_front() } else { same_named.front().copied() })
         {
             Some(position) if removed => entries[position] = None,
             Some(position) => {
@@ -80,7 +87,7 @@ fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complai
                 ("the estate has no such entry to remove".to_owned(), Some(help.to_owned()))
             }),
             None => {
-                note(&mut named, &entry, entries.len());
+                add_to_index(&mut named, &entry, entries.len());
                 entries.push(Some(without_unset(entry)));
             }
         }
@@ -90,16 +97,16 @@ fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complai
 
 /// Returns the identity by which entries are matched: the name, the path, the resource and key of a
 /// checkpoint, or the group and server of a replica.
-fn identity(entry: &Tree) -> Option<String> {
+fn entry_identity(entry: &Tree) -> Option<String> {
     let text = |key: &str| entry.get(key).and_then(Tree::text).map(folded);
     text("name")
         .or_else(|| text("path").map(|path| path.replace('/', "\\").trim_end_matches('\\').to_owned()))
         .or_else(|| Some(format!("{}\n{}", text("resource")?, text("key").unwrap_or_default())))
         .or_else(|| Some(format!("{}\n{}", text("availability-group")?, text("replica-server-name")?)))
-        .or_else(|| text("to").map(|to| folded(&accounts::plain_spelling(&to))))
+        .or_else(|| text("to").map(|to| folded(&accounts::normalize_account(&to))))
 }
 
-fn unset(table: &mut Table, keys: &Tree, complaints: &mut Complaints) {
+fn unset_keys(table: &mut Table, keys: &Tree, complaints: &mut Complaints) {
     let Node::Array(keys) = &keys.node else {
         return complaints.push("SYN003", keys.place, || {
             let message = format!("expected an array of keys, found {}", keys.node.kind());
@@ -124,7 +131,7 @@ mod tests {
     use crate::source::Sources;
     use crate::syntax::tree::parse;
 
-    fn tree(text: &str) -> Tree {
+    fn parse_tree(text: &str) -> Tree {
         let mut sources = Sources::default();
         let source = sources.add("x.toml", text);
         let (tree, complaints) = parse(source, text);
@@ -133,12 +140,12 @@ mod tests {
     }
 
     fn overlaid(base: &str, change: &str) -> Tree {
-        let mut base = tree(base);
-        assert_eq!(lay_over(&mut base, tree(change)), []);
+        let mut base = parse_tree(base);
+        assert_eq!(merge_overrides(&mut base, parse_tree(change)), []);
         base
     }
 
-    fn names(tree: &Tree, list: &str) -> Vec<String> {
+    fn entry_names(tree: &Tree, list: &str) -> Vec<String> {
         match tree.get(list).map(|list| &list.node) {
             Some(Node::Array(entries)) => {
                 entries.iter().filter_map(|entry| entry.get("name")?.text().map(str::to_owned)).collect()
@@ -147,15 +154,15 @@ mod tests {
         }
     }
 
-    const BASE: &str = "windows = \"2016\"\n[[node]]\nname = \"N1\"\nweight = 1\nregistry = \"a.reg\"\n[[node]]\nname = \"N2\"\n";
+    const BASE_TOML: &str = "windows = \"2016\"\n[[node]]\nname = \"N1\"\nweight = 1\nregistry = \"a.reg\"\n[[node]]\nname = \"N2\"\n";
 
     #[test]
     fn a_named_entry_is_merged_and_a_new_one_is_appended() {
         let result = overlaid(
-            BASE,
+            BASE_TOML,
             "windows = \"2019\"\n[[node]]\nname = \"n1\"\nweight = 0\n[[node]]\nname = \"N3\"\n",
         );
-        assert_eq!(names(&result, "node"), ["n1", "N2", "N3"]);
+        assert_eq!(entry_names(&result, "node"), ["n1", "N2", "N3"]);
         let Some(Node::Array(nodes)) = result.get("node").map(|list| &list.node) else { panic!() };
         assert_eq!(nodes[0].get("weight").map(|value| &value.node), Some(&Node::Integer(0)));
         assert_eq!(nodes[0].get("registry").and_then(Tree::text), Some("a.reg"));
@@ -165,10 +172,10 @@ mod tests {
     #[test]
     fn remove_deletes_an_entry_and_unset_a_key() {
         let result = overlaid(
-            BASE,
+            BASE_TOML,
             "[[node]]\nname = \"N1\"\nunset = [\"registry\"]\n[[node]]\nname = \"N2\"\nremove = true\n",
         );
-        assert_eq!(names(&result, "node"), ["N1"]);
+        assert_eq!(entry_names(&result, "node"), ["N1"]);
         let Some(Node::Array(nodes)) = result.get("node").map(|list| &list.node) else { panic!() };
         assert!(nodes[0].get("registry").is_none());
         assert!(nodes[0].get("unset").is_none());
@@ -176,10 +183,10 @@ mod tests {
 
     #[test]
     fn removing_a_missing_entry_is_an_error() {
-        let mut base = tree(BASE);
-        let complaints = lay_over(&mut base, tree("[[node]]\nname = \"N9\"\nremove = true\n"));
+        let mut base = parse_tree(BASE_TOML);
+        let complaints = merge_overrides(&mut base, parse_tree("[[node]]\nname = \"N9\"\nremove = true\n"));
         assert_eq!(complaints.len(), 1);
-        assert_eq!(names(&base, "node"), ["N1", "N2"]);
+        assert_eq!(entry_names(&base, "node"), ["N1", "N2"]);
     }
 
     #[test]

@@ -16,7 +16,7 @@ use crate::source::{Located, Place, SourceId};
 pub struct Tree {
     /// The source location of the value. For a table with a header, that of the header.
     pub place: Place,
-    /// The parsed value.
+    /// The parsed TOML value.
     pub node: Node,
 }
 
@@ -73,7 +73,7 @@ impl Tree {
         Some(&mut table[position].1)
     }
 
-    /// Sets `key` to `value`, replacing any existing entry.
+    /// Sets `key` of this TOML table to `value`, replacing any existing entry.
     pub fn put(&mut self, key: Located<String>, value: Tree) {
         if let Node::Table(table) = &mut self.node {
             table.retain(|(name, _)| name.value != key.value);
@@ -92,7 +92,7 @@ impl Tree {
         }
     }
 
-    /// Returns the content, if this value is a string.
+    /// Returns the content, if this TOML value is a string.
     pub fn text(&self) -> Option<&str> {
         match &self.node {
             Node::String(text) => Some(text),
@@ -105,7 +105,7 @@ impl Tree {
 pub fn parse(source: SourceId, text: &str) -> (Tree, Vec<Complaint>) {
     let mut values = NodeFactory::new(source);
     let text = if fast_path::has_huge_chunk(text) { truncate_after_error_limit(text) } else { text };
-    let table = match fast_path::read(text, fast_path::CHUNK_SIZE, &mut values) {
+    let table = match fast_path::parse_in_chunks(text, fast_path::CHUNK_SIZE, &mut values) {
         Some(table) => table,
         None => {
             values = NodeFactory::new(source);
@@ -118,9 +118,9 @@ pub fn parse(source: SourceId, text: &str) -> (Tree, Vec<Complaint>) {
 
 /// Parses a single TOML value, such as a command-line argument. Returns `None` if it is invalid.
 pub fn parse_value(text: &str, place: Place) -> Option<Tree> {
-    let mut values = NodeFactory { start: place.start as usize, ..NodeFactory::new(place.source) };
+    let mut values = NodeFactory { text_offset: place.start as usize, ..NodeFactory::new(place.source) };
     let read = DeValue::parse(text).ok()?;
-    let value = values.value(read.into_inner(), place);
+    let value = values.convert_value(read.into_inner(), place);
     values.complaints.into_list().is_empty().then_some(value)
 }
 
@@ -137,12 +137,12 @@ fn parse_with_recovery(text: &str, values: &mut NodeFactory) -> Table {
             lines.push(start);
             let line: String =
                 text[start..].chars().take_while(|c| *c != '\n').take(MAX_STRING_LEN).collect();
-            let (message, help) = mistakes::explain_syntax_error(&line, &one_line(error.message()));
+            let (message, help) = mistakes::explain_syntax_error(&line, &join_lines(error.message()));
             values.complaints.push("SYN001", values.place(span), || (message, Some(help)));
         }
     }
     drop(errors);
-    values.table(table.into_inner())
+    values.convert_table(table.into_inner())
 }
 
 /// Truncates a text that has more syntax errors than will be reported. The `toml` crate stores every error at
@@ -170,7 +170,7 @@ const MAX_SYNTAX_ERRORS: usize = 50;
 /// The maximum length of a string value in bytes. Names, paths and lesson texts are far shorter.
 const MAX_STRING_LEN: usize = 8_192;
 
-fn one_line(message: &str) -> String {
+fn join_lines(message: &str) -> String {
     message.lines().map(str::trim).collect::<Vec<_>>().join(", ")
 }
 
@@ -178,21 +178,21 @@ fn one_line(message: &str) -> String {
 pub(super) struct NodeFactory {
     source: SourceId,
     /// The offset of the parsed text in its file.
-    start: usize,
+    text_offset: usize,
     complaints: Complaints,
 }
 
 impl NodeFactory {
     fn new(source: SourceId) -> Self {
-        NodeFactory { source, start: 0, complaints: Complaints::default() }
+        NodeFactory { source, text_offset: 0, complaints: Complaints::default() }
     }
 
     pub(super) fn place(&self, span: Range<usize>) -> Place {
-        Place::new(self.source, self.start + span.start..self.start + span.end)
+        Place::new(self.source, self.text_offset + span.start..self.text_offset + span.end)
     }
 
-    /// Returns the string, truncated and reported if it exceeds the length limit.
-    pub(super) fn text(&mut self, mut text: String, place: Place) -> String {
+    /// Returns a parsed string, truncated and reported if it exceeds the length limit.
+    pub(super) fn limit_string(&mut self, mut text: String, place: Place) -> String {
         if text.len() > MAX_STRING_LEN {
             let message = format!("this text has {} bytes; the limit is {MAX_STRING_LEN}", text.len());
             self.complaints.push("SYN003", place, || (message, None));
@@ -202,7 +202,7 @@ impl NodeFactory {
         text
     }
 
-    pub(super) fn integer(&mut self, digits: &str, radix: u32, place: Place) -> Node {
+    pub(super) fn parse_integer(&mut self, digits: &str, radix: u32, place: Place) -> Node {
         Node::Integer(i64::from_str_radix(digits, radix).unwrap_or_else(|_| {
             let message = || format!("the number `{digits}` is too large");
             self.complaints.push("SYN003", place, || (message(), None));
@@ -210,41 +210,41 @@ impl NodeFactory {
         }))
     }
 
-    pub(super) fn float(digits: &str) -> Node {
+    pub(super) fn parse_float(digits: &str) -> Node {
         Node::Float(digits.parse().unwrap_or(f64::NAN))
     }
 
-    fn table(&mut self, table: DeTable<'_>) -> Table {
+    fn convert_table(&mut self, table: DeTable<'_>) -> Table {
         let mut entries: Table = table
             .into_iter()
             .map(|(key, value)| {
                 let place = self.place(key.span());
                 let name = Located::new(key.into_inner().into_owned(), place);
                 let place = self.place(value.span());
-                (name, self.value(value.into_inner(), place))
+                (name, self.convert_value(value.into_inner(), place))
             })
             .collect();
         entries.sort_by_key(|(name, _)| name.place);
         entries
     }
 
-    fn value(&mut self, value: DeValue<'_>, place: Place) -> Tree {
+    fn convert_value(&mut self, value: DeValue<'_>, place: Place) -> Tree {
         let node = match value {
-            DeValue::String(text) => Node::String(self.text(text.into_owned(), place)),
+            DeValue::String(text) => Node::String(self.limit_string(text.into_owned(), place)),
             DeValue::Boolean(value) => Node::Boolean(value),
             DeValue::Datetime(moment) => Node::String(moment.to_string()),
-            DeValue::Float(number) => NodeFactory::float(number.as_str()),
-            DeValue::Integer(number) => self.integer(number.as_str(), number.radix(), place),
+            DeValue::Float(number) => NodeFactory::parse_float(number.as_str()),
+            DeValue::Integer(number) => self.parse_integer(number.as_str(), number.radix(), place),
             DeValue::Array(items) => Node::Array(
                 items
                     .into_iter()
                     .map(|item| {
                         let place = self.place(item.span());
-                        self.value(item.into_inner(), place)
+                        self.convert_value(item.into_inner(), place)
                     })
                     .collect(),
             ),
-            DeValue::Table(table) => Node::Table(self.table(table)),
+            DeValue::Table(table) => Node::Table(self.convert_table(table)),
         };
         Tree { place, node }
     }

@@ -1,8 +1,8 @@
 //! Parses and compares the names of Windows users, groups and service accounts.
 
-use super::keywords::{Synonyms, one_of, plain};
+use super::keywords::{Synonyms, canonical_keyword, find_keyword};
 use super::lists;
-use super::names::{after, same_name};
+use super::names::{same_name, strip_prefix_ignore_case};
 
 const EVERYONE: &str = "Everyone";
 const AUTHENTICATED_USERS: &str = r"NT AUTHORITY\Authenticated Users";
@@ -10,7 +10,7 @@ const USERS: &str = r"BUILTIN\Users";
 
 /// The built-in accounts of Windows, each with its English name, its SID, and its localized names.
 #[rustfmt::skip]
-pub(crate) const BUILT_IN: Synonyms = &[
+pub(crate) const BUILT_IN_ACCOUNTS: Synonyms = &[
     &[EVERYONE, "S-1-1-0", "Jeder", "Tout le monde", "Todos", "Iedereen", "Wszyscy", "Все"],
     &[AUTHENTICATED_USERS, "S-1-5-11", "Authenticated Users", "Authentifizierte Benutzer", "Utilisateurs authentifiés",
         "Usuarios autentificados", "Usuarios autenticados", "Usuários autenticados", "Geverifieerde gebruikers",
@@ -30,14 +30,14 @@ pub(crate) const BUILT_IN: Synonyms = &[
 
 /// The domain prefixes that built-in accounts can have, in several languages.
 #[rustfmt::skip]
-pub(crate) const AUTHORITIES: [&str; 10] = [
+pub(crate) const BUILT_IN_DOMAINS: [&str; 10] = [
     "", ".", "BUILTIN", "VORDEFINIERT", "INGEBOUWD", "NT AUTHORITY", "NT-AUTORITÄT", "AUTORITE NT", "AUTORIDADE NT",
     "ZARZĄDZANIE NT",
 ];
 
 /// The localized names of the group `Domain Users`.
 #[rustfmt::skip]
-pub(crate) const DOMAIN_USERS: [&str; 8] = [
+pub(crate) const DOMAIN_USERS_NAMES: [&str; 8] = [
     "Domain Users", "Domänen-Benutzer", "Utilisateurs du domaine", "Usuarios del dominio", "Usuários do domínio",
     "Domeingebruikers", "Użytkownicy domeny", "Пользователи домена",
 ];
@@ -52,15 +52,20 @@ pub struct Account<'a> {
 }
 
 impl<'a> Account<'a> {
-    /// Parses `HARBOR\ines`, `HARBOR\\ines`, `HARBOR/ines`, `ines@harbor.example`,
+    /// Parses an account name such as `HARBOR\ines`, `HARBOR\\ines`, `HARBOR/ines`, `ines@harbor.example`,
     /// `harbor.example/Users/ines`, `CN=ines,CN=Users,DC=harbor,DC=example` or `ines`.
     pub fn of(written: &'a str) -> Self {
         const SEPARATORS: [char; 2] = ['\\', '/'];
         let written = written.trim();
-        let (domain, name) = if let Some(rest) = after(written, "CN=") {
+        let (domain, name) = if let Some(rest) = strip_prefix_ignore_case(written, "CN=") {
             let mut ends = rest.match_indices(',').map(|(end, _)| &rest[..end]);
             let name = ends.find(|name| !name.ends_with('\\')).unwrap_or(rest);
-            (rest.split(',').find_map(|part| after(part.trim(), "DC=")).unwrap_or_default(), name)
+            (
+                rest.split(',')
+                    .find_map(|part| strip_prefix_ignore_case(part.trim(), "DC="))
+                    .unwrap_or_default(),
+                name,
+            )
         } else if let Some((domain, rest)) = written.split_once(SEPARATORS) {
             (domain, rest.rsplit(SEPARATORS).next().unwrap_or(rest))
         } else {
@@ -69,9 +74,10 @@ impl<'a> Account<'a> {
         Account { domain: domain.trim(), name: name.trim() }
     }
 
-    /// Returns the English name, if this is a built-in account.
-    fn built_in(self) -> Option<&'static str> {
-        one_of(self.domain, &AUTHORITIES).and_then(|_| plain(self.name, BUILT_IN))
+    /// Returns the English name of the account, if it is a built-in Windows account.
+    fn built_in_name(self) -> Option<&'static str> {
+        find_keyword(self.domain, &BUILT_IN_DOMAINS)
+            .and_then(|_| canonical_keyword(self.name, BUILT_IN_ACCOUNTS))
     }
 
     /// Whether both accounts are in the same domain. A short name matches a label of a DNS name, as `HARBOR`
@@ -85,18 +91,18 @@ impl<'a> Account<'a> {
             || is_short_for(other.domain, self.domain)
     }
 
-    /// Like `shares_domain_with`, but a name without a domain matches any, because Windows looks it up in the
-    /// computer's domain.
+    /// Whether two accounts can be in the same domain. A name without a domain matches any, because Windows
+    /// looks it up in the computer's domain.
     fn may_share_domain_with(self, other: Account<'_>) -> bool {
-        let is_bare = |account: Account<'_>| account.domain.is_empty() && account.built_in().is_none();
+        let is_bare = |account: Account<'_>| account.domain.is_empty() && account.built_in_name().is_none();
         self.shares_domain_with(other) || is_bare(self) || is_bare(other)
     }
 }
 
 /// Normalizes an account to `DOMAIN\name`, `name@domain`, or the English name of a built-in account.
-pub fn plain_spelling(written: &str) -> String {
+pub fn normalize_account(written: &str) -> String {
     let account = Account::of(written);
-    match account.built_in() {
+    match account.built_in_name() {
         Some(english) => english.to_owned(),
         None if account.domain.is_empty() => account.name.to_owned(),
         None if written.contains('@') => written.trim().to_owned(),
@@ -104,51 +110,66 @@ pub fn plain_spelling(written: &str) -> String {
     }
 }
 
+/// Former name of [`normalize_account`].
+#[deprecated(note = "renamed: `normalize_account`")]
+#[doc(hidden)]
+pub use self::normalize_account as plain_spelling;
+
 /// Returns the SID of a built-in account, which is the same in every language.
 pub fn built_in_sid(written: &str) -> Option<&'static str> {
-    let english = Account::of(written).built_in()?;
-    BUILT_IN.iter().find(|names| names[0] == english).map(|names| names[1])
+    let english = Account::of(written).built_in_name()?;
+    BUILT_IN_ACCOUNTS.iter().find(|names| names[0] == english).map(|names| names[1])
 }
 
 /// Splits a list of accounts at semicolons and commas. Distinguished names contain commas, so they are split
 /// only at semicolons.
-pub fn several(written: &str) -> Vec<&str> {
-    match after(written.trim(), "CN=") {
+pub fn split_accounts(written: &str) -> Vec<&str> {
+    match strip_prefix_ignore_case(written.trim(), "CN=") {
         Some(_) => written.split(';').filter(|name| !name.trim().is_empty()).collect(),
         None => lists::items(written),
     }
 }
 
+/// Former name of [`split_accounts`].
+#[deprecated(note = "renamed: `split_accounts`")]
+#[doc(hidden)]
+pub use self::split_accounts as several;
+
 /// Whether two spellings name one account: `DOMAIN\user` and `user@domain.example` do.
 pub fn same_account(a: &str, b: &str) -> bool {
     let (a, b) = (Account::of(a), Account::of(b));
-    match (a.built_in(), b.built_in()) {
+    match (a.built_in_name(), b.built_in_name()) {
         (None, None) => same_name(a.name, b.name) && a.shares_domain_with(b),
         (a, b) => a == b,
     }
 }
 
 /// Whether a normalized access list entry names exactly this account or group.
-pub(crate) fn names_account(entry: &str, account: &str) -> bool {
+pub(crate) fn entry_names_account(entry: &str, account: &str) -> bool {
     let (entry, account) = (Account::of(entry), Account::of(account));
     same_name(entry.name, account.name) && entry.may_share_domain_with(account)
 }
 
 /// Whether an access list entry names this account, or a group that it belongs to implicitly, such as
 /// `Everyone`.
-pub fn includes(entry: &str, account: &str) -> bool {
+pub fn entry_includes(entry: &str, account: &str) -> bool {
     let (group, member) = (Account::of(entry), Account::of(account));
-    match group.built_in() {
+    match group.built_in_name() {
         Some(EVERYONE | AUTHENTICATED_USERS | USERS) => true,
-        Some(one) => member.built_in() == Some(one),
-        None if one_of(group.name, &DOMAIN_USERS).is_some() => {
-            let is_local =
-                one_of(member.domain, &AUTHORITIES).is_some() || same_name(member.domain, "NT SERVICE");
+        Some(name) => member.built_in_name() == Some(name),
+        None if find_keyword(group.name, &DOMAIN_USERS_NAMES).is_some() => {
+            let is_local = find_keyword(member.domain, &BUILT_IN_DOMAINS).is_some()
+                || same_name(member.domain, "NT SERVICE");
             !is_local && !member.name.ends_with('$') && group.may_share_domain_with(member)
         }
-        None => names_account(entry, account),
+        None => entry_names_account(entry, account),
     }
 }
+
+/// Former name of [`entry_includes`].
+#[deprecated(note = "renamed: `entry_includes`")]
+#[doc(hidden)]
+pub use self::entry_includes as includes;
 
 #[cfg(test)]
 mod tests {

@@ -1,56 +1,71 @@
 //! Parses keywords, booleans and integers, ignoring case and punctuation.
 
-use super::names::after;
+use super::names::strip_prefix_ignore_case;
 
 /// Returns the letters and digits of a keyword in lower case, which is the form in which keywords are
 /// compared.
-pub(crate) fn letters(word: &str) -> impl Iterator<Item = char> {
+pub(crate) fn normalized_letters(word: &str) -> impl Iterator<Item = char> {
     word.chars().filter(|character| character.is_alphanumeric()).flat_map(char::to_lowercase)
 }
 
 /// Whether two keywords are equal apart from case and punctuation, like `FullControl` and `FULL_CONTROL`.
 /// Numbers must match exactly.
 pub fn same_word(a: &str, b: &str) -> bool {
-    a.trim() == b.trim() || letters(a).eq(letters(b)) && a.contains(char::is_alphabetic)
+    a.trim() == b.trim() || normalized_letters(a).eq(normalized_letters(b)) && a.contains(char::is_alphabetic)
 }
 
 /// Finds the keyword in `words` that matches `written`, ignoring case and punctuation.
-pub fn one_of<'a>(written: &str, words: &[&'a str]) -> Option<&'a str> {
+pub fn find_keyword<'a>(written: &str, words: &[&'a str]) -> Option<&'a str> {
     words.iter().copied().find(|word| same_word(word, written))
 }
+
+/// Former name of [`find_keyword`].
+#[deprecated(note = "renamed: `find_keyword`")]
+#[doc(hidden)]
+pub use self::find_keyword as one_of;
 
 /// Groups of equivalent keywords. The first of each group is the canonical one.
 pub type Synonyms = &'static [&'static [&'static str]];
 
 /// Returns the canonical keyword for any of its synonyms.
-pub fn plain(written: &str, synonyms: Synonyms) -> Option<&'static str> {
+pub fn canonical_keyword(written: &str, synonyms: Synonyms) -> Option<&'static str> {
     let mut plain_words = synonyms.iter().map(|row| row[0]);
     // Most input is already canonical, so try the cheap exact comparison first.
     let as_written = plain_words.find(|word| *word == written);
-    as_written.or_else(|| synonyms.iter().find(|row| one_of(written, row).is_some()).map(|row| row[0]))
+    as_written.or_else(|| synonyms.iter().find(|row| find_keyword(written, row).is_some()).map(|row| row[0]))
 }
 
+/// Former name of [`canonical_keyword`].
+#[deprecated(note = "renamed: `canonical_keyword`")]
+#[doc(hidden)]
+pub use self::canonical_keyword as plain;
+
 /// Parses a boolean such as `true`, `1`, `yes`, `off` or `disabled`.
-pub fn yes_or_no(written: &str) -> Option<bool> {
-    const WORDS: Synonyms =
+pub fn parse_bool(written: &str) -> Option<bool> {
+    const BOOLEAN_WORDS: Synonyms =
         &[&["true", "1", "yes", "y", "on", "enabled"], &["false", "0", "no", "n", "off", "disabled"]];
-    plain(written, WORDS).map(|word| word == "true")
+    canonical_keyword(written, BOOLEAN_WORDS).map(|word| word == "true")
 }
+
+/// Former name of [`parse_bool`].
+#[deprecated(note = "renamed: `parse_bool`")]
+#[doc(hidden)]
+pub use self::parse_bool as yes_or_no;
 
 /// Parses an integer, also as the registry editor and `cluster.exe` show it: `0x00000005 (5)`, `5 (0x5)`.
 pub fn number(written: &str) -> Option<i64> {
-    let one = |text: &str| match after(text.trim(), "0x") {
+    let parse = |text: &str| match strip_prefix_ignore_case(text.trim(), "0x") {
         Some(digits) => i64::from_str_radix(digits, 16).ok(),
         None => text.trim().parse().ok(),
     };
     match written.trim().strip_suffix(')').and_then(|both| both.split_once('(')) {
-        Some((first, again)) => one(first).filter(|first| one(again) == Some(*first)),
-        None => one(written),
+        Some((first, again)) => parse(first).filter(|first| parse(again) == Some(*first)),
+        None => parse(written),
     }
 }
 
 /// Converts a Windows property name to an estate key: `FailoverThreshold` becomes `failover-threshold`.
-pub fn key(property: &str) -> String {
+pub fn property_to_key(property: &str) -> String {
     let mut key = String::new();
     let mut follows_small_letter = false;
     for character in property.trim().chars() {
@@ -62,6 +77,11 @@ pub fn key(property: &str) -> String {
     }
     key
 }
+
+/// Former name of [`property_to_key`].
+#[deprecated(note = "renamed: `property_to_key`")]
+#[doc(hidden)]
+pub use self::property_to_key as key;
 
 /// The names of service start types in `services.msc`, `sc qc`, `sc config`, WMI and the registry.
 pub const START_TYPES: Synonyms = &[

@@ -32,10 +32,15 @@ pub fn is_invisible(character: char) -> bool {
 }
 
 /// Strips the prefix `start`, ignoring ASCII case. Returns `None` if the text does not begin with it.
-pub fn after<'a>(text: &'a str, start: &str) -> Option<&'a str> {
+pub fn strip_prefix_ignore_case<'a>(text: &'a str, start: &str) -> Option<&'a str> {
     let (first, rest) = text.split_at_checked(start.len())?;
     first.eq_ignore_ascii_case(start).then_some(rest)
 }
+
+/// Former name of [`strip_prefix_ignore_case`].
+#[deprecated(note = "renamed: `strip_prefix_ignore_case`")]
+#[doc(hidden)]
+pub use self::strip_prefix_ignore_case as after;
 
 /// Returns the name of an SSIS package without the extension `.dtsx`.
 pub fn package(written: &str) -> &str {
@@ -48,7 +53,7 @@ pub fn package(written: &str) -> &str {
 /// Extracts the SQL Server instance name from `INSTANCE`, `SERVER\INSTANCE` or `MSSQL$INSTANCE`.
 pub fn instance(written: &str) -> &str {
     let name = written.rsplit('\\').next().unwrap_or(written).trim();
-    let name = after(name, "MSSQL$").unwrap_or(name);
+    let name = strip_prefix_ignore_case(name, "MSSQL$").unwrap_or(name);
     // Setup refuses `Default` as the name of an instance.
     let is_default = ["", "default", "(default)"].iter().any(|word| same_name(word, name));
     if is_default { DEFAULT_INSTANCE } else { name }
@@ -68,21 +73,43 @@ pub fn path(written: &str) -> &str {
 }
 
 /// Strips the prefix `role:` or `group:`, which distinguishes a role from a resource of the same name.
-pub fn of_role(written: &str) -> Option<&str> {
-    after(written.trim_start(), "role:").or_else(|| after(written.trim_start(), "group:"))
+pub fn strip_role_prefix(written: &str) -> Option<&str> {
+    strip_prefix_ignore_case(written.trim_start(), "role:")
+        .or_else(|| strip_prefix_ignore_case(written.trim_start(), "group:"))
 }
+
+/// Former name of [`strip_role_prefix`].
+#[deprecated(note = "renamed: `strip_role_prefix`")]
+#[doc(hidden)]
+pub use self::strip_role_prefix as of_role;
 
 /// Strips the prefix `resource:`, which distinguishes a resource from a role of the same name.
-pub fn of_resource(written: &str) -> Option<&str> {
-    after(written.trim_start(), "resource:")
+pub fn strip_resource_prefix(written: &str) -> Option<&str> {
+    strip_prefix_ignore_case(written.trim_start(), "resource:")
 }
+
+/// Former name of [`strip_resource_prefix`].
+#[deprecated(note = "renamed: `strip_resource_prefix`")]
+#[doc(hidden)]
+pub use self::strip_resource_prefix as of_resource;
 
 /// Whether `written` refers to the role named `role`, with or without the prefix `role:`.
-pub fn means_role(written: &str, role: &str) -> bool {
-    same_name(written, role) || of_role(written).is_some_and(|name| same_name(name, role))
+pub fn refers_to_role(written: &str, role: &str) -> bool {
+    same_name(written, role) || strip_role_prefix(written).is_some_and(|name| same_name(name, role))
 }
 
+/// Former name of [`refers_to_role`].
+#[deprecated(note = "renamed: `refers_to_role`")]
+#[doc(hidden)]
+pub use self::refers_to_role as means_role;
+
 /// Whether `written` refers to the resource named `resource`, with or without the prefix `resource:`.
-pub fn means_resource(written: &str, resource: &str) -> bool {
-    same_name(written, resource) || of_resource(written).is_some_and(|name| same_name(name, resource))
+pub fn refers_to_resource(written: &str, resource: &str) -> bool {
+    same_name(written, resource)
+        || strip_resource_prefix(written).is_some_and(|name| same_name(name, resource))
 }
+
+/// Former name of [`refers_to_resource`].
+#[deprecated(note = "renamed: `refers_to_resource`")]
+#[doc(hidden)]
+pub use self::refers_to_resource as means_resource;

@@ -1,6 +1,6 @@
 //! Normalizes the names of registry keys and values.
 
-use super::keywords::one_of;
+use super::keywords::find_keyword;
 use super::names::same_name;
 
 /// Makes a registry key relative to `HKEY_LOCAL_MACHINE`. Accepts the notations of `reg`, PowerShell and the
@@ -11,10 +11,11 @@ pub fn key(written: &str) -> String {
     // A slash may be part of a key's name.
     let separator = if path.contains('\\') { '\\' } else { '/' };
     let path = path.strip_prefix('[').and_then(|path| path.strip_suffix(']')).unwrap_or(path);
-    let path = super::names::after(path, "HKLM:").unwrap_or(path);
+    let path = super::names::strip_prefix_ignore_case(path, "HKLM:").unwrap_or(path);
     let parts: Vec<&str> = path.split(separator).filter(|part| !part.is_empty()).collect();
     // In the address bar the hive comes second, after the local word for "Computer".
-    let hive = parts.iter().take(2).position(|part| one_of(part, &["HKLM", "HKEY_LOCAL_MACHINE"]).is_some());
+    let hive =
+        parts.iter().take(2).position(|part| find_keyword(part, &["HKLM", "HKEY_LOCAL_MACHINE"]).is_some());
     parts[hive.map_or(0, |hive| hive + 1)..].join("\\")
 }
 

@@ -3,7 +3,7 @@
 use callboard_sim::model::version::{LITERALS, SqlVersion, WindowsVersion};
 
 /// Version and build of each release of Windows Server, as `ver` shows them.
-const BUILDS: [(WindowsVersion, &str, &[&str]); 8] = [
+const WINDOWS_BUILDS: [(WindowsVersion, &str, &[&str]); 8] = [
     (WindowsVersion::Ws2008, "6.0", &["6001", "6002", "6003"]),
     (WindowsVersion::Ws2008R2, "6.1", &["7600", "7601"]),
     (WindowsVersion::Ws2012, "6.2", &["9200"]),
@@ -17,8 +17,8 @@ const BUILDS: [(WindowsVersion, &str, &[&str]); 8] = [
 /// Parses a Windows Server release from `2012R2`, `Microsoft Windows Server 2012 R2 Standard` or
 /// `10.0.17763`.
 pub fn windows(written: &str) -> Option<WindowsVersion> {
-    let release = first_number(written, "sql")?;
-    let by_build = BUILDS.iter().find(|(_, version, builds)| {
+    let release = first_version_number(written, "sql")?;
+    let by_build = WINDOWS_BUILDS.iter().find(|(_, version, builds)| {
         format!("{release}.").starts_with(&format!("{version}.")) || builds.contains(&release.as_str())
     });
     WindowsVersion::named(&release).or(by_build.map(|(windows, ..)| *windows))
@@ -26,7 +26,7 @@ pub fn windows(written: &str) -> Option<WindowsVersion> {
 
 /// Parses a SQL Server release from `SQL Server 2016 SP2`, `13.0.5026.0` or the result of `SELECT @@VERSION`.
 pub fn sql_server(written: &str) -> Option<SqlVersion> {
-    let release = first_number(written, "win")?;
+    let release = first_version_number(written, "win")?;
     let (major, minor) = release.split_once('.').unwrap_or((&release, ""));
     if major == "10" && minor.starts_with('5') {
         return Some(SqlVersion::Sql2008R2);
@@ -38,7 +38,7 @@ pub fn sql_server(written: &str) -> Option<SqlVersion> {
 
 /// Extracts the first number of a text, with a suffix such as `R2`. Returns `None` if `other_product` is
 /// named before it.
-fn first_number(written: &str, other_product: &str) -> Option<String> {
+fn first_version_number(written: &str, other_product: &str) -> Option<String> {
     let text = written.to_lowercase();
     let (product, rest) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
     let (number, rest) =

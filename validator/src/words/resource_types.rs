@@ -1,6 +1,6 @@
 //! Cluster resource types and their display names.
 
-use super::keywords::{Synonyms, one_of, plain};
+use super::keywords::{Synonyms, canonical_keyword, find_keyword};
 
 /// The type of a cluster resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -45,7 +45,8 @@ impl ResourceType {
         (ResourceType::DistributedNetworkName, "Distributed Network Name"),
     ];
 
-    /// Whether this type has specific simulated behavior. Other types only come online and go offline.
+    /// Whether the simulator has specific behavior for this resource type. Other types only come online and
+    /// go offline.
     pub fn is_modelled(self) -> bool {
         !matches!(
             self,
@@ -58,7 +59,7 @@ impl ResourceType {
         )
     }
 
-    /// Parses a type name in any known spelling. Unknown types become `Other`.
+    /// Parses the name of a resource type in any known spelling. Unknown types become `Other`.
     pub fn named(name: &str) -> ResourceType {
         let name = display_name(name);
         ResourceType::NAMED
@@ -69,7 +70,7 @@ impl ResourceType {
 }
 
 /// Localized and alternative names of resource types.
-pub(crate) const OTHER_NAMES: Synonyms = &[
+pub(crate) const TYPE_NAME_SYNONYMS: Synonyms = &[
     &["Physical Disk", "Physischer Datenträger", "Disque physique", "Disco físico"],
     &["IP Address", "IPv4 Address", "IP-Adresse", "Adresse IP", "Dirección IP"],
     &["Network Name", "SQL Network Name", "Netzwerkname", "Nom réseau", "Nombre de red"],
@@ -88,5 +89,6 @@ pub fn display_name(written: &str) -> Option<&'static str> {
         return Some(name);
     }
     let kind = written.split('(').next().unwrap_or(written);
-    one_of(kind, &ResourceType::NAMED.map(|(_, name)| name)).or_else(|| plain(kind, OTHER_NAMES))
+    find_keyword(kind, &ResourceType::NAMED.map(|(_, name)| name))
+        .or_else(|| canonical_keyword(kind, TYPE_NAME_SYNONYMS))
 }

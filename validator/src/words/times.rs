@@ -2,16 +2,16 @@
 
 use callboard_sim::model::time::Millis;
 
-const UNITS: [(u64, &[&str]); 7] = [
+const TIME_UNITS: [(u64, &[&str]); 7] = [
     (1, &["ms", "msec", "msecs", "millisecond", "milliseconds"]),
     (1_000, &["s", "sec", "secs", "second", "seconds"]),
     (60_000, &["m", "min", "mins", "minute", "minutes"]),
     (3_600_000, &["h", "hr", "hrs", "hour", "hours"]),
-    (DAY, &["d", "day", "days"]),
-    (7 * DAY, &["w", "week", "weeks"]),
-    (365 * DAY, &["y", "yr", "yrs", "year", "years"]),
+    (MILLIS_PER_DAY, &["d", "day", "days"]),
+    (7 * MILLIS_PER_DAY, &["w", "week", "weeks"]),
+    (365 * MILLIS_PER_DAY, &["y", "yr", "yrs", "year", "years"]),
 ];
-const DAY: u64 = 86_400_000;
+const MILLIS_PER_DAY: u64 = 86_400_000;
 
 /// Parses a duration: `500ms`, `46.6s`, `15 Minutes`, `1h 30min`, `PT15M`, or a .NET TimeSpan such as
 /// `1.06:00:00`.
@@ -20,7 +20,7 @@ pub fn parse_time(text: &str) -> Option<Millis> {
     if text.contains(':') {
         return parse_time_span(text).map(Millis);
     }
-    let mut rest = super::names::after(text, "PT").unwrap_or(text);
+    let mut rest = super::names::strip_prefix_ignore_case(text, "PT").unwrap_or(text);
     let mut total: u64 = 0;
     loop {
         let (number, after) = rest.split_at(rest.find(|c: char| !matches!(c, '0'..='9' | '.' | ','))?);
@@ -28,8 +28,8 @@ pub fn parse_time(text: &str) -> Option<Millis> {
         let (unit, after) =
             after.split_at(after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len()));
         let (unit, _) =
-            UNITS.iter().find(|(_, words)| words.iter().any(|word| word.eq_ignore_ascii_case(unit)))?;
-        total = total.checked_add(scaled(number, *unit)?)?;
+            TIME_UNITS.iter().find(|(_, words)| words.iter().any(|word| word.eq_ignore_ascii_case(unit)))?;
+        total = total.checked_add(scale_decimal(number, *unit)?)?;
         rest = after.strip_prefix(", ").unwrap_or(after).trim_start();
         if rest.is_empty() {
             return Some(Millis(total));
@@ -42,14 +42,14 @@ pub fn parse_time(text: &str) -> Option<Millis> {
 fn parse_time_span(text: &str) -> Option<u64> {
     let [hours, minutes, seconds] = text.split(':').collect::<Vec<_>>()[..] else { return None };
     let (days, hours) = hours.split_once('.').unwrap_or(("0", hours));
-    scaled(days, DAY)?
-        .checked_add(scaled(hours, 3_600_000)?)?
-        .checked_add(minutes_and_seconds(minutes, seconds)?)
+    scale_decimal(days, MILLIS_PER_DAY)?
+        .checked_add(scale_decimal(hours, 3_600_000)?)?
+        .checked_add(parse_minutes_and_seconds(minutes, seconds)?)
 }
 
-fn minutes_and_seconds(minutes: &str, seconds: &str) -> Option<u64> {
-    let minutes = scaled(minutes, 60_000).filter(|time| minutes.len() == 2 && *time < 3_600_000)?;
-    Some(minutes + scaled(seconds, 1_000).filter(|time| *time < 60_000)?)
+fn parse_minutes_and_seconds(minutes: &str, seconds: &str) -> Option<u64> {
+    let minutes = scale_decimal(minutes, 60_000).filter(|time| minutes.len() == 2 && *time < 3_600_000)?;
+    Some(minutes + scale_decimal(seconds, 1_000).filter(|time| *time < 60_000)?)
 }
 
 /// Parses a time of day such as `22:30`, `21:59:59.999` or `10 PM` into the time since midnight.
@@ -69,12 +69,12 @@ pub fn time_of_day(text: &str) -> Option<Millis> {
         (hours @ 1..=12, Some((_, begins))) => begins + hours % 12,
         _ => return None,
     };
-    Some(Millis(hours * 3_600_000 + minutes_and_seconds(minutes, seconds)?))
+    Some(Millis(hours * 3_600_000 + parse_minutes_and_seconds(minutes, seconds)?))
 }
 
 /// Multiplies a decimal number by `unit`, if the result is an exact integer. A comma is a decimal point
 /// unless it could separate thousands.
-pub(crate) fn scaled(number: &str, unit: u64) -> Option<u64> {
+pub(crate) fn scale_decimal(number: &str, unit: u64) -> Option<u64> {
     let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, "0"));
     if fraction.len() > 9 || number.contains(',') && fraction.len() == 3 {
         return None;

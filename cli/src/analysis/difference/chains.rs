@@ -2,28 +2,30 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::call_chain::{ChainVerdict, MAX_SIMULATIONS, follow, routes};
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::call_chain::{ChainVerdict, MAX_SIMULATIONS, all_routes, simulate_chain};
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::placement::Placement;
+use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_validator::words::names::folded;
 
-/// Role and node names. `None` stands for the stated owners, which are compared whichever they are.
-type Owners = Option<BTreeMap<String, String>>;
+/// The owner node of each role, by name. `None` stands for the owners that the estate states, even if they
+/// differ between the compared estates.
+type RoleOwners = Option<BTreeMap<String, String>>;
 
-/// A chain whose result differs, or that only one estate has.
+/// A chain of service calls whose result differs between two estates, or that only one of them has.
 #[derive(Debug)]
 pub(crate) struct ChainDifference {
     pub(crate) path: Vec<String>,
-    pub(crate) owners: Owners,
+    pub(crate) owners: RoleOwners,
     pub(crate) verdicts: [Option<ChainVerdict>; 2],
 }
 
 impl ChainDifference {
-    /// Greater if the second estate is worse. A new chain that works counts as neither.
-    pub(crate) fn direction(&self) -> std::cmp::Ordering {
+    /// Returns `Greater` if the chain's result is worse in the second estate, and `Less` if it is better. A
+    /// new chain that works and a removed chain are `Equal`.
+    pub(crate) fn severity_change(&self) -> std::cmp::Ordering {
         let badness = |verdict: Option<ChainVerdict>| {
-            verdict.map_or(0, |one| u8::from(!one.works()) + u8::from(one.is_broken()))
+            verdict.map_or(0, |one| u8::from(!one.is_success()) + u8::from(one.is_broken()))
         };
         match self.verdicts {
             [_, None] => std::cmp::Ordering::Equal,
@@ -32,24 +34,26 @@ impl ChainDifference {
     }
 }
 
-/// The results of one chain.
-struct Results {
+/// The verdicts of one chain of service calls, for each placement of its roles on nodes.
+struct ChainResults {
     path: Vec<String>,
-    by_owners: BTreeMap<Owners, ChainVerdict>,
+    verdict_by_owners: BTreeMap<RoleOwners, ChainVerdict>,
 }
 
-/// The differences, the worse ones first, and the number of chains that both estates have.
-pub(crate) fn compare(a: &Estate, b: &Estate) -> (Vec<ChainDifference>, usize) {
-    let (a, b) = (results(a), results(b));
+/// Compares the chains of service calls of two estates. Returns the differences, regressions first, and the
+/// number of chains that both estates have.
+pub(crate) fn compare_chains(a: &Estate, b: &Estate) -> (Vec<ChainDifference>, usize) {
+    let (a, b) = (simulate_chains(a), simulate_chains(b));
     let mut differences = Vec::new();
     for key in a.keys().chain(b.keys()).collect::<BTreeSet<_>>() {
         let both = [a.get(key), b.get(key)];
         let Some(shown) = both[1].or(both[0]) else { continue };
         let mut seen = BTreeSet::new();
-        for owners in shown.by_owners.keys() {
+        for owners in shown.verdict_by_owners.keys() {
             // A placement that only the second estate has is compared with the first one as it stands.
-            let verdict =
-                |results: &Results| results.by_owners.get(owners).or(results.by_owners.get(&None)).copied();
+            let verdict = |results: &ChainResults| {
+                results.verdict_by_owners.get(owners).or(results.verdict_by_owners.get(&None)).copied()
+            };
             let verdicts = both.map(|results| results.and_then(verdict));
             if verdicts[0] != verdicts[1] && seen.insert(verdicts) {
                 differences.push(ChainDifference {
@@ -60,18 +64,19 @@ pub(crate) fn compare(a: &Estate, b: &Estate) -> (Vec<ChainDifference>, usize) {
             }
         }
     }
-    differences.sort_by_key(|difference| difference.direction().reverse());
+    differences.sort_by_key(|difference| difference.severity_change().reverse());
     (differences, a.keys().filter(|key| b.contains_key(*key)).count())
 }
 
-/// Keyed by the folded path, and a number that tells parallel calls apart.
-fn results(estate: &Estate) -> BTreeMap<(Vec<String>, usize), Results> {
+/// Simulates each chain of service calls of an estate. The key is the chain's case-folded path, and a number
+/// that tells chains with the same path apart.
+fn simulate_chains(estate: &Estate) -> BTreeMap<(Vec<String>, usize), ChainResults> {
     let (mut all, mut counts) = (BTreeMap::new(), BTreeMap::new());
-    let routes = routes(estate);
+    let routes = all_routes(estate);
     let budget = MAX_SIMULATIONS / routes.len().max(1);
     for route in routes {
-        let verdict = |placement: &Placement| follow(&route, placement, Mode::Windows).verdict;
-        let named = |placement: &Placement| {
+        let verdict = |placement: &RolePlacement| simulate_chain(&route, placement, KdcMode::Windows).verdict;
+        let named = |placement: &RolePlacement| {
             let owners = placement.0.iter();
             owners
                 .map(|(role, node)| {
@@ -79,15 +84,19 @@ fn results(estate: &Estate) -> BTreeMap<(Vec<String>, usize), Results> {
                 })
                 .collect()
         };
-        let placements = Placement::all_for(estate, &route.roles(), budget).unwrap_or_default();
+        let placements = RolePlacement::all_for_roles(estate, &route.roles(), budget).unwrap_or_default();
         let others =
             placements.iter().filter(|one| !one.0.is_empty()).map(|one| (Some(named(one)), verdict(one)));
-        let by_owners =
-            others.chain([(None, verdict(&Placement::stated_for(estate, &route.roles())))]).collect();
+        let by_owners = others
+            .chain([(None, verdict(&RolePlacement::from_stated_owners(estate, &route.roles())))])
+            .collect();
         let key: Vec<String> = route.path().map(folded).collect();
         let count: &mut usize = counts.entry(key.clone()).or_default();
         *count += 1;
-        all.insert((key, *count), Results { path: route.path().map(str::to_owned).collect(), by_owners });
+        all.insert(
+            (key, *count),
+            ChainResults { path: route.path().map(str::to_owned).collect(), verdict_by_owners: by_owners },
+        );
     }
     all
 }

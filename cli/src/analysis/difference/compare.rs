@@ -15,15 +15,16 @@ pub use unmatched_keys as alone;
 /// The differences between the end states of two runs.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Difference {
-    /// Resources that work only in the second run.
+    /// The resources that work at the end of the second run, but not of the first.
     pub starts: Vec<Change>,
-    /// Resources that work only in the first run.
+    /// The resources that work at the end of the first run, but not of the second.
     pub stops: Vec<Change>,
-    /// Resources whose state, node or configuration differs in any other way.
+    /// The resources whose final state, node or configuration differs between the runs, other than those that
+    /// start or stop working.
     pub changes: Vec<Change>,
-    /// Client requests that get a different verdict.
+    /// The client requests that get different verdicts in the two runs.
     pub clients: Vec<Change>,
-    /// Resources whose total outage time differs.
+    /// The resources whose total outage time differs between the two runs.
     pub outages: Vec<Outage>,
     /// Availability group roles whose data loss differs, with the loss in the first and in the second run.
     pub data_loss: Vec<(String, [DataLoss; 2])>,
@@ -34,9 +35,9 @@ pub struct Difference {
 pub struct Change {
     /// The name of the resource or client request.
     pub object: String,
-    /// The result in the first run.
+    /// The result of the resource or client request in the first run, as display text.
     pub a: String,
-    /// The result in the second run.
+    /// The result of the resource or client request in the second run, as display text.
     pub b: String,
     /// Whether the resource has a wrong configuration, in the first and in the second run.
     pub is_wrong: [bool; 2],
@@ -45,7 +46,7 @@ pub struct Change {
 /// A resource whose total outage time differs between two runs.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Outage {
-    /// The name of the resource.
+    /// The name of the resource whose outage time differs.
     pub object: String,
     /// The outage time in the first run; `None` if the resource is still offline at the end.
     pub a_ms: Option<u64>,
@@ -88,7 +89,7 @@ impl Difference {
                 is_wrong: [false; 2],
             });
         }
-        difference.data_loss = data_losses(a, b);
+        difference.data_loss = differing_data_losses(a, b);
         difference.outages = differing_outages(a, b);
         difference.outages.retain(|outage| !is_alternative(&outage.object));
         difference
@@ -101,7 +102,7 @@ impl Difference {
 }
 
 /// Returns the roles whose data loss differs and can occur in at least one of the runs.
-fn data_losses(a: &EndState, b: &EndState) -> Vec<(String, [DataLoss; 2])> {
+fn differing_data_losses(a: &EndState, b: &EndState) -> Vec<(String, [DataLoss; 2])> {
     let mut by_role: BTreeMap<String, (String, [DataLoss; 2])> = BTreeMap::new();
     for (side, end) in [a, b].into_iter().enumerate() {
         for (role, loss) in &end.data_loss {

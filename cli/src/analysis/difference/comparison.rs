@@ -8,11 +8,11 @@ use super::compare::{Difference, unmatched_keys};
 /// The result of comparing two estates, or two sets of runs.
 #[derive(Debug, Default)]
 pub struct Comparison {
-    /// The kind of input: `estates` or `runs`.
+    /// The kind of input that was compared: `estates` or `runs`.
     pub kind: &'static str,
-    /// How many pairs of end states were compared.
+    /// The number of pairs of end states that were compared.
     pub compared: usize,
-    /// How many of the compared pairs are equal.
+    /// The number of compared pairs of end states that are equal.
     pub same: usize,
     /// Each distinct difference, with the faults or runs in which it occurs.
     pub differences: Vec<(Vec<String>, Difference)>,
@@ -20,61 +20,67 @@ pub struct Comparison {
     pub only_in_a: Vec<String>,
     /// The faults, runs, resources and clients that only the second input has, as display text.
     pub only_in_b: Vec<String>,
-    /// The items of `only_in_a` and `only_in_b`, by kind and name.
-    pub unmatched: [Vec<(Item, String)>; 2],
+    /// The faults, runs, resources and clients that only the first input has, and those that only the second
+    /// has, by kind and name.
+    pub unmatched_items: [Vec<(UnmatchedItemKind, String)>; 2],
     /// The names of the faults that are the loss of a node or a site.
-    pub losses: BTreeSet<String>,
+    pub loss_faults: BTreeSet<String>,
     /// The faults for which some random outcomes were not simulated.
-    pub incomplete: Vec<String>,
+    pub incomplete_faults: Vec<String>,
 }
 
 /// The kind of an item that may exist in only one of the compared inputs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the variants are kinds of things")]
-pub enum Item {
+#[allow(missing_docs, reason = "the variant names need no explanation")]
+pub enum UnmatchedItemKind {
     Fault,
     Run,
     Resource,
     Client,
 }
 
-impl Item {
+impl UnmatchedItemKind {
     /// Returns the word that precedes the item's name in a report, with a trailing space.
-    pub(crate) fn prefix(self) -> &'static str {
+    pub(crate) fn label_prefix(self) -> &'static str {
         match self {
-            Item::Fault => "",
-            Item::Run => "run ",
-            Item::Resource => "resource ",
-            Item::Client => "client ",
+            UnmatchedItemKind::Fault => "",
+            UnmatchedItemKind::Run => "run ",
+            UnmatchedItemKind::Resource => "resource ",
+            UnmatchedItemKind::Client => "client ",
         }
     }
 }
 
 impl Comparison {
-    pub(super) fn of(kind: &'static str) -> Comparison {
+    pub(super) fn new(kind: &'static str) -> Comparison {
         Comparison { kind, ..Comparison::default() }
     }
 
-    pub(super) fn compare(&mut self, when: &str, a: &EndState, b: &EndState) {
+    pub(super) fn add_case(&mut self, case: &str, a: &EndState, b: &EndState) {
         let difference = Difference::between(a, b);
         self.compared += 1;
         if difference.is_none() {
             self.same += 1;
         } else if let Some((known, _)) = self.differences.iter_mut().find(|(_, known)| *known == difference) {
-            known.push(when.to_owned());
+            known.push(case.to_owned());
         } else {
-            self.differences.push((vec![when.to_owned()], difference));
+            self.differences.push((vec![case.to_owned()], difference));
         }
     }
 
-    /// Records the names that occur in only one of the two maps.
-    pub(super) fn add_unmatched<V>(&mut self, item: Item, a: &BTreeMap<String, V>, b: &BTreeMap<String, V>) {
+    /// Records the names of faults, runs, resources or clients that only one of the two compared inputs has.
+    pub(super) fn add_unmatched<V>(
+        &mut self,
+        item: UnmatchedItemKind,
+        a: &BTreeMap<String, V>,
+        b: &BTreeMap<String, V>,
+    ) {
         let (only_a, only_b) = unmatched_keys(a, b);
-        let [of_a, of_b] = &mut self.unmatched;
+        let [of_a, of_b] = &mut self.unmatched_items;
         for (names, texts, items) in
             [(only_a, &mut self.only_in_a, of_a), (only_b, &mut self.only_in_b, of_b)]
         {
-            texts.extend(names.iter().map(|name| format!("{}{name}", item.prefix())));
+            texts.extend(names.iter().map(|name| format!("{}{name}", item.label_prefix())));
             items.extend(names.iter().map(|name| (item, (*name).to_owned())));
         }
     }

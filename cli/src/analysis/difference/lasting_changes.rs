@@ -12,7 +12,8 @@ use callboard_sim::world::World;
 /// and for the quorum votes if they differ.
 pub(crate) fn lasting_changes(chain: &Chain, outcome: &ChainOutcome) -> Vec<Record> {
     let (before, after) = (&outcome.before, &outcome.run.last);
-    let state = |world: &World, subject| state_text(chain.scenario.in_force(world.estate), world, subject);
+    let state =
+        |world: &World, subject| state_text(chain.scenario.estate_version(world.estate), world, subject);
     let mut seen = BTreeSet::new();
     let is_last_and_lasts = |record: &&Record| {
         let subject = match record.what {

@@ -42,7 +42,7 @@ pub struct EndState {
 /// The state of a resource at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Resource {
-    /// The name of the state, such as `Online`.
+    /// The name of the resource's final state, such as `Online`.
     pub state: String,
     /// The node that owns the resource.
     pub node: String,
@@ -61,7 +61,7 @@ impl Resource {
         self.effective.as_deref().is_some_and(|found| !matches!(found, "as-intended" | "unknown"))
     }
 
-    /// Formats the state for a report, such as `Online@N1`.
+    /// Formats a resource's state and owner node for a report, such as `Online@N1`.
     pub fn text(&self) -> String {
         match self.effective.as_deref() {
             None | Some("as-intended") => format!("{}@{}", self.state, self.node),

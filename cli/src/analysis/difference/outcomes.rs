@@ -16,10 +16,10 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::{Action, Request, RequestAction, Scenario, ScriptStep, StoreName};
 use callboard_sim::model::states::ResourceState;
 use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::ssis::{self, Effective};
+use callboard_sim::ssis::{self, EffectiveConfig};
 use callboard_sim::sweep::coupling::Coupling;
-use callboard_sim::sweep::side_by_side::each_outcome;
-use callboard_sim::verdict::availability::data_loss;
+use callboard_sim::sweep::side_by_side::for_each_outcome;
+use callboard_sim::verdict::availability::worst_data_loss;
 use callboard_validator::words::names::same_name;
 
 use super::compare::common_entries;
@@ -29,91 +29,93 @@ use super::{EndState, Resource};
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// Maximum number of random outcomes that are simulated per fault.
-const MAX_RUNS: usize = 512;
+const MAX_OUTCOMES_PER_FAULT: usize = 512;
 
 /// The state at the end of one run, with resources indexed by id.
 #[derive(Clone)]
-pub(super) struct RunEnd {
-    resources: IdVec<ResourceId, ResourceEnd>,
+pub(super) struct IndexedEndState {
+    resources: IdVec<ResourceId, ResourceEndState>,
     clients: BTreeMap<String, RequestVerdict>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-struct ResourceEnd {
+struct ResourceEndState {
     state: ResourceState,
     node: NodeId,
-    effective: Option<Effective>,
+    ssis_configuration: Option<EffectiveConfig>,
     /// The total outage time; `None` if the resource is still offline at the end.
     outage: Option<Millis>,
     /// The data of an availability group that is lost or at risk.
-    loss: DataLoss,
+    data_loss: DataLoss,
 }
 
-impl ResourceEnd {
+impl ResourceEndState {
     /// Returns a sort key by which a greater value is a worse result.
     fn severity_key(&self) -> (bool, DataLoss, u64) {
-        let works = self.state == ResourceState::Online && !self.effective.is_some_and(Effective::is_wrong);
-        (!works, self.loss, self.outage.map_or(u64::MAX, |outage| outage.0))
+        let works = self.state == ResourceState::Online
+            && !self.ssis_configuration.is_some_and(EffectiveConfig::is_wrong);
+        (!works, self.data_loss, self.outage.map_or(u64::MAX, |outage| outage.0))
     }
 
-    fn add_to(&self, end: &mut EndState, estate: &Estate, id: ResourceId) {
+    fn add_to_end_state(&self, end: &mut EndState, estate: &Estate, id: ResourceId) {
         let name = &estate.resources[id].name;
         let resource = Resource {
             state: self.state.name().to_owned(),
             node: estate.cluster.nodes[self.node].name.clone(),
-            effective: self.effective.map(|effective| effective.name().to_owned()),
+            effective: self.ssis_configuration.map(|effective| effective.name().to_owned()),
         };
         end.resources.insert(name.clone(), resource);
         if self.outage != Some(Millis::ZERO) {
             end.add_outage(name, self.outage.map(|outage| outage.0));
         }
-        if self.loss != DataLoss::None {
-            end.data_loss.insert(estate.groups[estate.resources[id].group].name.clone(), self.loss);
+        if self.data_loss != DataLoss::None {
+            end.data_loss.insert(estate.groups[estate.resources[id].group].name.clone(), self.data_loss);
         }
         end.alternatives.extend(estate.is_alternative(id).then(|| name.clone()));
     }
 }
 
 /// Returns a sort key by which a greater value is a worse verdict for the client.
-fn severity_key(verdict: RequestVerdict) -> (bool, bool) {
+fn verdict_severity_key(verdict: RequestVerdict) -> (bool, bool) {
     (verdict.is_refusal(), verdict != RequestVerdict::Allowed)
 }
 
-impl RunEnd {
-    pub(super) fn by_name(&self, estate: &Estate) -> EndState {
+impl IndexedEndState {
+    pub(super) fn to_end_state(&self, estate: &Estate) -> EndState {
         let clients = self.clients.iter().map(|(name, verdict)| (name.clone(), verdict.name().to_owned()));
         let mut end = EndState { clients: clients.collect(), ..EndState::default() };
-        self.resources.pairs().for_each(|(id, resource)| resource.add_to(&mut end, estate, id));
+        self.resources.pairs().for_each(|(id, resource)| resource.add_to_end_state(&mut end, estate, id));
         end
     }
 
-    /// Takes each result from `other` that is worse (`Greater`) or better (`Less`) than the current one.
-    fn keep_extremes(&mut self, other: &RunEnd, direction: std::cmp::Ordering) {
+    /// Replaces each resource's and client's result with that of `other`, if that is worse (`direction` is
+    /// `Greater`) or better (`Less`).
+    fn keep_extremes(&mut self, other: &IndexedEndState, direction: std::cmp::Ordering) {
         for (own, other) in self.resources.iter_mut().zip(other.resources.iter()) {
             if other.severity_key().cmp(&own.severity_key()) == direction {
                 *own = *other;
             }
         }
         for (own, other) in self.clients.values_mut().zip(other.clients.values()) {
-            if severity_key(*other).cmp(&severity_key(*own)) == direction {
+            if verdict_severity_key(*other).cmp(&verdict_severity_key(*own)) == direction {
                 *own = *other;
             }
         }
     }
 }
 
-pub(super) fn idle(estate: Estate) -> Chain {
-    let scenario = Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::of_nothing(estate) };
+pub(super) fn idle_chain(estate: Estate) -> Chain {
+    let scenario = Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate) };
     Chain { scenario, turns: Vec::new(), ends: Ends::AtRest }
 }
 
 /// Simulates one fault once, with the given random choices.
-pub(super) fn simulate(
+pub(super) fn simulate_once(
     initial: InitialState,
     chain: &mut Chain,
     fault: Option<&Action>,
     choices: &mut impl Choices,
-) -> RunEnd {
+) -> IndexedEndState {
     let at = SimTime::START;
     chain.scenario.script =
         fault.iter().map(|fault| ScriptStep { at, action: Action::clone(fault) }).collect();
@@ -121,16 +123,16 @@ pub(super) fn simulate(
     let run =
         chain::simulate_from(initial, chain, choices).expect("a single turn is overtaken by no other").run;
     let (estate, world) = (&chain.scenario.estate, &run.last);
-    let resources = world.resources.pairs().map(|(id, resource)| ResourceEnd {
+    let resources = world.resources.pairs().map(|(id, resource)| ResourceEndState {
         state: resource.state,
         node: world.owner_of(estate, id),
-        effective: ssis::effective(estate, world, id),
+        ssis_configuration: ssis::effective(estate, world, id),
         outage: Some(Millis::ZERO),
-        loss: DataLoss::None,
+        data_loss: DataLoss::None,
     });
-    let mut end = RunEnd { resources: resources.collect(), clients: BTreeMap::new() };
-    for (group, loss) in data_loss(estate, &run) {
-        end.resources[group].loss = loss;
+    let mut end = IndexedEndState { resources: resources.collect(), clients: BTreeMap::new() };
+    for (group, loss) in worst_data_loss(estate, &run) {
+        end.resources[group].data_loss = loss;
     }
     for outage in &run.outages {
         let sum = &mut end.resources[outage.resource].outage;
@@ -150,8 +152,8 @@ pub(super) fn simulate(
 
 /// The worst and the best result of each resource and client over all random outcomes.
 struct OutcomeRange {
-    worst: RunEnd,
-    best: RunEnd,
+    worst: IndexedEndState,
+    best: IndexedEndState,
     is_complete: bool,
 }
 
@@ -163,14 +165,14 @@ struct EstateSimulator {
 
 impl EstateSimulator {
     fn new(estate: Estate) -> Self {
-        let (coupling, chain) = (Coupling::of(&estate), idle(estate));
-        Self { initial: InitialState::of(&chain.scenario), chain, coupling }
+        let (coupling, chain) = (Coupling::from_estate(&estate), idle_chain(estate));
+        Self { initial: InitialState::new(&chain.scenario), chain, coupling }
     }
 
     fn simulate_fault(&mut self, fault: Option<&Action>) -> OutcomeRange {
         let estate = &self.chain.scenario.estate;
         let coupling =
-            fault.map_or_else(|| self.coupling.clone(), |fault| self.coupling.after(estate, fault));
+            fault.map_or_else(|| self.coupling.clone(), |fault| self.coupling.after_action(estate, fault));
         // Without a witness, the failure of a resource cannot change the quorum votes.
         let leaves_votes = estate.cluster.witness.is_none()
             && fault.is_some_and(|fault| matches!(fault.target().0, Object::Resource(_)));
@@ -178,9 +180,9 @@ impl EstateSimulator {
             true => |site| site == ChoicePoint::Placement,
             false => |site| matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote),
         };
-        let mut ends: Option<(RunEnd, RunEnd)> = None;
-        let tried = each_outcome(&coupling, sites, MAX_RUNS, |choices| {
-            let end = simulate(self.initial.clone(), &mut self.chain, fault, choices);
+        let mut ends: Option<(IndexedEndState, IndexedEndState)> = None;
+        let tried = for_each_outcome(&coupling, sites, MAX_OUTCOMES_PER_FAULT, |choices| {
+            let end = simulate_once(self.initial.clone(), &mut self.chain, fault, choices);
             match &mut ends {
                 None => ends = Some((end.clone(), end)),
                 Some((worst, best)) => {
@@ -195,7 +197,7 @@ impl EstateSimulator {
 }
 
 /// The end states of both estates, reduced to the resources that differ.
-pub(super) struct DifferingEnds {
+pub(super) struct DifferingEndStates {
     pub(super) ends: [EndState; 2],
     /// Whether every random outcome was simulated.
     pub(super) is_complete: bool,
@@ -203,7 +205,7 @@ pub(super) struct DifferingEnds {
 
 /// Two estates, with their resources and nodes matched by name.
 pub(super) struct EstatePair {
-    sides: [EstateSimulator; 2],
+    simulators: [EstateSimulator; 2],
     resources: Vec<(ResourceId, ResourceId)>,
     /// Maps each node of the first estate to the node of the same name in the second.
     nodes: IdVec<NodeId, Option<NodeId>>,
@@ -223,27 +225,28 @@ impl EstatePair {
         EstatePair {
             resources: common_entries(&of_a, &of_b).map(|(_, (a, b))| (*a, *b)).collect(),
             nodes: nodes.collect(),
-            sides: [a, b].map(EstateSimulator::new),
+            simulators: [a, b].map(EstateSimulator::new),
         }
     }
 
-    pub(super) fn simulations(&mut self) -> [&mut Chain; 2] {
-        self.sides.each_mut().map(|side| &mut side.chain)
+    pub(super) fn chains_mut(&mut self) -> [&mut Chain; 2] {
+        self.simulators.each_mut().map(|side| &mut side.chain)
     }
 
     /// Simulates the same fault in both estates. `faults` has one action per estate, because their ids
     /// differ.
-    pub(super) fn simulate_fault(&mut self, faults: [Option<&Action>; 2]) -> DifferingEnds {
-        let (a, b) = (self.sides[0].simulate_fault(faults[0]), self.sides[1].simulate_fault(faults[1]));
+    pub(super) fn simulate_fault(&mut self, faults: [Option<&Action>; 2]) -> DifferingEndStates {
+        let (a, b) =
+            (self.simulators[0].simulate_fault(faults[0]), self.simulators[1].simulate_fault(faults[1]));
         let [mut of_a, mut of_b] = [EndState::default(), EndState::default()];
         for &(in_a, in_b) in &self.resources {
             let [worst, best] = [(&a.worst, &b.worst), (&a.best, &b.best)]
                 .map(|(a, b)| (a.resources[in_a], b.resources[in_b]));
-            let differ = |(a, b): (ResourceEnd, ResourceEnd)| a.severity_key() != b.severity_key();
+            let differ = |(a, b): (ResourceEndState, ResourceEndState)| a.severity_key() != b.severity_key();
             let (one, other) = if !differ(worst) && differ(best) { best } else { worst };
-            if self.nodes[one.node].map(|node| ResourceEnd { node, ..one }) != Some(other) {
-                one.add_to(&mut of_a, &self.sides[0].chain.scenario.estate, in_a);
-                other.add_to(&mut of_b, &self.sides[1].chain.scenario.estate, in_b);
+            if self.nodes[one.node].map(|node| ResourceEndState { node, ..one }) != Some(other) {
+                one.add_to_end_state(&mut of_a, &self.simulators[0].chain.scenario.estate, in_a);
+                other.add_to_end_state(&mut of_b, &self.simulators[1].chain.scenario.estate, in_b);
             }
         }
         for ([in_a, in_b], (one, other)) in common_entries(&a.worst.clients, &b.worst.clients) {
@@ -252,6 +255,6 @@ impl EstatePair {
             of_a.clients.insert(in_a.clone(), one.name().to_owned());
             of_b.clients.insert(in_b.clone(), other.name().to_owned());
         }
-        DifferingEnds { ends: [of_a, of_b], is_complete: a.is_complete && b.is_complete }
+        DifferingEndStates { ends: [of_a, of_b], is_complete: a.is_complete && b.is_complete }
     }
 }

@@ -8,7 +8,7 @@ use callboard_sim::model::time::Millis;
 use serde::Deserialize;
 
 use super::compare::{common_entries, unmatched_keys};
-use super::comparison::{Comparison, Item};
+use super::comparison::{Comparison, UnmatchedItemKind};
 use super::{EndState, Resource};
 
 /// The JSON output of `run` or `what-if`. It is not a tagged enum, because serde would buffer the whole trace
@@ -89,15 +89,15 @@ pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndSta
             a.insert(new.clone(), run);
         }
     }
-    let mut comparison = Comparison::of("runs");
+    let mut comparison = Comparison::new("runs");
     for ([title, _], (of_a, of_b)) in common_entries(&a, &b) {
-        comparison.compare(title, of_a, of_b);
+        comparison.add_case(title, of_a, of_b);
     }
-    comparison.add_unmatched(Item::Run, &a, &b);
+    comparison.add_unmatched(UnmatchedItemKind::Run, &a, &b);
     comparison
 }
 
-/// Returns the titles that `others` lacks, grouped by scenario file name.
+/// Returns the titles of the runs that have no match in `others`, grouped by scenario file name.
 fn unpaired_by_file(
     runs: &BTreeMap<String, EndState>,
     others: &BTreeMap<String, EndState>,
@@ -127,12 +127,12 @@ pub fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
             1 => run.title.clone(),
             count => format!("{} ({count})", run.title),
         };
-        (title, end_state(run))
+        (title, to_end_state(run))
     });
     Ok(titled.collect())
 }
 
-fn end_state(run: StoredRun) -> EndState {
+fn to_end_state(run: StoredRun) -> EndState {
     let resources = run.last.resources.into_iter().map(|(name, last)| {
         (name, Resource { state: last.state, node: last.node, effective: last.effective })
     });

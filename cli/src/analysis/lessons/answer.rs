@@ -1,11 +1,12 @@
-//! Simulates what a question asks about, and finds the prediction that came true.
+//! Simulates the situation in a lesson's question, and finds the multiple-choice answer that matches the
+//! result.
 
 use std::fmt;
 
 use callboard_sim::choices::Nominal;
-use callboard_sim::delegation::mode::Mode;
-use callboard_sim::delegation::play::play;
-use callboard_sim::delegation::played::{Arrival, Played};
+use callboard_sim::delegation::mode::KdcMode;
+use callboard_sim::delegation::play::simulate_hop;
+use callboard_sim::delegation::played::{Arrival, HopTrace};
 use callboard_sim::judge::state_text;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::scenario::Scenario;
@@ -14,152 +15,158 @@ use callboard_sim::record::RecordKind;
 use callboard_sim::run::{self, Run};
 use callboard_validator::check;
 use callboard_validator::files::Files;
-use callboard_validator::lesson::{Asks, Question};
+use callboard_validator::lesson::{Question, QuestionKind};
 use callboard_validator::recorded::{self, Case};
 
-use super::facts::{self, Fact, Situation, is_shown};
+use super::facts::{self, Situation, TimelineEntry, is_in_timeline};
 
-/// The result of what a question asks about.
+/// The correct answer to a lesson's question, as the simulation determines it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answer {
-    /// The number of the prediction that came true.
+    /// The index of the multiple-choice answer that matches the simulated result.
     pub choice: usize,
-    /// The result, as runs name it.
+    /// The simulated result, such as a resource state or the verdict on a client's request.
     pub result: String,
-    /// Why.
+    /// The lesson's explanation of the correct answer.
     pub because: String,
-    /// The file that was simulated.
+    /// The path of the file that was simulated to answer the question.
     pub played: String,
-    /// Its title.
+    /// The title of the simulated scenario or case.
     pub title: String,
-    /// Who was where before, and what was done.
+    /// The setup that the question starts from, and the actions that are applied to it.
     pub stage: Situation,
-    /// What happened to the things that are watched.
-    pub timeline: Vec<Fact>,
+    /// The simulated events that concern the question, in order.
+    pub timeline: Vec<TimelineEntry>,
 }
 
-/// A lesson says otherwise than the engine, or asks for something that is not there: a defect of ours.
+/// The error that a lesson contradicts the simulation or refers to something that does not exist. It is a
+/// defect in the lesson.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Disagreement(String);
+pub struct LessonMismatch(String);
 
-impl fmt::Display for Disagreement {
+impl fmt::Display for LessonMismatch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
 
-/// What was simulated, before the predictions are compared with it.
+/// The simulated result of a lesson's question, before it is matched with the multiple-choice answers.
 pub(super) struct SimulatedQuestion {
     pub(super) result: String,
-    pub(super) played: String,
+    pub(super) file: String,
     pub(super) title: String,
-    pub(super) stage: Situation,
-    pub(super) timeline: Vec<Fact>,
+    pub(super) situation: Situation,
+    pub(super) timeline: Vec<TimelineEntry>,
 }
 
-/// Simulates and compares.
-pub fn answer(files: &dyn Files, question: &Question) -> Result<Answer, Disagreement> {
+/// Simulates a lesson's question, and returns the multiple-choice answer that matches the result.
+pub fn answer(files: &dyn Files, question: &Question) -> Result<Answer, LessonMismatch> {
     let outcome = match &question.asks {
-        Asks::Client { scenario, client } => of_client(files, scenario, client, question)?,
-        Asks::State { scenario, object, at } => of_state(files, scenario, object, *at, question)?,
-        Asks::Arrival { table, case } => of_case(files, table, case)?,
-        Asks::Chain { estate, change } => super::chain::simulate(files, estate, change).ok_or_else(|| {
-            Disagreement(format!("`{estate}` does not have exactly one chain that can be simulated"))
-        })?,
+        QuestionKind::Client { scenario, client } => {
+            simulate_client_question(files, scenario, client, question)?
+        }
+        QuestionKind::State { scenario, object, at } => {
+            simulate_state_question(files, scenario, object, *at, question)?
+        }
+        QuestionKind::Arrival { table, case } => simulate_delegation_case(files, table, case)?,
+        QuestionKind::Chain { estate, change } => {
+            super::chain::simulate_chain_question(files, estate, change).ok_or_else(|| {
+                LessonMismatch(format!("`{estate}` does not have exactly one chain that can be simulated"))
+            })?
+        }
     };
-    let SimulatedQuestion { result, played, title, stage, timeline } = outcome;
+    let SimulatedQuestion { result, file: played, title, situation: stage, timeline } = outcome;
     let chosen = question.choices.iter().position(|choice| choice.means == result);
-    let told = chosen.and_then(|choice| Some((choice, question.choices[choice].because.clone()?)));
-    match told {
+    let explained = chosen.and_then(|choice| Some((choice, question.choices[choice].because.clone()?)));
+    match explained {
         Some((choice, because)) => Ok(Answer { choice, result, because, played, title, stage, timeline }),
-        None => Err(Disagreement(format!(
+        None => Err(LessonMismatch(format!(
             "the result of `{played}` is `{result}`, which the question does not explain"
         ))),
     }
 }
 
-/// A scenario with its run.
-struct SimulatedScenario {
+/// A lesson's scenario together with its simulated run.
+struct LessonRun {
     scenario: Scenario,
     run: Run,
 }
 
-fn course(
+fn simulate_scenario(
     files: &dyn Files,
     path: &str,
-    look: impl FnMut(&Scenario, &callboard_sim::world::World),
-) -> Result<SimulatedScenario, Disagreement> {
+    mut on_step: impl FnMut(&Scenario, &callboard_sim::world::World),
+) -> Result<LessonRun, LessonMismatch> {
     let (_, rehearsal) = check::scenario(files, path);
     let Some(rehearsal) = rehearsal else {
-        return Err(Disagreement(format!("`{path}` cannot be simulated")));
+        return Err(LessonMismatch(format!("`{path}` cannot be simulated")));
     };
     let scenario = rehearsal.scenario;
-    let mut look = look;
-    let run = run::observe(&scenario, &mut Nominal, |world| look(&scenario, world));
-    Ok(SimulatedScenario { scenario, run })
+    let run = run::observe(&scenario, &mut Nominal, |world| on_step(&scenario, world));
+    Ok(LessonRun { scenario, run })
 }
 
-impl SimulatedScenario {
-    fn outcome(self, result: String, played: &str, question: &Question) -> SimulatedQuestion {
+impl LessonRun {
+    fn into_question_result(self, result: String, path: &str, question: &Question) -> SimulatedQuestion {
         let (until, client) = match &question.asks {
-            Asks::State { at, .. } => (*at, None),
-            Asks::Client { client, .. } => (None, Some(client.as_str())),
-            Asks::Arrival { .. } | Asks::Chain { .. } => (None, None),
+            QuestionKind::State { at, .. } => (*at, None),
+            QuestionKind::Client { client, .. } => (None, Some(client.as_str())),
+            QuestionKind::Arrival { .. } | QuestionKind::Chain { .. } => (None, None),
         };
         let estate = &self.scenario.estate;
         let shown = self.run.trace.iter().filter(|record| until.is_none_or(|until| record.at <= until));
-        let shown: Vec<_> = shown.filter(|record| is_shown(estate, record, &question.watch)).collect();
+        let shown: Vec<_> = shown.filter(|record| is_in_timeline(estate, record, &question.watch)).collect();
         SimulatedQuestion {
             result,
-            played: played.to_owned(),
-            timeline: shown.into_iter().map(|record| Fact::of(estate, record)).collect(),
-            stage: facts::of_scenario(&self.scenario, &self.run.trace, client),
+            file: path.to_owned(),
+            timeline: shown.into_iter().map(|record| TimelineEntry::from_record(estate, record)).collect(),
+            situation: facts::scenario_situation(&self.scenario, &self.run.trace, client),
             title: self.scenario.title,
         }
     }
 }
 
-fn of_client(
+fn simulate_client_question(
     files: &dyn Files,
     path: &str,
     client: &str,
     question: &Question,
-) -> Result<SimulatedQuestion, Disagreement> {
-    let course = course(files, path, |_, _| {})?;
-    let clients = &course.scenario.estate.clients;
-    let verdict = course.run.trace.iter().rev().find_map(|record| match &record.what {
+) -> Result<SimulatedQuestion, LessonMismatch> {
+    let simulated = simulate_scenario(files, path, |_, _| {})?;
+    let clients = &simulated.scenario.estate.clients;
+    let verdict = simulated.run.trace.iter().rev().find_map(|record| match &record.what {
         RecordKind::ClientAnswered { answer, .. } if clients[answer.client].name == client => {
             Some(answer.verdict)
         }
         _ => None,
     });
     let Some(verdict) = verdict else {
-        return Err(Disagreement(format!("`{path}` has no request from client `{client}`")));
+        return Err(LessonMismatch(format!("`{path}` has no request from client `{client}`")));
     };
-    Ok(course.outcome(verdict.name().to_owned(), path, question))
+    Ok(simulated.into_question_result(verdict.name().to_owned(), path, question))
 }
 
-fn of_state(
+fn simulate_state_question(
     files: &dyn Files,
     path: &str,
     object: &str,
     at: Option<SimTime>,
     question: &Question,
-) -> Result<SimulatedQuestion, Disagreement> {
+) -> Result<SimulatedQuestion, LessonMismatch> {
     let mut seen = None;
-    let course = course(files, path, |scenario, world| {
+    let simulated = simulate_scenario(files, path, |scenario, world| {
         if at.is_none_or(|at| world.now <= at) {
-            let estate = scenario.in_force(world.estate);
-            seen = subject(scenario, object).map(|subject| state_text(estate, world, subject));
+            let estate = scenario.estate_version(world.estate);
+            seen = find_subject(scenario, object).map(|subject| state_text(estate, world, subject));
         }
     })?;
     match seen {
-        Some(state) => Ok(course.outcome(state, path, question)),
-        None => Err(Disagreement(format!("nothing in `{path}` is named `{object}`"))),
+        Some(state) => Ok(simulated.into_question_result(state, path, question)),
+        None => Err(LessonMismatch(format!("nothing in `{path}` is named `{object}`"))),
     }
 }
 
-fn subject(scenario: &Scenario, name: &str) -> Option<Subject> {
+fn find_subject(scenario: &Scenario, name: &str) -> Option<Subject> {
     let estate = &scenario.estate;
     let node = estate.cluster.nodes.pairs().find(|(_, node)| node.name == name);
     let group = || estate.groups.pairs().find(|(_, group)| group.name == name);
@@ -169,8 +176,12 @@ fn subject(scenario: &Scenario, name: &str) -> Option<Subject> {
         .or_else(|| resource().map(|(id, _)| Subject::Resource(id)))
 }
 
-fn of_case(files: &dyn Files, table: &str, id: &str) -> Result<SimulatedQuestion, Disagreement> {
-    let missing = |why: &str| Disagreement(format!("`{table}`: {why}"));
+fn simulate_delegation_case(
+    files: &dyn Files,
+    table: &str,
+    id: &str,
+) -> Result<SimulatedQuestion, LessonMismatch> {
+    let missing = |why: &str| LessonMismatch(format!("`{table}`: {why}"));
     let bytes = files.read_named(table).map_err(|why| missing(&why))?;
     let read = recorded::read(table, bytes).map_err(|_| missing("it is not text"))?;
     let Some(mut case) = read.cases.into_iter().find(|case| case.id == id) else {
@@ -178,19 +189,19 @@ fn of_case(files: &dyn Files, table: &str, id: &str) -> Result<SimulatedQuestion
     };
     // A recorded case ends with its exchanges; Windows falls back to NTLM (`delegation:D-41`).
     case.hop.negotiates = true;
-    let played = play(&case.directory, Mode::Windows, &case.hop);
+    let outcome = simulate_hop(&case.directory, KdcMode::Windows, &case.hop);
     Ok(SimulatedQuestion {
-        result: arrival(&case, &played),
-        played: table.to_owned(),
+        result: describe_arrival(&case, &outcome),
+        file: table.to_owned(),
         title: format!("case {id}, by the published rules for a Windows domain controller"),
-        stage: facts::of_case(&case),
-        timeline: played.steps.iter().map(exchange).collect(),
+        situation: facts::delegation_situation(&case),
+        timeline: outcome.steps.iter().map(hop_step_to_entry).collect(),
     })
 }
 
-/// Who arrives, in words that do not depend on the names of accounts.
-fn arrival(case: &Case, played: &Played) -> String {
-    let arrives = match &played.arrival {
+/// Describes which identity SQL Server sees at the end of a delegation case, without naming accounts.
+fn describe_arrival(case: &Case, outcome: &HopTrace) -> String {
+    let arrives = match &outcome.arrival {
         Arrival::As(account) if account.eq_ignore_ascii_case(&case.hop.client.user) => {
             "SQL Server sees the user"
         }
@@ -201,19 +212,19 @@ fn arrival(case: &Case, played: &Played) -> String {
     arrives.to_owned()
 }
 
-fn exchange(step: &callboard_sim::delegation::step::HopStep) -> Fact {
-    let came = match (step.refusal(), step.ticket()) {
+fn hop_step_to_entry(step: &callboard_sim::delegation::step::HopStep) -> TimelineEntry {
+    let result = match (step.refusal(), step.ticket()) {
         (Some(refusal), _) => format!("refused: {refusal}"),
         (None, Some(ticket)) if ticket.flags.names().is_empty() => "ticket issued".to_owned(),
         (None, Some(ticket)) => format!("ticket issued, {}", ticket.flags.names().join(", ")),
         (None, None) => "accepted".to_owned(),
     };
     let (from, to, who) = (&step.from, &step.to, &step.acting_as);
-    Fact {
+    TimelineEntry {
         at_ms: 0,
         at: step.kind.name().to_owned(),
         node: String::new(),
-        text: format!("{from} to {to}, as {who}: {came}"),
+        text: format!("{from} to {to}, as {who}: {result}"),
         rules: step.rules.clone(),
     }
 }

@@ -1,29 +1,34 @@
-//! Simulates a question about a chain of calls.
+//! Simulates a lesson's question about a chain of service calls.
 
-use callboard_sim::call_chain::{ChainOutcome, Route, follow, routes};
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::call_chain::{CallChainOutcome, CallRoute, all_routes, simulate_chain};
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::placement::Placement;
+use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_validator::check;
 use callboard_validator::files::Files;
 
 use super::answer::SimulatedQuestion;
-use super::facts::{Fact, Situation};
+use super::facts::{Situation, TimelineEntry};
 use super::narration::narrate_chain;
 
-/// The name under which the change of a question is read.
-const CHANGE: &str = "change.toml";
+/// The file name under which a question's changes to the estate are read from memory.
+const OVERLAY_FILE: &str = "change.toml";
 
-/// Follows the only chain of an estate, with `change` laid over the estate.
-pub(super) fn simulate(files: &dyn Files, path: &str, change: &str) -> Option<SimulatedQuestion> {
+/// Simulates the only chain of service calls in an estate, after applying the TOML overlay `change`. Returns
+/// `None` unless the estate can be read and has exactly one chain.
+pub(super) fn simulate_chain_question(
+    files: &dyn Files,
+    path: &str,
+    change: &str,
+) -> Option<SimulatedQuestion> {
     let with_change =
-        |name: &str| if name == CHANGE { Ok(change.as_bytes().to_vec()) } else { files.read(name) };
-    let report = check::check_patched(&with_change, path, CHANGE);
-    let estate = report.any_estate()?;
-    let [route] = <[Route; 1]>::try_from(routes(estate)).ok()?;
-    let placement = Placement::stated_for(estate, &route.roles());
-    let outcome = follow(&route, &placement, Mode::Windows);
-    let timeline = narrate_chain(&route, &outcome).into_iter().map(|exchange| Fact {
+        |name: &str| if name == OVERLAY_FILE { Ok(change.as_bytes().to_vec()) } else { files.read(name) };
+    let report = check::check_patched(&with_change, path, OVERLAY_FILE);
+    let estate = report.estate_for_calls()?;
+    let [route] = <[CallRoute; 1]>::try_from(all_routes(estate)).ok()?;
+    let placement = RolePlacement::from_stated_owners(estate, &route.roles());
+    let outcome = simulate_chain(&route, &placement, KdcMode::Windows);
+    let timeline = narrate_chain(&route, &outcome).into_iter().map(|exchange| TimelineEntry {
         at_ms: 0,
         at: format!("hop {}", exchange.hop),
         node: String::new(),
@@ -32,15 +37,21 @@ pub(super) fn simulate(files: &dyn Files, path: &str, change: &str) -> Option<Si
     });
     Some(SimulatedQuestion {
         result: outcome.verdict.name().to_owned(),
-        played: path.to_owned(),
+        file: path.to_owned(),
         title: if change.is_empty() { "as shipped" } else { "with the setup of the question" }.to_owned(),
-        stage: situation(estate, &route, &placement, &outcome),
+        situation: chain_situation(estate, &route, &placement, &outcome),
         timeline: timeline.collect(),
     })
 }
 
-/// Lists who runs where, and the SPNs and delegation lists that the estate states.
-fn situation(estate: &Estate, route: &Route, placement: &Placement, outcome: &ChainOutcome) -> Situation {
+/// Lists the computer and account of each service in a chain, and the SPNs and delegation targets that the
+/// estate states.
+fn chain_situation(
+    estate: &Estate,
+    route: &CallRoute,
+    placement: &RolePlacement,
+    outcome: &CallChainOutcome,
+) -> Situation {
     let mut parts = vec![format!("{}: {}", route.client.computer, route.client.name)];
     for (index, hop) in outcome.hops.iter().enumerate() {
         let endpoint = route.endpoint(index, placement);

@@ -1,4 +1,4 @@
-//! The part of a run that a question shows: the setup, the actions and the result.
+//! The parts of a run that a lesson's question shows: the setup, the actions and the result.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
@@ -9,26 +9,26 @@ use callboard_sim::record_text;
 use callboard_sim::world::World;
 use callboard_validator::recorded::Case;
 
-/// A fact of a run.
+/// One event in the timeline of a lesson's question.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Fact {
-    /// When, in milliseconds since the start.
+pub struct TimelineEntry {
+    /// The time of the event, in milliseconds since the start of the run.
     pub at_ms: u64,
-    /// When, for people.
+    /// The time of the event as display text or, in a Kerberos exchange, the name of the step.
     pub at: String,
-    /// The node it happened on; empty where it has none.
+    /// The name of the node on which the event happened; empty if it has none.
     pub node: String,
-    /// What.
+    /// The sentence that describes the event.
     pub text: String,
-    /// The rules behind it.
+    /// The ids of the documented rules that explain the event.
     pub rules: Vec<&'static str>,
 }
 
-impl Fact {
-    pub(super) fn of(estate: &Estate, record: &Record) -> Fact {
-        Fact {
+impl TimelineEntry {
+    pub(super) fn from_record(estate: &Estate, record: &Record) -> TimelineEntry {
+        TimelineEntry {
             at_ms: record.at.0,
-            at: record.at.spoken(),
+            at: record.at.human_readable(),
             node: record.node.map_or(String::new(), |node| estate.cluster.nodes[node].name.clone()),
             text: record_text::sentence(estate, record),
             rules: record.rules().to_vec(),
@@ -36,26 +36,27 @@ impl Fact {
     }
 }
 
-/// What is known before anything is predicted: who is where, and what will be done.
+/// The setup that a lesson shows before it asks its question: what runs where, and which actions follow.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Situation {
-    /// Computers with what is on them, or accounts with their rights.
+    /// One line for each computer with what runs on it, or for each account with its delegation settings.
     pub parts: Vec<String>,
-    /// What is done to them.
-    pub done: Vec<Fact>,
+    /// The faults and administrator actions that are applied to the setup.
+    pub done: Vec<TimelineEntry>,
 }
 
-/// The stage of a scenario for the client that asks, if one does, with what a run shows to have been done.
-pub(super) fn of_scenario(scenario: &Scenario, trace: &[Record], client: Option<&str>) -> Situation {
+/// Builds a question's setup from a scenario: the roles on each node, the named client if there is one, and
+/// the actions in `trace`.
+pub(super) fn scenario_situation(scenario: &Scenario, trace: &[Record], client: Option<&str>) -> Situation {
     let world = World::new(scenario);
     let estate = &scenario.estate;
     let nodes = estate.cluster.nodes.pairs().map(|(id, node)| {
         let groups = estate.groups.ids().filter(|group| world.groups[*group].owner == id);
-        let holds: Vec<String> = groups.map(|group| group_text(estate, group)).collect();
-        let holds = if holds.is_empty() { "no role".to_owned() } else { holds.join(", ") };
-        format!("{}: {holds}", node.name)
+        let roles: Vec<String> = groups.map(|group| describe_role(estate, group)).collect();
+        let roles = if roles.is_empty() { "no role".to_owned() } else { roles.join(", ") };
+        format!("{}: {roles}", node.name)
     });
-    let asking = estate.clients.iter().filter(|seat| client == Some(seat.name.as_str()));
+    let asking = estate.clients.iter().filter(|candidate| client == Some(candidate.name.as_str()));
     let clients = asking.map(|client| {
         let connects = client.connects_to.as_ref();
         let name = connects.map_or(String::new(), |name| format!(", connects to {}", name.name));
@@ -63,14 +64,14 @@ pub(super) fn of_scenario(scenario: &Scenario, trace: &[Record], client: Option<
     });
     Situation {
         parts: nodes.chain(clients).collect(),
-        done: trace.iter().filter_map(|record| deed(estate, record)).collect(),
+        done: trace.iter().filter_map(|record| action_entry(estate, record)).collect(),
     }
 }
 
-/// What somebody did. Its consequences, which the record tells too, are left out.
-fn deed(estate: &Estate, record: &Record) -> Option<Fact> {
-    let told = record_text::describe(estate, record);
-    let (object, to) = (&told.object, told.to.as_deref().unwrap_or_default());
+/// Describes a fault or administrator action without its consequences; `None` for any other trace record.
+fn action_entry(estate: &Estate, record: &Record) -> Option<TimelineEntry> {
+    let description = record_text::describe(estate, record);
+    let (object, to) = (&description.object, description.to.as_deref().unwrap_or_default());
     let text = match record.what {
         RecordKind::Injected { .. } => record_text::sentence(estate, record),
         RecordKind::RegistryEdited { .. } => format!("registry value set to {to}"),
@@ -81,11 +82,12 @@ fn deed(estate: &Estate, record: &Record) -> Option<Fact> {
         RecordKind::PropertySet { .. } => format!("{object}: {to}"),
         _ => return None,
     };
-    Some(Fact { text, rules: Vec::new(), ..Fact::of(estate, record) })
+    Some(TimelineEntry { text, rules: Vec::new(), ..TimelineEntry::from_record(estate, record) })
 }
 
-/// The stage of a delegation case: the accounts that matter, with their rights.
-pub(super) fn of_case(case: &Case) -> Situation {
+/// Builds a question's setup from a delegation case: the user, and both service accounts with their
+/// delegation settings.
+pub(super) fn delegation_situation(case: &Case) -> Situation {
     let hop = &case.hop;
     let listed = |names: &[String], none: &str| match names.is_empty() {
         true => none.to_owned(),
@@ -111,28 +113,28 @@ pub(super) fn of_case(case: &Case) -> Situation {
     Situation { parts: std::iter::once(user).chain(front).chain(back).collect(), done: Vec::new() }
 }
 
-/// A group with what an operator looks for in it.
-fn group_text(estate: &Estate, group: GroupId) -> String {
-    let told = estate.groups[group].resources.iter().map(|resource| &estate.resources[*resource]);
-    let told = told.filter(|resource| {
+/// Describes a role by its name and its SQL Server and Generic Service resources.
+fn describe_role(estate: &Estate, group: GroupId) -> String {
+    let resources = estate.groups[group].resources.iter().map(|resource| &estate.resources[*resource]);
+    let resources = resources.filter(|resource| {
         matches!(resource.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. })
     });
-    let names: Vec<&str> = told.map(|resource| resource.name.as_str()).collect();
+    let names: Vec<&str> = resources.map(|resource| resource.name.as_str()).collect();
     match names.is_empty() {
         true => format!("role {}", estate.groups[group].name),
         false => format!("role {} with {}", estate.groups[group].name, names.join(" and ")),
     }
 }
 
-/// Whether the timeline shows a fact: what was done, what a client was told, and every state of what is watched, without
-/// the states on the way.
-pub(super) fn is_shown(estate: &Estate, record: &Record, watch: &[String]) -> bool {
+/// Returns true if a question's timeline shows a trace record: an injected action, a reply to a client, or an
+/// event of an object in `watch` other than a pending state.
+pub(super) fn is_in_timeline(estate: &Estate, record: &Record, watch: &[String]) -> bool {
     match record.what {
         RecordKind::Injected { .. } | RecordKind::ClientAnswered { .. } => true,
         _ => {
-            let told = record_text::describe(estate, record);
-            let on_the_way = told.to.is_some_and(|to| to.ends_with("Pending"));
-            !on_the_way && watch.contains(&told.object)
+            let description = record_text::describe(estate, record);
+            let is_pending = description.to.is_some_and(|to| to.ends_with("Pending"));
+            !is_pending && watch.contains(&description.object)
         }
     }
 }

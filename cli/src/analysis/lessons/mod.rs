@@ -1,4 +1,4 @@
-//! The lessons of the library: found, read, and answered by the simulator.
+//! Loads the built-in lessons, and answers their questions by simulation.
 
 mod answer;
 mod chain;
@@ -13,57 +13,88 @@ use callboard_validator::lesson::{self, Lesson};
 
 use crate::library;
 
-pub use answer::{Answer, Disagreement, answer};
-pub use cited::{Cited, cited};
+pub use answer::{Answer, LessonMismatch, answer};
+pub use cited::{CitedStatement, find_citation};
 #[deprecated(note = "renamed to `Situation`")]
 #[doc(hidden)]
 pub use facts::Situation as Stage;
-pub use facts::{Fact, Situation};
+pub use facts::{Situation, TimelineEntry};
 
-/// The lessons with their names, in the order in which they are best taken.
-const ORDER: [&str; 6] = ["double-hop", "checkpoint-order", "owners", "budget", "quorum", "no-failover"];
+/// Former name of [`LessonMismatch`].
+#[deprecated(note = "renamed: `LessonMismatch`")]
+#[doc(hidden)]
+pub use self::LessonMismatch as Disagreement;
 
-/// The letter of a prediction.
+/// Former name of [`CitedStatement`].
+#[deprecated(note = "renamed: `CitedStatement`")]
+#[doc(hidden)]
+pub use self::CitedStatement as Cited;
+
+/// Former name of [`TimelineEntry`].
+#[deprecated(note = "renamed: `TimelineEntry`")]
+#[doc(hidden)]
+pub use self::TimelineEntry as Fact;
+
+/// Former name of [`UnreadableLesson`].
+#[deprecated(note = "renamed: `UnreadableLesson`")]
+#[doc(hidden)]
+pub use self::UnreadableLesson as Unreadable;
+
+/// Former name of [`load_lesson`].
+#[deprecated(note = "renamed: `load_lesson`")]
+#[doc(hidden)]
+pub use self::load_lesson as named;
+
+/// Former name of [`find_citation`].
+#[deprecated(note = "renamed: `find_citation`")]
+#[doc(hidden)]
+pub use self::find_citation as cited;
+
+/// The names of the built-in lessons, in the recommended order.
+const LESSON_NAMES: [&str; 6] =
+    ["double-hop", "checkpoint-order", "owners", "budget", "quorum", "no-failover"];
+
+/// Returns the letter of the multiple-choice answer with this index: `a` for 0.
 pub fn letter(choice: usize) -> char {
     char::from(b'a' + u8::try_from(choice).unwrap_or_default())
 }
 
-/// The names of the lessons.
+/// Returns the names of the built-in lessons, in the recommended order.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    ORDER.into_iter()
+    LESSON_NAMES.into_iter()
 }
 
-/// The file of the lesson of that name.
+/// Returns the path of a lesson's file in the built-in library.
 pub fn file(name: &str) -> String {
     format!("scenarios/lessons/{name}.toml")
 }
 
-/// The name of a lesson that may be written as that of its file: `shipped:lessons/quorum.toml`.
-pub(crate) fn name_in(written: &str) -> &str {
+/// Extracts a lesson's name from an argument, which may be a path such as `shipped:lessons/quorum.toml`.
+pub(crate) fn parse_lesson_name(written: &str) -> &str {
     let name = written.strip_prefix(SHIPPED).map_or(written, |path| path.trim_start_matches("lessons/"));
     name.strip_suffix(".toml").unwrap_or(name)
 }
 
-/// The lesson of that name.
-pub fn named(name: &str) -> Option<Result<Lesson, Unreadable>> {
+/// Loads the built-in lesson with this name; `None` if there is no such lesson.
+pub fn load_lesson(name: &str) -> Option<Result<Lesson, UnreadableLesson>> {
     let name = names().find(|known| *known == name)?;
     let text = library::text(&file(name)).unwrap_or_default();
-    Some(lesson::read(&file(name), text).map_err(|complaints| {
-        let why = complaints.into_iter().map(|complaint| complaint.message).collect();
-        Unreadable { name: name.to_owned(), why }
+    Some(lesson::read(&file(name), text).map_err(|errors| {
+        let why = errors.into_iter().map(|error| error.message).collect();
+        UnreadableLesson { name: name.to_owned(), why }
     }))
 }
 
-/// A lesson of the library that cannot be read: a defect of ours.
+/// The error that a built-in lesson cannot be parsed, which is a defect in callboard.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Unreadable {
-    /// Its name.
+pub struct UnreadableLesson {
+    /// The name of the lesson that cannot be parsed.
     pub name: String,
-    /// What is wrong with it.
+    /// The error messages from parsing the lesson.
     pub why: Vec<String>,
 }
 
-impl fmt::Display for Unreadable {
+impl fmt::Display for UnreadableLesson {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.why.join("; "))
     }

@@ -1,23 +1,25 @@
 //! Describes the exchanges of a hop for readers who are new to Kerberos.
 
-use callboard_sim::call_chain::{ChainOutcome, HopProtocol, Route};
+use callboard_sim::call_chain::{CallChainOutcome, CallRoute, HopProtocol};
 use callboard_sim::delegation::step::{HopStep, StepKind};
-use callboard_sim::delegation::ticket::Target;
+use callboard_sim::delegation::ticket::TicketTarget;
 use serde::Serialize;
 
-/// The position of the domain controller among the parties. The client is 1, and its services follow.
-const DOMAIN_CONTROLLER: usize = 0;
+/// The index of the domain controller among the participants of a chain. The client is 1, and the services
+/// follow.
+const DOMAIN_CONTROLLER_INDEX: usize = 0;
 
-/// One request or logon, in words.
+/// One Kerberos request or logon in a chain of service calls, described for readers.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub(crate) struct Exchange {
-    /// The number of the hop, from 1. It is also the position of the party that sends.
+pub(crate) struct AuthExchange {
+    /// The number of the hop (one call in the chain), from 1. It is also the index of the sending
+    /// participant.
     pub(crate) hop: usize,
-    /// The position of the party that decides.
+    /// The index of the participant that receives the request: the domain controller or the called service.
     to: usize,
     /// The kind of credential that is issued or shown.
     credential: Credential,
-    /// The owner and purpose of that credential, in a few words.
+    /// A short label that says whose credential is used and for which service.
     label: String,
     is_refused: bool,
     pub(crate) text: String,
@@ -35,96 +37,97 @@ enum Credential {
     Password,
 }
 
-/// The parties of one hop.
-pub(crate) struct Narrator<'a> {
-    /// The number of the hop, from 1.
+/// The names that are needed to describe one hop (one call in a chain of service calls).
+pub(crate) struct HopNarrator<'a> {
+    /// The position of the call in its chain of service calls, from 1.
     pub(crate) hop: usize,
     pub(crate) caller: &'a str,
     pub(crate) callee: &'a str,
     /// The name of the client that starts the chain.
     pub(crate) user: &'a str,
-    /// The `sAMAccountName` of its user.
+    /// The `sAMAccountName` of the user who starts the chain.
     pub(crate) account: &'a str,
 }
 
 /// Describes every exchange of a simulated chain.
-pub(crate) fn narrate_chain(route: &Route, outcome: &ChainOutcome) -> Vec<Exchange> {
+pub(crate) fn narrate_chain(route: &CallRoute, outcome: &CallChainOutcome) -> Vec<AuthExchange> {
     let (user, mut exchanges) = (&route.client.name, Vec::new());
-    let account = route.client.user.account_on(&route.client.computer).unwrap_or_default();
+    let account = route.client.user.directory_account_on(&route.client.computer).unwrap_or_default();
     for (index, (hop, leg)) in outcome.hops.iter().zip(&route.legs).enumerate() {
-        let (caller, callee) = (route.origin_name(index), leg.service.name.as_str());
-        let narrator = Narrator { hop: index + 1, caller, callee, user, account: &account };
-        exchanges.extend(hop.steps.iter().filter_map(|step| narrator.describe(step)));
+        let (caller, callee) = (route.caller_name(index), leg.service.name.as_str());
+        let narrator = HopNarrator { hop: index + 1, caller, callee, user, account: &account };
+        exchanges.extend(hop.steps.iter().filter_map(|step| narrator.describe_step(step)));
         // The simulation has no step for sending a password.
         let Some(login) = &hop.arrives_as else { continue };
         if hop.protocol == HopProtocol::CredSsp {
             let text = format!("With CredSSP, {caller} now sends the password itself to {callee}.");
-            exchanges.push(narrator.logon(Credential::Password, user, text));
+            exchanges.push(narrator.logon_exchange(Credential::Password, user, text));
         } else if hop.steps.is_empty() {
             let text = format!(
                 "{caller} logs on as `{login}` with a stored password. {callee} never hears of {user}."
             );
-            exchanges.push(narrator.logon(Credential::Password, login, text));
+            exchanges.push(narrator.logon_exchange(Credential::Password, login, text));
         }
     }
     exchanges
 }
 
-impl Narrator<'_> {
-    /// Describes a step; `None` for one that teaches nothing, such as the logon of a service under its own account.
-    pub(crate) fn describe(&self, step: &HopStep) -> Option<Exchange> {
+impl HopNarrator<'_> {
+    /// Describes one authentication step; `None` for a step of no interest to learners, such as the logon of
+    /// a service under its own account.
+    pub(crate) fn describe_step(&self, step: &HopStep) -> Option<AuthExchange> {
         let exchange = match step.kind {
             StepKind::FrontAccept | StepKind::BackAccept | StepKind::ClientNtlm | StepKind::BackNtlm => {
-                self.at_service(step)
+                self.describe_service_logon(step)
             }
             StepKind::ClientForward if step.is_allowed() => {
-                let Narrator { caller, callee, user, .. } = self;
+                let HopNarrator { caller, callee, user, .. } = self;
                 let text = format!(
                     "{callee} is trusted for unconstrained delegation, so {caller} sends a copy of her TGT along."
                 );
-                self.logon(Credential::Tgt, user, text)
+                self.logon_exchange(Credential::Tgt, user, text)
             }
-            StepKind::BackLocal => self.local_logon(),
+            StepKind::BackLocal => self.describe_local_logon(),
             StepKind::ClientDcom | StepKind::FrontImpersonate => return None,
             StepKind::FrontAs if step.is_allowed() && !step.acting_as.eq_ignore_ascii_case(self.account) => {
                 return None;
             }
-            _ => self.at_domain_controller(step),
+            _ => self.describe_ticket_request(step),
         };
-        Some(Exchange { is_refused: !step.is_allowed(), ..exchange })
+        Some(AuthExchange { is_refused: !step.is_allowed(), ..exchange })
     }
 
     /// Describes a connection that stays on one computer.
-    pub(crate) fn local_logon(&self) -> Exchange {
-        let Narrator { caller, callee, user, .. } = self;
+    pub(crate) fn describe_local_logon(&self) -> AuthExchange {
+        let HopNarrator { caller, callee, user, .. } = self;
         let text = format!(
             "{caller} and {callee} are on one computer, which knows {user} already. No ticket is needed."
         );
-        self.logon(Credential::LocalLogon, user, text)
+        self.logon_exchange(Credential::LocalLogon, user, text)
     }
 
-    fn logon(&self, credential: Credential, label: &str, text: String) -> Exchange {
+    fn logon_exchange(&self, credential: Credential, label: &str, text: String) -> AuthExchange {
         let (hop, label) = (self.hop, label.to_owned());
-        Exchange { hop, to: hop + 1, credential, label, is_refused: false, text }
+        AuthExchange { hop, to: hop + 1, credential, label, is_refused: false, text }
     }
 
-    fn at_service(&self, step: &HopStep) -> Exchange {
-        let Narrator { caller, callee, user, .. } = self;
-        let ticket = |text| self.logon(Credential::Ticket, &format!("{user} for {callee}"), text);
+    fn describe_service_logon(&self, step: &HopStep) -> AuthExchange {
+        let HopNarrator { caller, callee, user, .. } = self;
+        let ticket = |text| self.logon_exchange(Credential::Ticket, &format!("{user} for {callee}"), text);
         match (step.kind, step.refusal()) {
             (StepKind::BackNtlm, _) => {
                 let text = format!(
                     "{caller} falls back to NTLM, but does not have {user}'s password. {callee} sees ANONYMOUS LOGON and refuses."
                 );
-                self.logon(Credential::Ntlm, "anonymous", text)
+                self.logon_exchange(Credential::Ntlm, "anonymous", text)
             }
             (StepKind::ClientNtlm, None) => {
                 let text = format!(
                     "{caller} uses NTLM. It proves the user to {callee}, but leaves no ticket there."
                 );
-                self.logon(Credential::Ntlm, user, text)
+                self.logon_exchange(Credential::Ntlm, user, text)
             }
-            (StepKind::ClientNtlm, Some(refusal)) => self.logon(
+            (StepKind::ClientNtlm, Some(refusal)) => self.logon_exchange(
                 Credential::Ntlm,
                 user,
                 format!("{caller} tries NTLM and is refused: {}.", refusal.why),
@@ -139,8 +142,8 @@ impl Narrator<'_> {
         }
     }
 
-    fn at_domain_controller(&self, step: &HopStep) -> Exchange {
-        let Narrator { caller, callee, user, .. } = self;
+    fn describe_ticket_request(&self, step: &HopStep) -> AuthExchange {
+        let HopNarrator { caller, callee, user, .. } = self;
         let (spn, for_callee) = (&step.to, format!("{user} for {callee}"));
         let (credential, label, request) = match step.kind {
             StepKind::ClientAs if self.hop == 1 => (
@@ -176,20 +179,26 @@ impl Narrator<'_> {
             ),
             _ => (Credential::Ticket, for_callee, format!("{caller} requests a ticket for `{spn}`.")),
         };
-        Exchange { to: DOMAIN_CONTROLLER, ..self.logon(credential, &label, request + &reply(step)) }
+        AuthExchange {
+            to: DOMAIN_CONTROLLER_INDEX,
+            ..self.logon_exchange(credential, &label, request + &describe_kdc_reply(step))
+        }
     }
 }
 
-/// The answer of the domain controller as a further sentence; empty for a TGT.
-fn reply(step: &HopStep) -> String {
+/// Describes the domain controller's reply to a ticket request, as a sentence to append. It is empty if a
+/// ticket-granting ticket is issued.
+fn describe_kdc_reply(step: &HopStep) -> String {
     match (step.refusal(), step.ticket()) {
         (Some(refusal), _) => format!(" Refused: {}.", refusal.why),
         (_, Some(ticket)) => match &ticket.target {
-            Target::Account(_) if step.kind == StepKind::S4u2Self && !ticket.flags.forwardable => {
+            TicketTarget::Account(_) if step.kind == StepKind::S4u2Self && !ticket.flags.forwardable => {
                 " It gets one, but not a forwardable one.".to_owned()
             }
-            Target::Account(account) => format!(" It is issued, and encrypted for the account `{account}`."),
-            Target::Krbtgt => String::new(),
+            TicketTarget::Account(account) => {
+                format!(" It is issued, and encrypted for the account `{account}`.")
+            }
+            TicketTarget::Krbtgt => String::new(),
         },
         (None, None) => String::new(),
     }

@@ -27,45 +27,45 @@ const THREADS_PER_CORE: usize = 4;
 /// The size, seed and stopping rule of a sample.
 #[derive(Debug, Clone)]
 pub struct SamplingOptions {
-    /// The numbers of the runs to simulate.
+    /// The range of run numbers to simulate. Each number selects its own random stream.
     pub lives: Range<u64>,
     /// Seed for random times and choices.
     pub seed: u64,
-    /// Number of threads; the result is the same (default: one per core).
+    /// The number of worker threads; `None` means one per core. It does not affect the result.
     pub threads: Option<usize>,
     /// The relative precision at which to stop early: the confidence interval's half-width divided by the
     /// mean unavailability.
     pub precision: Option<f64>,
-    /// The confidence level of the interval.
+    /// The confidence level of the interval around the estimated unavailability.
     pub confidence: Confidence,
 }
 
 impl SamplingOptions {
-    fn is_precise_enough(&self, half: f64, mean: f64) -> bool {
-        mean > 0.0 && self.precision.is_some_and(|wanted| half <= wanted * mean)
+    fn is_precise_enough(&self, half_width: f64, mean: f64) -> bool {
+        mean > 0.0 && self.precision.is_some_and(|wanted| half_width <= wanted * mean)
     }
 }
 
 /// Simulates fixed-length runs of the estate, and adds up their downtime.
 pub fn runs(
     options: &SamplingOptions,
-    study: &SampledEstate,
+    sampled: &SampledEstate,
     io: &mut Io<'_>,
 ) -> Result<PoolResult<Tally>, Error> {
-    let parts = study.watch.parts(&study.scenario.estate);
+    let parts = sampled.watch.parts(&sampled.scenario.estate);
     let is_enough = |tally: &Tally| {
-        let found = estimate::unavailability(tally, study.length(), parts, options.confidence);
+        let found = estimate::unavailability(tally, sampled.length(), parts, options.confidence);
         found.is_some_and(|found| options.is_precise_enough(found.high - found.mean, found.mean))
     };
     let (cache, stop) = (&CacheSize::default(), &*io.stop.clone());
     let worker = || -> Worker<'_, Tally> {
-        let (mut runs, mut own) = (RunSimulator::of(study), 0);
+        let (mut runs, mut peak) = (RunSimulator::of(sampled), 0);
         Box::new(move |number, tally| {
             runs.add_unless_stopped(options.seed, number, tally, stop);
-            cache.update(&mut own, runs.memory());
+            cache.record_thread_size(&mut peak, runs.memory());
         })
     };
-    let nothing = Tally::of_nothing(study.causes().count(), study.scenario.estate.rates.package_runs.len());
+    let nothing = Tally::empty(sampled.causes().count(), sampled.scenario.estate.rates.package_runs.len());
     run_pool(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop }, cache, io)
 }
 
@@ -73,11 +73,11 @@ pub fn runs(
 /// rates.
 pub fn cycles(
     options: &SamplingOptions,
-    study: &SampledEstate,
+    sampled: &SampledEstate,
     io: &mut Io<'_>,
 ) -> Result<Result<PoolResult<RareTally>, Error>, CannotSample> {
-    Cycles::of(study)?;
-    let parts = study.watch.parts(&study.scenario.estate);
+    Cycles::of(sampled)?;
+    let parts = sampled.watch.parts(&sampled.scenario.estate);
     let is_enough = |tally: &RareTally| {
         let found = tally.share(parts);
         found.is_some_and(|(share, error)| {
@@ -86,12 +86,12 @@ pub fn cycles(
     };
     let (cache, stop) = (&CacheSize::default(), &*io.stop.clone());
     let worker = || -> Worker<'_, RareTally> {
-        let (mut cycles, mut own) = (Cycles::of(study).expect("it was fit a moment ago"), 0);
+        let (mut cycles, mut peak) = (Cycles::of(sampled).expect("it was fit a moment ago"), 0);
         Box::new(move |number, tally| {
             if let Some(run) = cycles.run_unless_stopped(options.seed, number, stop) {
                 tally.merge(&run);
             }
-            cache.update(&mut own, cycles.memory());
+            cache.record_thread_size(&mut peak, cycles.memory());
         })
     };
     let nothing = RareTally::default();
@@ -104,11 +104,11 @@ pub fn cycles(
 struct CacheSize(AtomicUsize);
 
 impl CacheSize {
-    /// Records one thread's current cache size. `own` tracks that thread's peak, because a cache that does
-    /// not help is dropped.
-    fn update(&self, own: &mut usize, now: usize) {
-        self.0.fetch_add(now.saturating_sub(*own), Ordering::Relaxed);
-        *own = now.max(*own);
+    /// Records one thread's current cache size. `peak` tracks that thread's maximum, because a cache that
+    /// does not help is dropped.
+    fn record_thread_size(&self, peak: &mut usize, now: usize) {
+        self.0.fetch_add(now.saturating_sub(*peak), Ordering::Relaxed);
+        *peak = now.max(*peak);
     }
 }
 
@@ -127,6 +127,6 @@ fn run_pool<S: Sum>(
     };
     let progress = Progress::start("simulating runs", io);
     let Range { start, end } = options.lives;
-    let result = pool.run(&request, |simulated| progress.at(simulated - start, end - start));
+    let result = pool.run(&request, |simulated| progress.set_position(simulated - start, end - start));
     Ok(PoolResult { cache_bytes: cache.0.load(Ordering::Relaxed), ..result })
 }

@@ -5,7 +5,7 @@ use callboard_sim::model::ids::*;
 use callboard_sim::sample::watch::Availability;
 use callboard_validator::syntax::nearest::nearest;
 use callboard_validator::words::lists;
-use callboard_validator::words::names::{means_resource, means_role};
+use callboard_validator::words::names::{refers_to_resource, refers_to_role};
 
 use crate::error::Error;
 
@@ -17,27 +17,28 @@ const NODES_KEYWORD: &str = "nodes";
 /// The part of the cluster whose availability a sample measures.
 #[derive(Debug, Clone)]
 pub struct Subject {
-    /// The condition that counts as available.
+    /// The condition under which the sample counts the cluster as available.
     pub watch: Availability,
-    /// The description for reports, such as `SQL and SSIS`.
+    /// The description of the measured roles or resources for reports, such as `SQL and SSIS`.
     pub text: String,
 }
 
-const ANY_OF: &str = "any of ";
+const ANY_OF_PREFIX: &str = "any of ";
 
-/// A subject parsed back from [`Subject::text`], which is how results and shards store it.
+/// The measured part of the cluster, parsed back from the text ([`Subject::text`]) that results and shards
+/// store.
 pub(crate) enum StoredSubject<'a> {
     Quorum,
     Nodes,
-    /// One of these must be online.
+    /// Roles or resources of which at least one must be online.
     Any(Vec<&'a str>),
-    /// All of these must be online.
+    /// Roles or resources that must all be online.
     All(Vec<&'a str>),
 }
 
 impl<'a> StoredSubject<'a> {
     pub(crate) fn parse(text: &'a str) -> Self {
-        match (text, text.strip_prefix(ANY_OF)) {
+        match (text, text.strip_prefix(ANY_OF_PREFIX)) {
             (QUORUM_KEYWORD, _) => StoredSubject::Quorum,
             (NODES_KEYWORD, _) => StoredSubject::Nodes,
             (_, Some(names)) => StoredSubject::Any(names.split(" or ").collect()),
@@ -50,10 +51,10 @@ impl<'a> StoredSubject<'a> {
 /// With `any`, one of them being online is enough.
 pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, Error> {
     if let [name] = names {
-        let of = |watch| Ok(Subject { watch, text: name.to_lowercase() });
+        let keyword_subject = |watch| Ok(Subject { watch, text: name.to_lowercase() });
         match name.to_lowercase().as_str() {
-            QUORUM_KEYWORD => return of(Availability::Quorum),
-            NODES_KEYWORD => return of(Availability::Nodes),
+            QUORUM_KEYWORD => return keyword_subject(Availability::Quorum),
+            NODES_KEYWORD => return keyword_subject(Availability::Nodes),
             _ => {}
         }
     }
@@ -66,11 +67,11 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
             .collect::<Result<_, _>>()?,
     };
     let (named, resources): (Vec<String>, Vec<Vec<ResourceId>>) = parts.into_iter().unzip();
-    let (glue, kind) = if any { (" or ", ANY_OF) } else { (" and ", "") };
+    let (separator, kind) = if any { (" or ", ANY_OF_PREFIX) } else { (" and ", "") };
     let text = match named.len() {
         0 => NODES_KEYWORD.to_owned(),
         1 => named[0].clone(),
-        _ => format!("{kind}{}", named.join(glue)),
+        _ => format!("{kind}{}", named.join(separator)),
     };
     let watch = match (named.is_empty(), any) {
         (true, _) => Availability::Nodes,
@@ -93,14 +94,14 @@ fn default_roles(estate: &Estate) -> Vec<NamedResources> {
 }
 
 fn role_resources(estate: &Estate, role: GroupId) -> NamedResources {
-    (estate.groups[role].name.clone(), estate.needed_in(role).collect())
+    (estate.groups[role].name.clone(), estate.required_resources(role).collect())
 }
 
 fn resolve_name(estate: &Estate, name: &str) -> Result<NamedResources, Error> {
-    if let Some(group) = estate.groups.find(|group| means_role(name, &group.name)) {
+    if let Some(group) = estate.groups.find(|group| refers_to_role(name, &group.name)) {
         return Ok(role_resources(estate, group));
     }
-    if let Some(resource) = estate.resources.find(|resource| means_resource(name, &resource.name)) {
+    if let Some(resource) = estate.resources.find(|resource| refers_to_resource(name, &resource.name)) {
         return Ok((estate.resources[resource].name.clone(), vec![resource]));
     }
     let names = estate.groups.iter().map(|group| group.name.as_str());

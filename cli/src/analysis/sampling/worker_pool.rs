@@ -8,10 +8,10 @@ use std::thread;
 use std::time::Duration;
 
 /// The number of runs that a thread claims at a time.
-const BLOCK_SIZE: u64 = 16;
+const RUNS_PER_BLOCK: u64 = 16;
 /// The number of runs before the first check of the stopping rule. The number doubles for each further check.
-const FIRST_CHECK: u64 = 256;
-/// How often progress is reported.
+const RUNS_BEFORE_FIRST_CHECK: u64 = 256;
+/// The longest time between two progress reports.
 const REPORT_INTERVAL: Duration = Duration::from_millis(250);
 
 #[deprecated(note = "renamed to `PoolResult`")]
@@ -59,13 +59,13 @@ pub type Worker<'a, S> = Box<dyn FnMut(u64, &mut S) + 'a>;
 
 /// Threads that simulate runs and add them up.
 pub struct WorkerPool<'a, 'w, S> {
-    /// The empty accumulator.
+    /// The empty accumulator, from which each thread starts its totals.
     pub nothing: S,
-    /// Makes a worker for a thread.
+    /// The factory that creates one [`Worker`] for each thread.
     pub worker: &'a (dyn Fn() -> Worker<'w, S> + Sync),
     /// The stopping rule: returns true if the totals so far are precise enough.
     pub is_enough: &'a dyn Fn(&S) -> bool,
-    /// The flag that Ctrl-C sets.
+    /// The flag that tells the workers to stop early; Ctrl-C sets it.
     pub stop: &'a AtomicBool,
 }
 
@@ -82,7 +82,7 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
         let mut sum = self.nothing.clone();
         let mut next = request.lives.start;
         while next < request.lives.end {
-            let check = request.lives.start + (sum.lives() * 2).max(FIRST_CHECK);
+            let check = request.lives.start + (sum.lives() * 2).max(RUNS_BEFORE_FIRST_CHECK);
             let end = if request.may_end { check.min(request.lives.end) } else { request.lives.end };
             sum.merge(&self.simulate_range(request.threads, next..end, &mut on_progress));
             next = end;
@@ -94,30 +94,30 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
         PoolResult { complete: enough && sum.lives() == next - request.lives.start, sum, cache_bytes: 0 }
     }
 
-    fn simulate_range(&self, threads: usize, lives: Range<u64>, on_progress: &mut impl FnMut(u64)) -> S {
+    fn simulate_range(&self, threads: usize, runs: Range<u64>, on_progress: &mut impl FnMut(u64)) -> S {
         let sum = Mutex::new(self.nothing.clone());
-        let (next, simulated) = (AtomicU64::new(lives.start), AtomicU64::new(0));
+        let (next, simulated) = (AtomicU64::new(runs.start), AtomicU64::new(0));
         let worker = self.worker;
-        let (nothing, stop) = (Mutex::new(self.nothing.clone()), self.stop);
+        let (empty, stop) = (Mutex::new(self.nothing.clone()), self.stop);
         thread::scope(|scope| {
             let work = || {
-                let mut own = nothing.lock().expect("no thread panics while it copies").clone();
+                let mut thread_sum = empty.lock().expect("no thread panics while it copies").clone();
                 let mut simulate = worker();
                 loop {
-                    let from = next.fetch_add(BLOCK_SIZE, Ordering::Relaxed);
-                    if from >= lives.end || stop.load(Ordering::Relaxed) {
+                    let from = next.fetch_add(RUNS_PER_BLOCK, Ordering::Relaxed);
+                    if from >= runs.end || stop.load(Ordering::Relaxed) {
                         break;
                     }
-                    let to = from.saturating_add(BLOCK_SIZE).min(lives.end);
+                    let to = from.saturating_add(RUNS_PER_BLOCK).min(runs.end);
                     (from..to)
                         .take_while(|_| !stop.load(Ordering::Relaxed))
-                        .for_each(|number| simulate(number, &mut own));
+                        .for_each(|number| simulate(number, &mut thread_sum));
                     simulated.fetch_add(to - from, Ordering::Relaxed);
                 }
-                sum.lock().expect("no thread panics while it adds").merge(&own);
+                sum.lock().expect("no thread panics while it adds").merge(&thread_sum);
             };
             let useful =
-                usize::try_from((lives.end - lives.start).div_ceil(BLOCK_SIZE)).unwrap_or(usize::MAX);
+                usize::try_from((runs.end - runs.start).div_ceil(RUNS_PER_BLOCK)).unwrap_or(usize::MAX);
             // If the system refuses to spawn more threads, the existing ones do all the work.
             let workers: Vec<_> = (0..threads.max(1).min(useful))
                 .map_while(|_| thread::Builder::new().spawn_scoped(scope, work).ok())
@@ -128,7 +128,7 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
             while workers.iter().any(|worker| !worker.is_finished()) {
                 let so_far = simulated.load(Ordering::Relaxed);
                 thread::park_timeout(REPORT_INTERVAL.min(Duration::from_millis(1 + so_far / 4)));
-                on_progress(lives.start + so_far);
+                on_progress(runs.start + so_far);
             }
         });
         sum.into_inner().expect("no thread panics while it adds")

@@ -9,36 +9,48 @@ use callboard_sim::run::Failover;
 use callboard_sim::verdict::Effects;
 use callboard_sim::world::World;
 
-use super::{READ_REPLICAS, group_name};
-use crate::answer::wording::{node, nodes};
-use crate::text::phrases::{agree, duration, host, list};
+use super::{READ_REPLICAS_ADVICE, quoted_group_name};
+use crate::answer::wording::{format_node, format_nodes};
+use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
 
 /// Maximum number of availability groups that get their own sentence.
-const MAX_LISTED: usize = 2;
+const MAX_LISTED_GROUPS: usize = 2;
 
 /// Returns a clause for each completed failover that may have lost data.
-pub(in crate::answer) fn losses(estate: &Estate, world: &World, effects: &Effects) -> Vec<String> {
+pub(in crate::answer) fn describe_data_losses(
+    estate: &Estate,
+    world: &World,
+    effects: &Effects,
+) -> Vec<String> {
     let clause = |failover: &Failover| {
-        let to = node(estate, failover.to);
+        let to = format_node(estate, failover.to);
         format!(
             "committed data of {} can be lost: {to} {}",
             database_names(estate, failover),
             describe_lag(estate, world, failover)
         )
     };
-    effects.availability.losses().take(MAX_LISTED).map(clause).collect()
+    effects.availability.failovers_with_data_loss().take(MAX_LISTED_GROUPS).map(clause).collect()
 }
 
 /// Returns a sentence on data loss for each availability group that is waiting for a manual failover.
-pub(in crate::answer) fn pending_failovers(estate: &Estate, world: &World, effects: &Effects) -> Vec<String> {
+pub(in crate::answer) fn describe_pending_failovers(
+    estate: &Estate,
+    world: &World,
+    effects: &Effects,
+) -> Vec<String> {
     let is_lost = |one: &Failover| {
-        effects.lost.iter().any(|lost| lost.impact.resources.contains(&one.availability_group))
+        effects.lost_roles.iter().any(|lost| lost.impact.resources.contains(&one.availability_group))
     };
-    let mut waiting: Vec<&Failover> =
-        effects.availability.failovers.iter().filter(|one| one.at.is_none() && is_lost(one)).collect();
+    let mut waiting: Vec<&Failover> = effects
+        .availability
+        .failovers
+        .iter()
+        .filter(|failover| failover.at.is_none() && is_lost(failover))
+        .collect();
     waiting.sort_by_key(|failover| std::cmp::Reverse(failover.loss));
     let sentence = |failover: &Failover| {
-        let (to, data) = (node(estate, failover.to), database_names(estate, failover));
+        let (to, data) = (format_node(estate, failover.to), database_names(estate, failover));
         match failover.loss {
             DataLoss::Possible { .. } => {
                 format!(
@@ -46,7 +58,7 @@ pub(in crate::answer) fn pending_failovers(estate: &Estate, world: &World, effec
                     describe_lag(estate, world, failover)
                 )
             }
-            _ if failover.rests_on.is_some() => {
+            _ if failover.missing_fact.is_some() => {
                 format!(
                     "going on with {to} loses no data of {data} if it is synchronized, which was not read"
                 )
@@ -54,53 +66,55 @@ pub(in crate::answer) fn pending_failovers(estate: &Estate, world: &World, effec
             _ => format!("going on with {to} loses no committed data of {data}"),
         }
     };
-    waiting.into_iter().take(MAX_LISTED).map(sentence).collect()
+    waiting.into_iter().take(MAX_LISTED_GROUPS).map(sentence).collect()
 }
 
 /// Returns the "no data is lost" sentence, if every failover has completed without loss.
 pub(in crate::answer) fn no_loss_sentence(estate: &Estate, effects: &Effects) -> Option<String> {
-    let all = &effects.availability.failovers;
-    if all.is_empty() || all.iter().any(|one| one.at.is_none() || one.loss != DataLoss::None) {
+    let failovers = &effects.availability.failovers;
+    if failovers.is_empty()
+        || failovers.iter().any(|failover| failover.at.is_none() || failover.loss != DataLoss::None)
+    {
         return None;
     }
     if effects.availability.upgrade.is_some() {
         return Some("No committed data is lost".to_owned());
     }
-    let targets: NodeSet = all.iter().map(|one| one.to).collect();
-    let why = match all.iter().any(|one| one.kind == FailoverKind::Forced) {
+    let targets: NodeSet = failovers.iter().map(|failover| failover.to).collect();
+    let why = match failovers.iter().any(|failover| failover.kind == FailoverKind::Forced) {
         true => "had every committed transaction",
-        false => agree(targets.len() as usize, "was synchronized", "were synchronized"),
+        false => singular_or_plural(targets.len() as usize, "was synchronized", "were synchronized"),
     };
-    Some(format!("No committed data is lost: {} {why}", nodes(estate, targets)))
+    Some(format!("No committed data is lost: {} {why}", format_nodes(estate, targets)))
 }
 
 /// Lists the facts about data loss that the estate does not state.
-pub(in crate::answer) fn unknown(estate: &Estate, effects: &Effects) -> Vec<String> {
+pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &Effects) -> Vec<String> {
     let groups = |wanted: fn(&Failover) -> bool| {
-        let failovers = effects.availability.failovers.iter().filter(|one| wanted(one));
+        let failovers = effects.availability.failovers.iter().filter(|failover| wanted(failover));
         let names: BTreeSet<String> =
-            failovers.map(|one| group_name(estate, one.availability_group)).collect();
-        (!names.is_empty()).then(|| list(names, "and"))
+            failovers.map(|failover| quoted_group_name(estate, failover.availability_group)).collect();
+        (!names.is_empty()).then(|| join_list(names, "and"))
     };
     let unstated =
-        groups(|one| one.replica.is_none()).map(|names| match effects.availability.unplaced.is_empty() {
+        groups(|one| one.replica.is_none()).map(|names| match effects.availability.moved_without_replicas.is_empty() {
             true => format!(
-                "whether the failover of {names} loses data, as no replicas are stated; {READ_REPLICAS}"
+                "whether the failover of {names} loses data, as no replicas are stated; {READ_REPLICAS_ADVICE}"
             ),
-            false => format!("where {names} may fail over to, and whether that loses data; {READ_REPLICAS}"),
+            false => format!("where {names} may fail over to, and whether that loses data; {READ_REPLICAS_ADVICE}"),
         });
     let unmeasured = groups(|one| one.loss == DataLoss::Possible { estimate: None })
-        .map(|names| format!("how much data of {names} is at risk; {READ_REPLICAS}"));
+        .map(|names| format!("how much data of {names} is at risk; {READ_REPLICAS_ADVICE}"));
     unstated.into_iter().chain(unmeasured).collect()
 }
 
 /// Describes a data loss in a few words, for a table cell.
-pub(in crate::answer) fn short_label(loss: DataLoss) -> String {
+pub(in crate::answer) fn data_loss_label(loss: DataLoss) -> String {
     match loss {
         DataLoss::None => "no data at risk".to_owned(),
         DataLoss::Unknown => "data loss unknown".to_owned(),
         DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
-            format!("about {} of data at risk", duration(lag))
+            format!("about {} of data at risk", display_duration(lag))
         }
         DataLoss::Possible { .. } => "data at risk".to_owned(),
     }
@@ -109,8 +123,8 @@ pub(in crate::answer) fn short_label(loss: DataLoss) -> String {
 /// Names the databases of an availability group, or the group itself if they are unknown.
 fn database_names(estate: &Estate, failover: &Failover) -> String {
     match estate.availability_group(failover.availability_group).and_then(|group| group.databases.as_ref()) {
-        Some(names) if !names.is_empty() => list(names.iter().map(|name| host(name)), "and"),
-        _ => group_name(estate, failover.availability_group),
+        Some(names) if !names.is_empty() => join_list(names.iter().map(|name| display_host(name)), "and"),
+        _ => quoted_group_name(estate, failover.availability_group),
     }
 }
 
@@ -125,12 +139,12 @@ fn describe_lag(estate: &Estate, world: &World, failover: &Failover) -> String {
     let measured = failover.replica.and_then(|one| estate.replicas[one].estimated_data_loss);
     match failover.loss {
         DataLoss::Possible { estimate: Some(lag) } if Some(lag) == measured => {
-            format!("{state}, and was about {} behind when measured", duration(lag))
+            format!("{state}, and was about {} behind when measured", display_duration(lag))
         }
         DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
             format!(
                 "{state}, and is about {} behind, with the time in which the primary worked without it",
-                duration(lag)
+                display_duration(lag)
             )
         }
         _ => state.to_owned(),

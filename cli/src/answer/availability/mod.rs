@@ -9,13 +9,13 @@ pub(super) mod upgrade;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 
-use super::wording::role;
+use super::wording::format_role;
 
 /// The advice on how to find out the replicas of an availability group and their states.
-pub(super) const READ_REPLICAS: &str =
+pub(super) const READ_REPLICAS_ADVICE: &str =
     "run the query of `callboard import --query` on the primary, and import its result";
 
 /// Returns the quoted name of an availability group's role.
-fn group_name(estate: &Estate, availability_group: ResourceId) -> String {
-    role(estate, estate.resources[availability_group].group)
+fn quoted_group_name(estate: &Estate, availability_group: ResourceId) -> String {
+    format_role(estate, estate.resources[availability_group].group)
 }

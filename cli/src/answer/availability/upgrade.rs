@@ -5,19 +5,24 @@ use std::collections::BTreeSet;
 use callboard_sim::impact::Risk;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
-use callboard_sim::verdict::availability::Upgrade;
+use callboard_sim::verdict::availability::RollingUpgrade;
 
-use super::group_name;
-use crate::answer::wording::{node, nodes};
+use super::quoted_group_name;
+use crate::answer::wording::{format_node, format_nodes};
 use crate::json::answer::AnswerV1;
-use crate::text::phrases::{agree, list};
-use crate::text::{plural, tsql};
+use crate::text::phrases::{join_list, singular_or_plural};
+use crate::text::{count_with_noun, tsql};
 
 /// Maximum number of failovers that are listed as separate steps.
-const MAX_LISTED: usize = 3;
+const MAX_LISTED_FAILOVERS: usize = 3;
 
-/// Filters out the risks that only follow from manual failover mode, which [`add_steps`] reports once.
-pub(in crate::answer) fn other_risks(estate: &Estate, upgrade: &Upgrade, risks: &[Risk]) -> Vec<Risk> {
+/// Returns the risks of a rolling upgrade without those that only follow from manual failover mode, which
+/// [`add_upgrade_steps`] reports once.
+pub(in crate::answer) fn unreported_risks(
+    estate: &Estate,
+    upgrade: &RollingUpgrade,
+    risks: &[Risk],
+) -> Vec<Risk> {
     let manual: BTreeSet<_> =
         upgrade.made_manual.iter().map(|(one, _)| estate.resources[*one].group).collect();
     let mut risks = risks.to_vec();
@@ -29,41 +34,43 @@ pub(in crate::answer) fn other_risks(estate: &Estate, upgrade: &Upgrade, risks: 
 }
 
 /// Adds the manual steps of the upgrade to the answer, in order.
-pub(in crate::answer) fn add_steps(answer: &mut AnswerV1, estate: &Estate, upgrade: &Upgrade) {
+pub(in crate::answer) fn add_upgrade_steps(answer: &mut AnswerV1, estate: &Estate, upgrade: &RollingUpgrade) {
     let on =
         |replicas: &[(ResourceId, NodeId)]| -> NodeSet { replicas.iter().map(|(_, node)| *node).collect() };
     let (manual, synchronous) = (on(&upgrade.made_manual), on(&upgrade.made_synchronous));
     if !manual.is_empty() {
         let groups: BTreeSet<String> =
-            upgrade.made_manual.iter().map(|(one, _)| group_name(estate, *one)).collect();
+            upgrade.made_manual.iter().map(|(one, _)| quoted_group_name(estate, *one)).collect();
         answer.sentences.push(format!(
             "Automatic failover is off meanwhile: if the primary fails, {} {} offline until somebody acts.",
-            list(groups.iter().cloned(), "and"),
-            agree(groups.len(), "stays", "stay")
+            join_list(groups.iter().cloned(), "and"),
+            singular_or_plural(groups.len(), "stays", "stay")
         ));
         answer.to_do.push(format!(
             "First set FAILOVER_MODE = MANUAL for {}, and at the end AUTOMATIC again.",
-            nodes(estate, manual)
+            format_nodes(estate, manual)
         ));
     }
     if !synchronous.is_empty() {
         answer.to_do.push(format!(
             "Make {} synchronous for the failover, and at the end asynchronous again.",
-            nodes(estate, synchronous)
+            format_nodes(estate, synchronous)
         ));
     }
-    for failover in upgrade.failovers.iter().take(MAX_LISTED) {
+    for failover in upgrade.failovers.iter().take(MAX_LISTED_FAILOVERS) {
         answer.to_do.push(format!(
             "{}, wait until {} is synchronized and run there: {}",
-            failover.before.map_or("Afterwards".to_owned(), |next| format!("Before {}", node(estate, next))),
-            node(estate, failover.to),
-            tsql::failover(&estate.resources[failover.availability_group].name)
+            failover
+                .next_patched_node
+                .map_or("Afterwards".to_owned(), |next| format!("Before {}", format_node(estate, next))),
+            format_node(estate, failover.to),
+            tsql::failover_statement(&estate.resources[failover.availability_group].name)
         ));
     }
-    if let more @ 1.. = upgrade.failovers.len().saturating_sub(MAX_LISTED) {
+    if let more @ 1.. = upgrade.failovers.len().saturating_sub(MAX_LISTED_FAILOVERS) {
         answer.to_do.push(format!(
             "`callboard plan --change patch` lists all steps, with {}.",
-            plural(more, "more failover")
+            count_with_noun(more, "more failover")
         ));
     }
 }

@@ -1,4 +1,4 @@
-//! Puts the incidents of logs into words.
+//! Describes the incidents that were found in cluster, event and SQL Server logs.
 
 mod advice;
 mod resource_error;
@@ -6,79 +6,83 @@ mod resource_error;
 use std::collections::BTreeSet;
 
 use callboard_validator::logs::{
-    Cause, Clock, DateFormat, Diagnosis, Incident, LogKind, LogSummary, Names, Observation,
+    Cause, DateFormat, Diagnosis, Incident, LogKind, LogSummary, LogTimeZone, MentionedNames, Observation,
 };
 
-use crate::json::incident::{IncidentV1, LogsV1, PlaceV1, RecordV1};
-use crate::text::phrases::{host, name, sentence};
-use advice::Advice;
+use crate::json::incident::{IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
+use crate::text::phrases::{display_host, quoted_name, to_sentence};
+use advice::IncidentAdvice;
 use resource_error::ResourceError;
 
-/// The name and size of each log.
-type Files = [(String, LogSummary)];
+/// The file name and summary of each log that was read.
+type LogFiles = [(String, LogSummary)];
 
-/// Describes a diagnosis of these files.
-pub(crate) fn describe(diagnosis: &Diagnosis, files: &Files) -> LogsV1 {
+/// Converts the diagnosis of some log files to its JSON form, with a description of each incident.
+pub(crate) fn describe_diagnosis(diagnosis: &Diagnosis, files: &LogFiles) -> LogAnalysisV1 {
     let mut seen = BTreeSet::new();
     let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.description));
-    LogsV1 {
-        incidents: diagnosis.incidents.iter().map(|one| incident(one, files)).collect(),
-        warnings: warnings.map(|warning| record(warning, files)).collect(),
-        notes: notes(diagnosis, files),
+    LogAnalysisV1 {
+        incidents: diagnosis.incidents.iter().map(|one| describe_incident(one, files)).collect(),
+        warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
+        notes: diagnosis_notes(diagnosis, files),
         lines: files.iter().map(|(_, summary)| summary.lines).sum(),
     }
 }
 
-fn incident(incident: &Incident, files: &Files) -> IncidentV1 {
-    let advice = Advice::of(incident.cause);
-    let error = ResourceError::behind(incident);
+fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
+    let advice = IncidentAdvice::for_cause(incident.cause);
+    let error = ResourceError::find_in_incident(incident);
     IncidentV1 {
         cause: incident.cause.name(),
         certain: incident.is_certain,
         consequences: incident.consequences.iter().map(|cause| cause.name()).collect(),
-        first: place(&incident.first, files),
-        clock: match incident.first.clock {
-            Clock::Unstated => None,
-            Clock::Utc => Some("utc"),
-            Clock::Local => Some("local"),
+        first: log_location(&incident.first_observation, files),
+        clock: match incident.first_observation.time_zone {
+            LogTimeZone::Unstated => None,
+            LogTimeZone::Utc => Some("utc"),
+            LogTimeZone::Local => Some("local"),
         },
         node: incident.node.clone(),
         role: incident.role.clone(),
         summary: match (&error, incident.cause) {
-            (None, _) => summary(incident),
-            (Some(error), Cause::Unknown) => error.summary(),
-            (Some(error), _) => format!("{} {}", summary(incident), error.summary()),
+            (None, _) => incident_summary(incident),
+            (Some(error), Cause::Unknown) => error.summary_sentence(),
+            (Some(error), _) => format!("{} {}", incident_summary(incident), error.summary_sentence()),
         },
-        timeline: incident.timeline.iter().map(|one| record(one, files)).collect(),
+        timeline: incident.timeline.iter().map(|entry| describe_observation(entry, files)).collect(),
         cannot_tell: open_questions(incident, error.is_some()),
-        to_do: error.as_ref().map_or_else(|| advice.to_do.to_owned(), ResourceError::to_do),
-        rehearse: advice.rehearsal.map(|arguments| format!("callboard {arguments}")),
-        date: date(&incident.first),
+        to_do: error.as_ref().map_or_else(|| advice.to_do.to_owned(), ResourceError::repair_advice),
+        rehearse: advice.simulation_arguments.map(|arguments| format!("callboard {arguments}")),
+        date: timeline_heading(&incident.first_observation),
         is_fault: !incident.cause.is_planned() && incident.cause != Cause::Unknown,
     }
 }
 
-/// Names the cause, and the consequence that decided the outcome.
-fn summary(incident: &Incident) -> String {
+/// Returns a sentence that names an incident's cause and its most important consequence.
+fn incident_summary(incident: &Incident) -> String {
     let Incident { cause, consequences, node, role, resource, .. } = incident;
-    let names = Names { node: node.clone(), role: role.clone(), resource: resource.clone(), peer: None };
-    let happened = fill(Advice::of(*cause).happened, &names);
+    let names =
+        MentionedNames { node: node.clone(), role: role.clone(), resource: resource.clone(), peer: None };
+    let happened = fill_placeholders(IncidentAdvice::for_cause(*cause).description, &names);
     let is_decisive = |later: &&Cause| later.prevents_failover() || **later == Cause::QuorumLost;
     let then = consequences.iter().rfind(is_decisive).or(consequences.first()).map(|later| {
         format!(
             ", and then {}",
-            fill(Advice::of(*later).happened, &Names { role: role.clone(), ..Names::default() })
+            fill_placeholders(
+                IncidentAdvice::for_cause(*later).description,
+                &MentionedNames { role: role.clone(), ..MentionedNames::default() }
+            )
         )
     });
-    let doubt =
+    let qualifier =
         if incident.is_certain || *cause == Cause::Unknown { "" } else { "Probable cause, not certain: " };
-    let text = format!("{doubt}{happened}{}", then.unwrap_or_default());
+    let text = format!("{qualifier}{happened}{}", then.unwrap_or_default());
     // A name keeps its letter case at the start of the sentence.
-    if node.as_ref().is_some_and(|node| text.starts_with(node)) { text + "." } else { sentence(&text) }
+    if node.as_ref().is_some_and(|node| text.starts_with(node)) { text + "." } else { to_sentence(&text) }
 }
 
 fn open_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str> {
-    let is_error_log_only = incident.timeline.iter().all(|one| one.kind == LogKind::ErrorLog);
+    let is_error_log_only = incident.timeline.iter().all(|entry| entry.kind == LogKind::ErrorLog);
     let by_error_log = match incident.cause {
         Cause::Unknown => Some("whether this was a planned move or a failed health check; cluster.log can"),
         Cause::QuorumLost => Some("whether the Cluster service lost quorum or was stopped; cluster.log can"),
@@ -89,8 +93,11 @@ fn open_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str
         return vec![question];
     }
     let cause = incident.cause;
-    let mut questions =
-        vec![if has_error_code { ResourceError::cannot_tell(cause) } else { Advice::of(cause).cannot_tell }];
+    let mut questions = vec![if has_error_code {
+        ResourceError::open_question(cause)
+    } else {
+        IncidentAdvice::for_cause(cause).open_question
+    }];
     if !incident.is_certain && incident.cause != Cause::Unknown {
         questions.push("whether this came first or only came with the failure; read the minutes before it");
     }
@@ -98,16 +105,18 @@ fn open_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str
 }
 
 /// Replaces the placeholders of a description with names, or with general words where the log has none.
-fn fill(template: &str, names: &Names) -> String {
+fn fill_placeholders(template: &str, names: &MentionedNames) -> String {
     let part = |part: &str| {
         let (text, placeholder) = part.split_once('{').unwrap_or((part, ""));
         let named = |value: &Option<String>, kind: &str| {
-            value.as_ref().map_or_else(|| format!("a {kind}"), |value| format!("{kind} {}", name(value)))
+            value
+                .as_ref()
+                .map_or_else(|| format!("a {kind}"), |value| format!("{kind} {}", quoted_name(value)))
         };
         let value = match placeholder {
-            "node" => names.node.as_deref().map_or_else(|| "a node".to_owned(), host),
-            "local" => names.node.as_deref().map_or_else(|| "this node".to_owned(), host),
-            "peer" => names.peer.as_deref().map_or_else(|| "another node".to_owned(), host),
+            "node" => names.node.as_deref().map_or_else(|| "a node".to_owned(), display_host),
+            "local" => names.node.as_deref().map_or_else(|| "this node".to_owned(), display_host),
+            "peer" => names.peer.as_deref().map_or_else(|| "another node".to_owned(), display_host),
             "role" => named(&names.role, "role"),
             "resource" => named(&names.resource, "resource"),
             _ => String::new(),
@@ -117,44 +126,50 @@ fn fill(template: &str, names: &Names) -> String {
     template.split('}').map(part).collect()
 }
 
-fn record(observation: &Observation, files: &Files) -> RecordV1 {
-    let text = ResourceError::of(observation)
-        .map_or_else(|| fill(observation.description, &observation.names), |error| error.row());
-    RecordV1 { place: place(observation, files), text, is_sign: observation.is_sign() }
-}
-
-fn place(observation: &Observation, files: &Files) -> PlaceV1 {
-    let time = observation.time;
-    PlaceV1 {
-        time: time.filter(|time| time.has_full_date()).map(|time| format!("{:.3}", time.at)),
-        file: Some(files[observation.file].0.clone()).filter(|name| !name.is_empty()),
-        line: observation.line,
-        time_of_day: time.map(|time| format!("{:.0}", time.at.time())).unwrap_or_default(),
+fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecordV1 {
+    let text = ResourceError::from_observation(observation).map_or_else(
+        || fill_placeholders(observation.description, &observation.names),
+        |error| error.timeline_text(),
+    );
+    LogRecordV1 {
+        place: log_location(observation, files),
+        text,
+        is_sign: observation.shows_cause_or_failure(),
     }
 }
 
-/// The heading of a timeline.
-fn date(first: &Observation) -> String {
+fn log_location(observation: &Observation, files: &LogFiles) -> LogPositionV1 {
+    let time = observation.time;
+    LogPositionV1 {
+        time: time.filter(|time| time.has_full_date()).map(|time| format!("{:.3}", time.date_time)),
+        file: Some(files[observation.file_index].0.clone()).filter(|name| !name.is_empty()),
+        line: observation.line,
+        time_of_day: time.map(|time| format!("{:.0}", time.date_time.time())).unwrap_or_default(),
+    }
+}
+
+/// Returns the heading of an incident's timeline: the date and time zone of its first log entry.
+fn timeline_heading(first: &Observation) -> String {
     let Some(time) = first.time else {
         return "The lines have no times, so their order is not certain".to_owned();
     };
-    let day = match time.format {
+    let day = match time.date_format {
         DateFormat::NoDate => "Without a date".to_owned(),
-        DateFormat::NoYear => time.at.strftime("%B %-d").to_string(),
-        DateFormat::Ambiguous if time.at.day() != time.at.month() => {
-            format!("{} (if the log writes the month first)", time.at.date())
+        DateFormat::NoYear => time.date_time.strftime("%B %-d").to_string(),
+        DateFormat::Ambiguous if time.date_time.day() != time.date_time.month() => {
+            format!("{} (if the log writes the month first)", time.date_time.date())
         }
-        _ => time.at.date().to_string(),
+        _ => time.date_time.date().to_string(),
     };
-    let zone = match first.clock {
-        Clock::Unstated => "UTC unless made with -UseLocalTime",
-        Clock::Utc => "UTC",
-        Clock::Local => "local time",
+    let zone = match first.time_zone {
+        LogTimeZone::Unstated => "UTC unless made with -UseLocalTime",
+        LogTimeZone::Utc => "UTC",
+        LogTimeZone::Local => "local time",
     };
     format!("{day}, as the log has it ({zone})")
 }
 
-fn notes(diagnosis: &Diagnosis, files: &Files) -> Vec<String> {
+fn diagnosis_notes(diagnosis: &Diagnosis, files: &LogFiles) -> Vec<String> {
     let mut notes = Vec::new();
     if diagnosis.has_separate_clocks && !diagnosis.incidents.is_empty() {
         notes.push(
@@ -167,10 +182,10 @@ fn notes(diagnosis: &Diagnosis, files: &Files) -> Vec<String> {
         if let Some(line) = summary.truncated_at {
             notes.push(format!(
                 "{} has too many failures; those from line {line} on are left out.",
-                name(file)
+                quoted_name(file)
             ));
         } else if !summary.is_log() && files.len() > 1 {
-            notes.push(format!("{} has no log records.", name(file)));
+            notes.push(format!("{} has no log records.", quoted_name(file)));
         }
     }
     notes

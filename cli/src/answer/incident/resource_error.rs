@@ -2,11 +2,11 @@
 
 use callboard_validator::logs::{Cause, Incident, Observation};
 
-use super::fill;
-use crate::reference::messages::{Entry, by_status};
-use crate::text::phrases::sentence;
+use super::fill_placeholders;
+use crate::reference::messages::{Entry, find_by_status_code};
+use crate::text::phrases::to_sentence;
 
-/// An error code of a resource, with its entry if it is known.
+/// An error code that a resource reported in a log, with its explanation if callboard knows the code.
 pub(super) struct ResourceError<'a> {
     observation: &'a Observation,
     code: u32,
@@ -14,55 +14,56 @@ pub(super) struct ResourceError<'a> {
 }
 
 impl<'a> ResourceError<'a> {
-    pub(super) fn of(observation: &'a Observation) -> Option<ResourceError<'a>> {
+    pub(super) fn from_observation(observation: &'a Observation) -> Option<ResourceError<'a>> {
         let code = observation.error_code()?;
-        Some(ResourceError { observation, code, entry: by_status(code) })
+        Some(ResourceError { observation, code, entry: find_by_status_code(code) })
     }
 
-    /// The first error of an incident whose cause does not say why a resource failed. A known error is preferred.
-    pub(super) fn behind(incident: &'a Incident) -> Option<ResourceError<'a>> {
-        let is_open = matches!(incident.cause, Cause::Unknown | Cause::ThresholdUsedUp);
-        let errors = incident.timeline.iter().filter_map(ResourceError::of);
+    /// Returns the first resource error of an incident whose cause does not say why a resource failed. A
+    /// known error code is preferred.
+    pub(super) fn find_in_incident(incident: &'a Incident) -> Option<ResourceError<'a>> {
+        let is_open = matches!(incident.cause, Cause::Unknown | Cause::FailoverThresholdReached);
+        let errors = incident.timeline.iter().filter_map(ResourceError::from_observation);
         errors.min_by_key(|error| error.entry.is_none()).filter(|_| is_open)
     }
 
-    /// The row of the timeline.
-    pub(super) fn row(&self) -> String {
-        self.described("{resource} reports")
+    /// Returns the text of a resource error for the incident's timeline.
+    pub(super) fn timeline_text(&self) -> String {
+        self.describe_with_prefix("{resource} reports")
     }
 
-    /// A sentence for the summary.
-    pub(super) fn summary(&self) -> String {
-        sentence(&self.described("{resource} failed after"))
+    /// Returns the sentence about a resource error for the incident's summary.
+    pub(super) fn summary_sentence(&self) -> String {
+        to_sentence(&self.describe_with_prefix("{resource} failed after"))
     }
 
-    /// Continues "This log can't tell".
-    pub(super) fn cannot_tell(cause: Cause) -> &'static str {
+    /// Returns the question that a resource error leaves open, worded to follow "This log can't tell".
+    pub(super) fn open_question(cause: Cause) -> &'static str {
         match cause {
-            Cause::ThresholdUsedUp => "whether each earlier failure had the same error",
+            Cause::FailoverThresholdReached => "whether each earlier failure had the same error",
             _ => "what led to that error",
         }
     }
 
-    pub(super) fn to_do(&self) -> String {
+    pub(super) fn repair_advice(&self) -> String {
         let fix = match self.entry {
             Some(entry) => format!("{} {}", entry.cause, entry.fix),
             None => format!(
                 "Read line {}, and look up the error with `certutil -error {}`.",
                 self.observation.line,
-                self.number()
+                self.format_code()
             ),
         };
         format!("{fix} Then bring the role online if it is still failed.")
     }
 
-    fn described(&self, start: &str) -> String {
+    fn describe_with_prefix(&self, start: &str) -> String {
         let meaning = self.entry.map(|entry| format!(": {}", entry.title)).unwrap_or_default();
-        format!("{} error {}{meaning}", fill(start, &self.observation.names), self.number())
+        format!("{} error {}{meaning}", fill_placeholders(start, &self.observation.names), self.format_code())
     }
 
-    /// Win32 errors are written in decimal, and 32-bit status values in hexadecimal.
-    fn number(&self) -> String {
+    /// Formats the error code: a Win32 error in decimal, and a 32-bit status value in hexadecimal.
+    fn format_code(&self) -> String {
         if u16::try_from(self.code).is_ok() { self.code.to_string() } else { format!("0x{:08X}", self.code) }
     }
 }

@@ -6,7 +6,7 @@ use clap::ValueEnum;
 
 use super::powershell;
 use super::stored::LoadedPlan;
-use crate::commands::{Format, write_folder};
+use crate::commands::{Format, write_files_to_folder};
 use crate::disk::{name_of, write};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -14,10 +14,10 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::apply::ApplyV1;
 use crate::json::write_json;
-use crate::plan::checklist::checklist;
-use crate::plan::script::{ansible, script};
-use crate::text::phrases::argument;
-use crate::text::{plural, printable, printable_lines};
+use crate::plan::checklist::render_checklist;
+use crate::plan::script::{render_ansible_task, render_script};
+use crate::text::phrases::quote_argument;
+use crate::text::{count_with_noun, printable, printable_lines};
 
 const SCRIPT_FILE: &str = "apply.ps1";
 
@@ -59,7 +59,7 @@ enum Backend {
 }
 
 impl Args {
-    pub(crate) fn writes_folder(&self) -> bool {
+    pub(crate) fn has_output_folder(&self) -> bool {
         self.backend != Backend::Rehearse
     }
 }
@@ -71,8 +71,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             help: "--what-if, --step, --undo and --done are for --backend powershell".to_owned(),
         });
     }
-    let stored = LoadedPlan::read(&args.plan, io)?;
-    let result = match stored.may_run(args.current.as_deref(), io)? {
+    let stored = LoadedPlan::load(&args.plan, io)?;
+    let result = match stored.check_runnable(args.current.as_deref(), io)? {
         Ok(done) => run_backend(args, &stored, done, io)?,
         Err(refusal) => refusal,
     };
@@ -115,31 +115,34 @@ fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -
     } else if args.backend == Backend::Rehearse {
         let first = format!(
             "Rehearsed again, and the gate is open: {}. {}.",
-            plural(plan.steps.len(), "step"),
+            count_with_noun(plan.steps.len(), "step"),
             plan.title
         );
         let next = format!(
             "Your cluster was not touched. To write the script: callboard apply {} --backend script",
-            argument(&stored.name)
+            quote_argument(&stored.name)
         );
         [vec![first], plan.interruption_lines(), vec![next]].concat()
     } else {
-        let files =
-            [(SCRIPT_FILE, script(plan)), ("checklist.md", checklist(plan)), ("ansible.yml", ansible(plan))];
+        let files = [
+            (SCRIPT_FILE, render_script(plan)),
+            ("checklist.md", render_checklist(plan)),
+            ("ansible.yml", render_ansible_task(plan)),
+        ];
         let mut kept = Vec::new();
-        if stored.is_of_another_version() {
+        if stored.is_from_other_version() {
             for (name, text) in &files {
-                kept.extend(back_up_outdated(folder, name, text, &plan.hash, io)?);
+                kept.extend(back_up_outdated_file(folder, name, text, &plan.hash, io)?);
             }
         }
-        write_folder(
+        write_files_to_folder(
             folder,
             files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into(),
-            keep_existing,
+            check_existing_file,
             io,
         )?;
         if args.backend == Backend::Powershell {
-            return powershell::run(&folder.join(SCRIPT_FILE), plan, &args.switches, io);
+            return powershell::run_change_script(&folder.join(SCRIPT_FILE), plan, &args.switches, io);
         }
         vec![
             format!(
@@ -152,27 +155,29 @@ fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -
         .chain(kept)
         .collect()
     };
-    lines.extend(stored.new_risks());
+    lines.extend(stored.describe_new_risks());
     if args.current.is_some() {
         lines.insert(1, stored.describe_progress(done));
     }
-    Ok(ApplyV1::unchanged(plan, done, 0, &lines))
+    Ok(ApplyV1::without_changes(plan, done, 0, &lines))
 }
 
 /// Renames a file that another callboard version wrote for the same plan to `NAME.old`, and returns a note
 /// about it. The user may have signed it or ticked its boxes.
-fn back_up_outdated(
+fn back_up_outdated_file(
     folder: &Path,
     name: &str,
     new: &str,
     hash: &str,
     io: &mut Io<'_>,
 ) -> Result<Option<String>, Error> {
-    let (path, copy) =
-        (inputs::output_path(folder, name, io)?, inputs::output_path(folder, &format!("{name}.old"), io)?);
+    let (path, copy) = (
+        inputs::confined_output_path(folder, name, io)?,
+        inputs::confined_output_path(folder, &format!("{name}.old"), io)?,
+    );
     let old = write::read_existing(&path, false).ok().flatten().unwrap_or_default();
     let is_outdated =
-        String::from_utf8_lossy(&old).contains(hash) && keep_existing(&old, new.as_bytes()).is_err();
+        String::from_utf8_lossy(&old).contains(hash) && check_existing_file(&old, new.as_bytes()).is_err();
     if !is_outdated || copy.symlink_metadata().is_ok() {
         return Ok(None);
     }
@@ -183,7 +188,7 @@ fn back_up_outdated(
 
 /// Accepts an existing file, without replacing it, only if it equals the new one apart from a signature or
 /// ticked boxes. The script of another plan is needed to undo that plan.
-fn keep_existing(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
+fn check_existing_file(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let old = String::from_utf8_lossy(old).replace("\n- [x] ", "\n- [ ] ").replace("\n- [X] ", "\n- [ ] ");
     match old.strip_prefix(&*String::from_utf8_lossy(new)) {
         Some(signature)

@@ -24,17 +24,17 @@ pub(crate) struct Args {
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let stored = LoadedPlan::read(&args.plan, io)?;
+    let stored = LoadedPlan::load(&args.plan, io)?;
     // The error does not reveal the right hash, which must come from the approver.
     let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.document.hash) {
-        true => stored.may_run(Some(&args.current), io)?.map_err(|refusal| refusal.message),
+        true => stored.check_runnable(Some(&args.current), io)?.map_err(|refusal| refusal.message),
         false => Err("The approved hash is not that of this plan. Ask a person to review it.".to_owned()),
     };
     match verdict {
         Ok(done) => {
             for line in [format!("Go. {}", stored.describe_progress(done))]
                 .into_iter()
-                .chain(stored.new_risks())
+                .chain(stored.describe_new_risks())
                 .chain(stored.document.override_line())
             {
                 writeln!(io.out, "{}", printable(&line))?;

@@ -8,19 +8,19 @@ use jiff::Timestamp;
 
 use super::stored;
 use crate::commands::options::files::prepare_output_file;
-use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
 use crate::commands::read_description;
 use crate::disk::name_of;
 use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::json::answer::Answered;
+use crate::json::answer::WithAnswer;
 use crate::json::plan::PlanV1;
-use crate::json::plan::{EmbeddedEstateV1, OriginV1};
+use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
 use crate::json::write_json;
-use crate::plan::checklist::checklist;
-use crate::plan::planner::other_cluster;
+use crate::plan::checklist::render_checklist;
+use crate::plan::planner::cluster_identity_mismatch;
 use crate::plan::stored::PlanFileError;
 use crate::progress::Progress;
 use crate::text::printable;
@@ -31,7 +31,7 @@ use crate::{answer, inputs, render};
 /// Each step is simulated with its interruption, its failures and its undo. `-o plan.json` keeps the plan for
 /// `apply` and `gate`. The exit code is 1 if the gate is closed.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(render::plan::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::plan::SECTIONS)))]
 #[command(after_help = "Examples:
   callboard plan shipped:k2-before shipped:k2 -o plan.json
   callboard plan shipped:k2d --change patch
@@ -47,7 +47,7 @@ pub(crate) struct Args {
     change: Option<NamedChange>,
     /// With patch: the update of Windows that each node gets, such as KB5031989. Not for updates of SQL
     /// Server, which Get-HotFix does not list
-    #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = parse_update)]
+    #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = parse_kb_number)]
     update: Option<String>,
     /// With patch and no --update: a node is done if it was restarted after this time, such as
     /// 2026-03-14T20:00Z [default: the present]
@@ -58,13 +58,13 @@ pub(crate) struct Args {
     #[arg(long = "rename", value_name = "OLD=NEW", value_parser = parse_rename, requires = "desired")]
     renames: Vec<[String; 2]>,
     /// Open the gate although the rehearsal found problems. The reason appears in every output
-    #[arg(long = "override", value_name = "REASON", value_parser = parse_reason)]
+    #[arg(long = "override", value_name = "REASON", value_parser = parse_override_reason)]
     overridden: Option<String>,
     /// Output format [default: text; for -o NAME.json, the plan in the file and text on the screen]
     #[arg(long, value_enum)]
     format: Option<PlanFormat>,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
     #[arg(from_global)]
     output: Option<PathBuf>,
 }
@@ -83,7 +83,7 @@ enum PlanFormat {
     Checklist,
 }
 
-fn parse_update(written: &str) -> Result<String, &'static str> {
+fn parse_kb_number(written: &str) -> Result<String, &'static str> {
     written
         .trim()
         .trim_start_matches(['K', 'k', 'B', 'b'])
@@ -104,24 +104,24 @@ fn parse_rename(written: &str) -> Result<[String; 2], &'static str> {
     Ok([old, new].map(|name| name.trim().to_owned()))
 }
 
-fn parse_reason(written: &str) -> Result<String, &'static str> {
+fn parse_override_reason(written: &str) -> Result<String, &'static str> {
     if written.contains(char::is_alphanumeric) { Ok(written.trim().to_owned()) } else { Err("say why") }
 }
 
 impl Args {
     /// Returns the `.json` output path if the plan is to be saved there while the text answer goes to the
     /// screen.
-    pub(crate) fn plan_file(&self) -> Option<&PathBuf> {
+    pub(crate) fn plan_output_file(&self) -> Option<&PathBuf> {
         self.output
             .as_ref()
-            .filter(|path| self.format.is_none() && inputs::ends_with(&name_of(path), &["json"]))
+            .filter(|path| self.format.is_none() && inputs::has_extension(&name_of(path), &["json"]))
     }
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
-    let file = args.plan_file().map(|path| prepare_output_file(path, io)).transpose()?;
-    if let Some(PendingWrite { path, replaces: Some(bytes), .. }) = &file
+    let file = args.plan_output_file().map(|path| prepare_output_file(path, io)).transpose()?;
+    if let Some(PendingWrite { path, expected_content: Some(bytes), .. }) = &file
         && !bytes.is_empty()
         && !decode(bytes.clone()).is_ok_and(|old| old.text.contains("\"plan/1\""))
     {
@@ -131,29 +131,29 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         });
     }
     let origin = if args.desired.is_none() && args.change.is_none() {
-        stored_origin(args, io)?
+        read_stored_inputs(args, io)?
     } else {
-        let Some(origin) = read_origin(args, io)? else { return Ok(Exit::Stale) };
+        let Some(origin) = read_plan_inputs(args, io)? else { return Ok(Exit::Stale) };
         origin
     };
     let progress = Progress::start("rehearsing", io);
-    let plan = origin.plan()?;
-    let mut document = PlanV1::of(&plan, origin);
+    let plan = origin.rebuild_plan()?;
+    let mut document = PlanV1::from_plan(&plan, origin);
     drop(progress);
-    let next = match args.plan_file() {
-        Some(path) => answer::plan::hand_over(&name_of(path)),
+    let next = match args.plan_output_file() {
+        Some(path) => answer::plan::apply_advice(&name_of(path)),
         None => {
             "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
         }
     };
-    document.seal(&answer::plan::of(&plan, &document, &next));
-    let answer = answer::plan::of(&plan, &document, &next);
+    document.compute_hashes(&answer::plan::plan_answer(&plan, &document, &next));
+    let answer = answer::plan::plan_answer(&plan, &document, &next);
     let show = |format, io: &mut Io<'_>| {
-        args.view.write(
+        args.view.write_answer(
             format,
             &answer,
             || &document,
-            (render::plan::SECTIONS, &|name, out| render::plan::section(&document, &answer, name, out)),
+            (render::plan::SECTIONS, &|name, out| render::plan::print_section(&document, &answer, name, out)),
             io,
         )
     };
@@ -161,21 +161,23 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         PlanFormat::Text => show(AnswerFormat::Text, io)?,
         PlanFormat::Json => show(AnswerFormat::Json, io)?,
         PlanFormat::Brief => show(AnswerFormat::Brief, io)?,
-        PlanFormat::Checklist => io.out.write_all(checklist(&document).as_bytes())?,
+        PlanFormat::Checklist => io.out.write_all(render_checklist(&document).as_bytes())?,
     }
     if let Some(mut file) = file {
-        write_json(&Answered { answer: Some(&answer), result: &document }, &mut file.bytes)?;
-        write::write(&[file])?;
+        write_json(&WithAnswer { answer: Some(&answer), result: &document }, &mut file.bytes)?;
+        write::write_atomically(&[file])?;
     }
     Ok(if document.gate.open { Exit::Ok } else { Exit::Failed })
 }
 
 /// Reads the current and desired estates. Prints an error and returns `None` if they describe different
 /// clusters.
-fn read_origin(args: &Args, io: &mut Io<'_>) -> Result<Option<OriginV1>, Error> {
+fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>, Error> {
     let current = read_description(&args.current, io)?;
     let desired = args.desired.as_ref().map(|path| read_description(path, io)).transpose()?;
-    if let Some((one, other)) = desired.as_ref().and_then(|desired| other_cluster(&current, desired)) {
+    if let Some((one, other)) =
+        desired.as_ref().and_then(|desired| cluster_identity_mismatch(&current, desired))
+    {
         writeln!(
             io.err,
             "callboard: {}",
@@ -183,11 +185,14 @@ fn read_origin(args: &Args, io: &mut Io<'_>) -> Result<Option<OriginV1>, Error> 
         )?;
         return Ok(None);
     }
-    Ok(Some(OriginV1 {
-        current: EmbeddedEstateV1::of(&current.reduced_for(desired.as_ref().unwrap_or(&current))),
+    Ok(Some(PlanInputsV1 {
+        current: EmbeddedEstateV1::from_description(
+            &current.without_unneeded_secrets(desired.as_ref().unwrap_or(&current)),
+        ),
         since: (desired.is_none() && args.update.is_none())
             .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
-        desired: desired.map(|desired| EmbeddedEstateV1::of(&desired.reduced_for(&current))),
+        desired: desired
+            .map(|desired| EmbeddedEstateV1::from_description(&desired.without_unneeded_secrets(&current))),
         renames: args.renames.clone(),
         update: args.update.clone(),
         overridden: args.overridden.clone(),
@@ -196,7 +201,7 @@ fn read_origin(args: &Args, io: &mut Io<'_>) -> Result<Option<OriginV1>, Error> 
 
 /// Reads the estates embedded in a stored plan. Its override is dropped, because this version may raise other
 /// objections.
-fn stored_origin(args: &Args, io: &mut Io<'_>) -> Result<OriginV1, Error> {
+fn read_stored_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let usage = || Error::Usage {
         what: "plan",
         help: "name the desired estate too, or --change patch; only a stored plan stands alone".to_owned(),
@@ -204,10 +209,10 @@ fn stored_origin(args: &Args, io: &mut Io<'_>) -> Result<OriginV1, Error> {
     if args.update.is_some() || args.since.is_some() {
         return Err(usage());
     }
-    match stored::open(&args.current, io) {
-        Ok((_, Ok(file))) => Ok(OriginV1 { overridden: args.overridden.clone(), ..file.origin }),
-        Err(error) if inputs::ends_with(&name_of(&args.current), &["json"]) => Err(error),
+    match stored::read_plan_file(&args.current, io) {
+        Ok((_, Ok(file))) => Ok(PlanInputsV1 { overridden: args.overridden.clone(), ..file.origin }),
+        Err(error) if inputs::has_extension(&name_of(&args.current), &["json"]) => Err(error),
         Ok((_, Err(PlanFileError::NotAPlan))) | Err(_) => Err(usage()),
-        Ok((name, Err(defect))) => Err(stored::unreadable(&name, defect)),
+        Ok((name, Err(defect))) => Err(stored::plan_file_error(&name, defect)),
     }
 }

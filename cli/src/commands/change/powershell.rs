@@ -9,7 +9,7 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::json::apply::ApplyV1;
 use crate::json::plan::PlanV1;
-use crate::text::phrases::cut;
+use crate::text::phrases::truncate_chars;
 use crate::text::printable;
 
 #[derive(Debug, clap::Args)]
@@ -44,14 +44,16 @@ impl ScriptOptions {
     }
 }
 
-pub(super) fn run(
+/// Runs the change script in PowerShell, and returns the result that it prints. Asks for confirmation first,
+/// unless `--yes` or `--what-if` is given.
+pub(super) fn run_change_script(
     script: &Path,
     plan: &PlanV1,
     switches: &ScriptOptions,
     io: &mut Io<'_>,
 ) -> Result<ApplyV1, Error> {
     if !switches.yes && !switches.what_if {
-        confirm(plan, switches, io)?;
+        ask_for_confirmation(plan, switches, io)?;
     }
     let output = Command::new(&switches.powershell)
         .args(["-NoProfile", "-NonInteractive", "-File"])
@@ -81,16 +83,18 @@ pub(super) fn run(
             ),
             "Run the same command with --what-if: it shows how far the plan has come.".to_owned(),
         ];
-        lines.extend(cut(String::from_utf8_lossy(&output.stderr).trim(), 1_000).lines().map(str::to_owned));
-        let mut unknown = ApplyV1::unchanged(plan, 0, 1, &lines);
+        lines.extend(
+            truncate_chars(String::from_utf8_lossy(&output.stderr).trim(), 1_000).lines().map(str::to_owned),
+        );
+        let mut unknown = ApplyV1::without_changes(plan, 0, 1, &lines);
         unknown.changed = !switches.what_if;
         unknown
     }))
 }
 
-fn confirm(plan: &PlanV1, switches: &ScriptOptions, io: &mut Io<'_>) -> Result<(), Error> {
+fn ask_for_confirmation(plan: &PlanV1, switches: &ScriptOptions, io: &mut Io<'_>) -> Result<(), Error> {
     let refused = |why: &str| Error::Refused { why: format!("nothing was changed: {why}") };
-    let person = io
+    let input = io
         .asked
         .as_mut()
         .ok_or_else(|| refused("nobody is here to agree; add --yes, or preview with --what-if"))?;
@@ -104,6 +108,6 @@ fn confirm(plan: &PlanV1, switches: &ScriptOptions, io: &mut Io<'_>) -> Result<(
         if switches.undo { "Undo this" } else { "Do this" }
     )?;
     let mut answer = String::new();
-    person.read_line(&mut answer)?;
+    input.read_line(&mut answer)?;
     if answer.trim().eq_ignore_ascii_case("yes") { Ok(()) } else { Err(refused("the answer was not yes")) }
 }

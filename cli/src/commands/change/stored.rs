@@ -12,34 +12,34 @@ use crate::io::Io;
 use crate::json::apply::{ApplyV1, SettingMismatchV1};
 use crate::json::plan::PlanV1;
 use crate::plan::planner::position::{self, SettingMismatch};
-use crate::plan::planner::{Plan, other_cluster};
+use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::{CommandMismatch, PlanCommand, PlanFileError, StoredPlan};
-use crate::text::phrases::{argument, list};
+use crate::text::phrases::{join_list, quote_argument};
 use crate::{cluster_exports, inputs};
 
 /// The placeholder for a value that may contain a password.
 const HIDDEN_VALUE: &str = "not shown";
 
-/// A plan that was read from a file and rehearsed again.
+/// A change plan that was read from a file and simulated again.
 pub(crate) struct LoadedPlan {
     pub(crate) name: String,
-    file: StoredPlan,
+    stored_file: StoredPlan,
     pub(crate) plan: Plan,
-    /// The plan as this version rehearsed it, carrying the hash from the file.
+    /// The `plan/1` document as this version of callboard generates it, but with the hash from the file.
     pub(crate) document: PlanV1,
 }
 
 /// Reads a plan file. Returns its name and the result of parsing it.
-pub(super) fn open(
+pub(super) fn read_plan_file(
     path: &Path,
     io: &mut Io<'_>,
 ) -> Result<(String, Result<StoredPlan, PlanFileError>), Error> {
-    let name = inputs::file(path, io)?;
-    let file = StoredPlan::parse(&inputs::text(&name, Origin::Typed, io)?);
+    let name = inputs::resolve_file(path, io)?;
+    let file = StoredPlan::parse(&inputs::read_text(&name, Origin::Typed, io)?);
     Ok((name, file))
 }
 
-pub(super) fn unreadable(name: &str, defect: PlanFileError) -> Error {
+pub(super) fn plan_file_error(name: &str, defect: PlanFileError) -> Error {
     let why = match defect {
         PlanFileError::NotAPlan => {
             "it is not a whole plan; make one with `callboard plan CURRENT DESIRED -o plan.json`"
@@ -51,74 +51,74 @@ pub(super) fn unreadable(name: &str, defect: PlanFileError) -> Error {
 }
 
 impl LoadedPlan {
-    pub(crate) fn read(path: &Path, io: &mut Io<'_>) -> Result<LoadedPlan, Error> {
+    pub(crate) fn load(path: &Path, io: &mut Io<'_>) -> Result<LoadedPlan, Error> {
         io.keep_input();
-        let (name, file) = open(path, io)?;
-        let file = file.map_err(|defect| unreadable(&name, defect))?;
-        let plan = file.origin.plan()?;
-        let document = PlanV1 { hash: file.hash.clone(), ..PlanV1::of(&plan, file.origin.clone()) };
-        Ok(LoadedPlan { name, file, plan, document })
+        let (name, file) = read_plan_file(path, io)?;
+        let file = file.map_err(|defect| plan_file_error(&name, defect))?;
+        let plan = file.origin.rebuild_plan()?;
+        let document = PlanV1 { hash: file.hash.clone(), ..PlanV1::from_plan(&plan, file.origin.clone()) };
+        Ok(LoadedPlan { name, stored_file: file, plan, document })
     }
 
-    pub(super) fn is_of_another_version(&self) -> bool {
-        self.file.version.as_deref() != Some(self.document.version)
+    pub(super) fn is_from_other_version(&self) -> bool {
+        self.stored_file.version.as_deref() != Some(self.document.version)
     }
 
-    /// Refuses a plan that this version would not run as the file states it, so that nobody approves its hash.
+    /// Fails if this version of callboard would not run the plan as the file states it, so that nobody
+    /// approves the plan's hash.
     pub(crate) fn refuse_if_outdated(&self) -> Result<(), Error> {
-        if self.file.first_mismatch(&self.document).is_none()
-            && (self.file.gate.open || !self.document.gate.open)
+        if self.stored_file.first_mismatch(&self.document).is_none()
+            && (self.stored_file.gate.open || !self.document.gate.open)
         {
             return Ok(());
         }
-        let why =
-            format!("this version of callboard plans the change differently. {}", self.how_to_plan_again());
+        let why = format!("this version of callboard plans the change differently. {}", self.replan_advice());
         Err(Error::Refused { why })
     }
 
     /// Checks that the plan may run. Returns the number of steps that `export` shows as done, or the refusal.
-    pub(super) fn may_run(
+    pub(super) fn check_runnable(
         &self,
         export: Option<&Path>,
         io: &mut Io<'_>,
     ) -> Result<Result<usize, ApplyV1>, Error> {
-        if let Some(deviation) = self.file.first_mismatch(&self.document) {
+        if let Some(deviation) = self.stored_file.first_mismatch(&self.document) {
             return Ok(Err(self.refuse_changed_commands(&deviation)));
         }
-        if !self.document.gate.open || !self.file.gate.open {
+        if !self.document.gate.open || !self.stored_file.gate.open {
             return Ok(Err(self.refuse_closed_gate()));
         }
         let Some(export) = export else { return Ok(Ok(0)) };
         let mut pending_restarts = Vec::new();
-        for path in inputs::expanded(&[export.to_owned()]) {
-            let notes = cluster_exports::notes(&path, io)?;
+        for path in inputs::expand_paths(&[export.to_owned()]) {
+            let notes = cluster_exports::read_import_notes(&path, io)?;
             pending_restarts.extend(notes.pending_restarts);
             if let Some(doubt) = notes.doubts.first() {
                 let first =
                     "The exports leave open how the cluster stands. Export again, into an empty folder.";
-                return Ok(Err(self.refusal(
+                return Ok(Err(self.refusal_result(
                     Exit::Stale,
                     &[first.to_owned(), format!("  {}: {}", doubt.place, doubt.text)],
                 )));
             }
         }
         let (export, start) = (read_description(export, io)?, self.plan.start.description());
-        if let Some((found, planned)) = other_cluster(&export, start) {
+        if let Some((found, planned)) = cluster_identity_mismatch(&export, start) {
             let line = format!("The export is of the cluster {found}. The plan is for {planned}.");
-            return Ok(Err(self.refusal(Exit::Stale, &[line])));
+            return Ok(Err(self.refusal_result(Exit::Stale, &[line])));
         }
-        let export = export.with_keys_of(&[start, self.plan.end.description()]);
+        let export = export.with_relevant_registry_keys(&[start, self.plan.end.description()]);
         let export = LiveCluster::new(export, Description::default())?;
-        let done = match position::of(&self.plan, &export) {
+        let done = match position::completed_step_count(&self.plan, &export) {
             Ok(done) => done,
             Err(differences) => return Ok(Err(self.refuse_stale(&differences))),
         };
-        let Some(node) = position::blocking_restart(&self.plan, done, &pending_restarts) else {
+        let Some(node) = position::find_blocking_restart(&self.plan, done, &pending_restarts) else {
             return Ok(Ok(done));
         };
         let line =
             format!("{node} waits for a restart, and the plan relies on it. Restart it, and export again.");
-        Ok(Err(self.refusal(Exit::Stale, &[line])))
+        Ok(Err(self.refusal_result(Exit::Stale, &[line])))
     }
 
     pub(super) fn describe_progress(&self, done: usize) -> String {
@@ -135,46 +135,47 @@ impl LoadedPlan {
 
     /// Lists the interruptions and objections that the new rehearsal found but the approved file does not
     /// mention.
-    pub(super) fn new_risks(&self) -> Vec<String> {
+    pub(super) fn describe_new_risks(&self) -> Vec<String> {
         let interrupted = self.document.interruptions.iter().map(|one| one.of.clone());
-        let new: Vec<String> =
-            interrupted.filter(|name| self.file.interruptions.iter().all(|old| old.of != *name)).collect();
+        let new: Vec<String> = interrupted
+            .filter(|name| self.stored_file.interruptions.iter().all(|old| old.of != *name))
+            .collect();
         let mut lines = Vec::new();
         if !new.is_empty() {
             lines.push(format!(
                 "The commands also interrupt {}, which the plan does not say.",
-                list(new, "and")
+                join_list(new, "and")
             ));
         }
-        if self.document.gate.objections.len() > self.file.gate.objections.len() {
+        if self.document.gate.objections.len() > self.stored_file.gate.objections.len() {
             lines.push("The override now covers more objections than the plan lists:".to_owned());
             lines.extend(self.document.gate.objections.iter().map(|one| format!("  {one}")));
         }
         lines
     }
 
-    fn refusal(&self, exit: Exit, lines: &[String]) -> ApplyV1 {
-        ApplyV1::unchanged(&self.document, 0, exit.code().into(), lines)
+    fn refusal_result(&self, exit: Exit, lines: &[String]) -> ApplyV1 {
+        ApplyV1::without_changes(&self.document, 0, exit.code().into(), lines)
     }
 
-    fn how_to_plan_again(&self) -> String {
+    fn replan_advice(&self) -> String {
         format!(
             "Make it again from the estates that it carries: callboard plan {} -o new-plan.json",
-            argument(&self.name)
+            quote_argument(&self.name)
         )
     }
 
     fn refuse_closed_gate(&self) -> ApplyV1 {
         let mut lines = vec!["The gate of this plan is closed.".to_owned()];
-        lines.extend(self.document.gate.texts().cloned());
-        lines.extend(self.document.gate.open.then(|| self.how_to_plan_again()));
-        self.refusal(Exit::Failed, &lines)
+        lines.extend(self.document.gate.reason_texts().cloned());
+        lines.extend(self.document.gate.open.then(|| self.replan_advice()));
+        self.refusal_result(Exit::Failed, &lines)
     }
 
     fn refuse_changed_commands(&self, deviation: &CommandMismatch<'_>) -> ApplyV1 {
         let [expected, found] =
             [&deviation.stored, &deviation.planned].map(|one| describe_command(one.as_ref()));
-        let writer = self.file.version.as_deref().unwrap_or("before 0.1.2");
+        let writer = self.stored_file.version.as_deref().unwrap_or("before 0.1.2");
         let mut lines = vec![
             format!(
                 "callboard {} would run other commands than this plan, which is of version {writer}. The \
@@ -184,12 +185,12 @@ impl LoadedPlan {
             format!("  The plan:     {expected}"),
             format!("  This version: {found}"),
         ];
-        lines.extend(self.document.gate.texts().cloned());
-        lines.push(self.how_to_plan_again());
+        lines.extend(self.document.gate.reason_texts().cloned());
+        lines.push(self.replan_advice());
         lines.push(
             "If the change has begun, its apply.ps1 still goes on or back without callboard.".to_owned(),
         );
-        let mut result = self.refusal(Exit::Stale, &lines);
+        let mut result = self.refusal_result(Exit::Stale, &lines);
         result.differences = vec![SettingMismatchV1 { setting: "Commands".to_owned(), expected, found }];
         result
     }
@@ -213,7 +214,7 @@ impl LoadedPlan {
                 .map(|value| if is_secret { HIDDEN_VALUE.to_owned() } else { value.to_string() });
             differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
         }
-        let mut result = self.refusal(Exit::Stale, &lines);
+        let mut result = self.refusal_result(Exit::Stale, &lines);
         result.differences = differences;
         result
     }

@@ -1,4 +1,4 @@
-//! `explain CODE-OR-MESSAGE` and `explain FILE...`.
+//! `explain` without a subcommand: looks up a rule, source or message, or finds the incidents in logs.
 
 use callboard_validator::files::SHIPPED;
 use callboard_validator::finding::Severity;
@@ -7,7 +7,7 @@ use callboard_validator::rule::Rule;
 use callboard_validator::rules::{RULES, by_code, by_name};
 use callboard_validator::syntax::nearest::nearest;
 
-use super::input::{self, Input};
+use super::input::{self, ExplainInput};
 use crate::answer;
 use crate::commands::Format;
 use crate::error::Error;
@@ -18,16 +18,18 @@ use crate::json::write_json;
 use crate::library;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
-use crate::reference::messages::find::{Lookup, find, look_up};
+use crate::reference::messages::find::{SearchResult, find, search_messages};
 use crate::render;
-use crate::render::incident::LogView;
+use crate::render::incident::IncidentPrinter;
 use crate::render::layout::Layout;
 
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Args {
-    /// A rule's code or name (SSIS006), a source as findings name it (seed:059, tension:T4, ssis:D-05, wsfc:W-FO-02), or a message, an event (event 1069), an error number or name; one or more log files; `-` for standard input; `shipped:NAME` prints a file that ships with callboard, to start your own from
+    /// A rule's code or name (SSIS006), a source as findings name it (seed:059, tension:T4, ssis:D-05,
+    /// wsfc:W-FO-02), or a message, an event (event 1069), an error number or name; one or more log files;
+    /// `-` for standard input; `shipped:NAME` prints a file that ships with callboard, to start your own from
     #[arg(value_name = "CODE-OR-MESSAGE", required_unless_present = "list", allow_negative_numbers = true)]
     words: Vec<String>,
     /// Print every message and code that is known, a line each
@@ -41,7 +43,7 @@ pub struct Args {
     format: Format,
 }
 
-/// A longer log is not searched for single messages.
+/// The maximum size of a log that is also searched for single known messages.
 const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
 
 /// Prints the page of a rule or source, the known messages in a text, or the incidents in logs.
@@ -54,35 +56,35 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     }
     let words = args.words.join(" ");
-    let is_reserved = words.starts_with(SHIPPED) || is_like_a_code(&words);
+    let is_reserved = words.starts_with(SHIPPED) || looks_like_rule_code(&words);
     let input = match input::existing_files(&args.words).filter(|_| !is_reserved) {
-        Some(names) => Input::from_files(&names, io)?,
-        None => Input::from_text(words)?,
+        Some(names) => ExplainInput::from_files(&names, io)?,
+        None => ExplainInput::from_text(words)?,
     };
-    if !input.is_log() && print_page(&input.text, args, io)? {
+    if !input.is_log() && print_named_page(&input.text, args, io)? {
         return Ok(Exit::Ok);
     }
-    messages_and_incidents(input, args, io)
+    print_messages_and_incidents(input, args, io)
 }
 
 /// Prints the shipped file, rule or source that a query names. Returns false if it names none.
-fn print_page(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, Error> {
+fn print_named_page(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, Error> {
     let format = args.format;
     if let Some(name) = query.trim().strip_prefix(SHIPPED) {
         match format {
-            Format::Text => print_shipped(name, io)?,
+            Format::Text => print_shipped_file(name, io)?,
             Format::Json => {
                 let help = "a shipped file is printed as it is".to_owned();
                 return Err(Error::Usage { what: "--format json", help });
             }
         }
-    } else if let Some(rule) = rule_in(query) {
+    } else if let Some(rule) = find_rule_in_query(query) {
         match format {
             Format::Json => write_json(&ExplainV1::rule(query, rule), io.out)?,
             Format::Text => {
                 render::page::render(rule, io.out)?;
                 if args.verbose {
-                    render::page::source_ids(rule, io.out)?;
+                    render::page::print_source_ids(rule, io.out)?;
                 }
             }
         }
@@ -92,14 +94,14 @@ fn print_page(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, Error> 
             Format::Text => render::source::render(&source, io.out)?,
         }
     } else {
-        return if is_like_a_code(query.trim()) { Err(unknown(query)) } else { Ok(false) };
+        return if looks_like_rule_code(query.trim()) { Err(unknown_rule_error(query)) } else { Ok(false) };
     }
     Ok(true)
 }
 
 /// Prints a shipped file, for users to copy and edit.
-fn print_shipped(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
-    let copy = library::copy(name).map_err(|help| Error::UnknownName {
+fn print_shipped_file(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
+    let copy = library::standalone_copy(name).map_err(|help| Error::UnknownName {
         kind: "shipped file",
         name: format!("{SHIPPED}{name}"),
         help,
@@ -107,13 +109,14 @@ fn print_shipped(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
     Ok(io.out.write_all(&copy)?)
 }
 
-fn messages_and_incidents(input: Input, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let is_log = input.is_log();
-    let Input { text, logs, files } = input;
-    let missing_file = input::missing_file(&args.words);
+    let ExplainInput { text, logs, files } = input;
+    let missing_file = input::missing_file_error(&args.words);
     let is_too_long = is_log && text.len() > MAX_SEARCHED_LOG_BYTES;
-    let found = if is_too_long || missing_file.is_some() { Lookup::default() } else { look_up(&text) };
-    let logs = answer::incident::describe(&logs.diagnose(), &files);
+    let found =
+        if is_too_long || missing_file.is_some() { SearchResult::default() } else { search_messages(&text) };
+    let logs = answer::incident::describe_diagnosis(&logs.diagnose(), &files);
     let has_incidents = !logs.incidents.is_empty();
     let shows_logs = is_log || found.matches.is_empty() && has_incidents;
     match args.format {
@@ -125,16 +128,17 @@ fn messages_and_incidents(input: Input, args: &Args, io: &mut Io<'_>) -> Result<
             write_json(&result.with_logs(has_records.then_some(logs)), io.out)?;
         }
         Format::Text if shows_logs => {
-            let layout = &mut Layout::of(io);
-            LogView { is_verbose: args.verbose, has_several_files: files.len() > 1 }.render(&logs, layout)?;
+            let layout = &mut Layout::for_output(io);
+            IncidentPrinter { is_verbose: args.verbose, has_several_files: files.len() > 1 }
+                .render(&logs, layout)?;
             if logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name()) {
-                render::message::in_log(&text, &found.matches, layout)?;
+                render::message::print_messages_in_log(&text, &found.matches, layout)?;
             }
         }
         Format::Text => {
-            render::message::lookup(&text, &found, &mut Layout::of(io))?;
+            render::message::print_search_result(&text, &found, &mut Layout::for_output(io))?;
             if args.verbose {
-                render::message::source_ids(&found.matches, io.out)?;
+                render::message::print_source_ids(&found.matches, io.out)?;
             }
         }
     }
@@ -144,8 +148,9 @@ fn messages_and_incidents(input: Input, args: &Args, io: &mut Io<'_>) -> Result<
     Err(missing_file.unwrap_or(Error::NothingKnown { asked: text }))
 }
 
-/// Finds the rule that a query names: by name, by code in any spelling, or in a finding that callboard printed.
-fn rule_in(query: &str) -> Option<&'static Rule> {
+/// Finds the rule that a query names: by name, by code in any spelling, or in a finding that callboard
+/// printed.
+fn find_rule_in_query(query: &str) -> Option<&'static Rule> {
     let words: Vec<&str> =
         query.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
     let spelled = || by_code(&words.concat());
@@ -162,24 +167,25 @@ fn rule_in(query: &str) -> Option<&'static Rule> {
 
 /// Looks up a rule by its code. The error suggests the nearest code.
 pub fn rule(code: &str) -> Result<&'static Rule, Error> {
-    by_code(code.trim()).ok_or_else(|| unknown(code))
+    by_code(code.trim()).ok_or_else(|| unknown_rule_error(code))
 }
 
-/// Whether a word could only have meant a rule: a family, or nearly one, and a number.
-fn is_like_a_code(word: &str) -> bool {
+/// Returns true if a word has the form of a rule code: a prefix such as `SSIS`, possibly misspelled, and a
+/// number.
+fn looks_like_rule_code(word: &str) -> bool {
     let digits = word.trim_start_matches(|c: char| c.is_ascii_alphabetic());
     let family = &word[..word.len() - digits.len()];
     let is_number = !digits.is_empty() && digits.chars().all(|c| c.is_ascii_digit());
     is_number
         && !family.is_empty()
-        && nearest(family, families()).is_some_and(|near| near.len() >= family.len())
+        && nearest(family, rule_code_prefixes()).is_some_and(|near| near.len() >= family.len())
 }
 
-fn families() -> impl Iterator<Item = &'static str> {
+fn rule_code_prefixes() -> impl Iterator<Item = &'static str> {
     RULES.iter().map(|rule| rule.code.trim_end_matches(|c: char| c.is_ascii_digit()))
 }
 
-fn unknown(code: &str) -> Error {
+fn unknown_rule_error(code: &str) -> Error {
     let codes = RULES.iter().map(|rule| rule.code);
     let help = match nearest(code, codes) {
         Some(near) => format!("did you mean {near}?"),

@@ -7,57 +7,58 @@ use callboard_validator::files::Origin;
 use callboard_validator::logs::{LogSummary, Logs};
 use callboard_validator::source::input;
 
-use crate::disk::{STANDARD_INPUT, name_of, path_of};
+use crate::disk::{STANDARD_INPUT, name_of, path_from_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 
-/// A file is read to its end only if a log record stands within this many bytes. Anything else is a message.
+/// The maximum size of a pasted message. A longer file is read to its end only if a log record starts within
+/// this many bytes.
 const MAX_MESSAGE_BYTES: usize = 1 << 20;
 
-/// Longer arguments are text, and are not searched for on the disk.
+/// The maximum length of an argument that may be a file name. Longer ones are not searched for on disk.
 const MAX_PATH_BYTES: usize = 1_024;
 
-/// Files that people hand over in place of a log, by their first bytes.
-const BINARY_FILES: [(&str, &str); 2] = [
+/// The magic bytes of binary files that users may pass instead of a text log, each with its error message.
+const BINARY_SIGNATURES: [(&str, &str); 2] = [
     ("ElfFile", "it is a binary event log; in Event Viewer, save it as XML or CSV"),
     ("PK\u{3}\u{4}", "it is a ZIP archive; unpack it and name the logs"),
 ];
 
 /// The text to explain, and the logs in it.
 #[derive(Default)]
-pub(super) struct Input {
-    /// The words of the command line, or the first megabyte of the files.
+pub(super) struct ExplainInput {
+    /// The text to look up: the words of the command line, or the first megabyte of the files.
     pub(super) text: String,
     pub(super) logs: Logs,
     /// The name and size of each file. Text on the command line has an empty name.
     pub(super) files: Vec<(String, LogSummary)>,
 }
 
-impl Input {
-    /// Takes the text of the command line, which may be a piece of a log.
-    pub(super) fn from_text(text: String) -> Result<Input, Error> {
+impl ExplainInput {
+    /// Creates the input from the text of the command line, which may be an excerpt of a log.
+    pub(super) fn from_text(text: String) -> Result<ExplainInput, Error> {
         let mut logs = Logs::default();
         let summary = logs.read(&mut text.as_bytes())?;
-        Ok(Input { text, logs, files: vec![(String::new(), summary)] })
+        Ok(ExplainInput { text, logs, files: vec![(String::new(), summary)] })
     }
 
-    /// Reads each file once, as a stream.
-    pub(super) fn from_files(names: &[String], io: &Io<'_>) -> Result<Input, Error> {
-        let mut input = Input::default();
+    /// Creates the input from files, each of which is read once, as a stream.
+    pub(super) fn from_files(names: &[String], io: &Io<'_>) -> Result<ExplainInput, Error> {
+        let mut input = ExplainInput::default();
         for name in names {
             input
-                .read(name, io)
+                .append_file(name, io)
                 .map_err(|why| Error::Unreadable { name: name.clone(), why: why.to_string() })?;
         }
         Ok(input)
     }
 
-    fn read(&mut self, name: &str, io: &Io<'_>) -> Result<(), Box<dyn std::error::Error>> {
-        let mut rest = input::pieces(io.files.as_ref(), name, Origin::Typed)?;
+    fn append_file(&mut self, name: &str, io: &Io<'_>) -> Result<(), Box<dyn std::error::Error>> {
+        let mut rest = input::stream_utf8(io.files.as_ref(), name, Origin::Typed)?;
         let mut start = Vec::new();
         rest.by_ref().take(MAX_MESSAGE_BYTES as u64).read_to_end(&mut start)?;
-        let binary = BINARY_FILES.iter().find(|(magic, _)| start.starts_with(magic.as_bytes()));
+        let binary = BINARY_SIGNATURES.iter().find(|(magic, _)| start.starts_with(magic.as_bytes()));
         if let Some((_, why)) = binary.filter(|_| name != STANDARD_INPUT) {
             return Err((*why).into());
         }
@@ -65,9 +66,9 @@ impl Input {
             self.text.extend((!self.text.is_empty()).then_some('\n'));
             self.text.push_str(&String::from_utf8_lossy(&start));
         }
-        let goes_on =
+        let is_long_log =
             start.len() == MAX_MESSAGE_BYTES && Logs::default().read(&mut start.as_slice())?.is_log();
-        let summary = match goes_on {
+        let summary = match is_long_log {
             true => self.logs.read(&mut BufReader::new(Cursor::new(start).chain(rest)))?,
             false => self.logs.read(&mut start.as_slice())?,
         };
@@ -75,7 +76,8 @@ impl Input {
         Ok(())
     }
 
-    /// Whether the input is a log rather than one message. A file with a single record is a log; a paste is not.
+    /// Returns true if the input is a log rather than one message. A file with a single record is a log;
+    /// pasted text with a single record is not.
     pub(super) fn is_log(&self) -> bool {
         self.files.iter().any(|(name, summary)| match name.as_str() {
             "" | STANDARD_INPUT if self.files.len() == 1 => summary.records > 1 || summary.has_sections,
@@ -84,15 +86,15 @@ impl Input {
     }
 }
 
-/// The files that the arguments name, if all of them exist.
+/// Returns the files that the arguments name; `None` unless all of them exist.
 pub(super) fn existing_files(words: &[String]) -> Option<Vec<String>> {
     let mut names: Vec<String> = Vec::new();
     for word in words {
         if word.len() > MAX_PATH_BYTES || word.parse::<i64>().is_ok() || word.starts_with("0x") {
             return None;
         }
-        for name in inputs::expanded(&[PathBuf::from(word)]).iter().map(|path| name_of(path)) {
-            if !exists(&name) {
+        for name in inputs::expand_paths(&[PathBuf::from(word)]).iter().map(|path| name_of(path)) {
+            if !is_existing_file(&name) {
                 return None;
             }
             if !names.contains(&name) {
@@ -103,20 +105,21 @@ pub(super) fn existing_files(words: &[String]) -> Option<Vec<String>> {
     Some(names)
 }
 
-fn exists(name: &str) -> bool {
-    name == STANDARD_INPUT || path_of(name).metadata().is_ok_and(|file| !file.is_dir())
+fn is_existing_file(name: &str) -> bool {
+    name == STANDARD_INPUT || path_from_name(name).metadata().is_ok_and(|file| !file.is_dir())
 }
 
-/// The error for arguments that can only have been meant as files, of which one is missing or a folder.
-pub(super) fn missing_file(words: &[String]) -> Option<Error> {
+/// Returns an error if all arguments look like file names, and one of them is missing or a folder.
+pub(super) fn missing_file_error(words: &[String]) -> Option<Error> {
     let is_log_name = |word: &String| {
         let stem = Path::new(word).file_stem().unwrap_or_default();
         let is_one_word = !word.trim().contains(char::is_whitespace) || word.chars().nth(1) == Some(':');
-        is_one_word && (inputs::ends_with(word, &["log", "txt", "csv", "xml", "evtx"]) || stem == "ERRORLOG")
+        is_one_word
+            && (inputs::has_extension(word, &["log", "txt", "csv", "xml", "evtx"]) || stem == "ERRORLOG")
     };
-    let is_folder = |word: &String| word.contains(['/', '\\']) && path_of(word).is_dir();
-    let name = words.iter().find(|word| !exists(word))?;
+    let is_folder = |word: &String| word.contains(['/', '\\']) && path_from_name(word).is_dir();
+    let name = words.iter().find(|word| !is_existing_file(word))?;
     let why = if is_folder(name) { "it is a folder; name the logs in it" } else { "there is no such file" };
-    let are_files = words.iter().all(|word| exists(word) || is_log_name(word) || is_folder(word));
+    let are_files = words.iter().all(|word| is_existing_file(word) || is_log_name(word) || is_folder(word));
     are_files.then(|| Error::NoSuchLog { name: name.clone(), why })
 }

@@ -24,29 +24,29 @@ pub use moment as played;
 
 /// Explain a message, a code or a rule, or find the first cause of a failover in logs
 ///
-/// A message may be a part of it or a whole pasted dialog; numbers may be events, Win32 errors, HRESULT or NTSTATUS
-/// values, decimal or hexadecimal. A log may be cluster.log, SQL Server's error log, or an export of the event log as
-/// CSV, XML or text. `explain placement` and `explain state` explain an estate instead.
+/// A message may be a part of it or a whole pasted dialog; numbers may be events, Win32 errors, HRESULT or
+/// NTSTATUS values, decimal or hexadecimal. A log may be cluster.log, SQL Server's error log, or an export of
+/// the event log as CSV, XML or text. `explain placement` and `explain state` explain an estate instead.
 #[derive(Debug, clap::Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {
     #[command(subcommand)]
-    of: Option<Topic>,
+    subcommand: Option<ExplainSubcommand>,
     #[command(flatten)]
     words: code_or_message::Args,
 }
 
 #[derive(Debug, Subcommand)]
-enum Topic {
+enum ExplainSubcommand {
     Placement(placement::Args),
     State(state::Args),
 }
 
 /// Runs the subcommand, or explains the text or files of the command line.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    match &args.of {
-        Some(Topic::Placement(args)) => placement::run(args, io),
-        Some(Topic::State(args)) => state::run(args, io),
+    match &args.subcommand {
+        Some(ExplainSubcommand::Placement(args)) => placement::run(args, io),
+        Some(ExplainSubcommand::State(args)) => state::run(args, io),
         None => code_or_message::run(&args.words, io),
     }
 }

@@ -9,7 +9,7 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::{Assessment, Takeover};
 use callboard_sim::world::{MoveCause, World};
 use callboard_validator::finding::Report;
-use callboard_validator::syntax::nearest::{listed, nearest};
+use callboard_validator::syntax::nearest::{join_names, nearest};
 use callboard_validator::what_if::Question;
 
 use crate::analysis::findings::suspect_roles;
@@ -37,52 +37,52 @@ pub struct Args {
     seed: Option<u64>,
 }
 
-/// The simulation, run up to the time that is to be explained.
-pub(super) struct Moment {
+/// A simulation that was run up to the time that `explain state` or `explain placement` is asked about.
+pub(super) struct SimulatedMoment {
     pub(super) path: String,
     chain: Chain,
-    pub(super) played: ChainOutcome,
+    pub(super) outcome: ChainOutcome,
     seed: Option<u64>,
     report: Report,
 }
 
-impl Moment {
-    pub(super) fn of(args: &Args, io: &mut Io<'_>) -> Result<Moment, Error> {
+impl SimulatedMoment {
+    pub(super) fn simulate(args: &Args, io: &mut Io<'_>) -> Result<SimulatedMoment, Error> {
         io.keep_input();
         let asked = &args.then.0;
-        let estate = inputs::estate(&args.estate, io)?;
+        let estate = inputs::resolve_estate(&args.estate, io)?;
         let Question { chain, asked, report, .. } =
-            what_if::question(&estate, asked, what_if::until("--at", args.at.as_deref()), io)?;
-        let played = what_if::simulate(&chain, &asked, args.seed)?;
-        Ok(Moment { path: estate, chain, played, seed: args.seed, report })
+            what_if::read_question(&estate, asked, what_if::end_time_option("--at", args.at.as_deref()), io)?;
+        let played = what_if::simulate_actions(&chain, &asked, args.seed)?;
+        Ok(SimulatedMoment { path: estate, chain, outcome: played, seed: args.seed, report })
     }
 
-    /// Assesses the steps that were simulated.
-    pub(super) fn assess(&mut self) -> Assessment {
-        what_if::assess(&mut self.chain, &self.played, self.seed, &self.report, true)
+    /// Assesses the impact of the simulated faults and actions.
+    pub(super) fn assess_impact(&mut self) -> Assessment {
+        what_if::assess_outcome(&mut self.chain, &self.outcome, self.seed, &self.report, true)
     }
 
-    /// Simulates that a role has to leave its owner node now.
-    pub(super) fn takeover(&self, role: GroupId, cause: MoveCause) -> Takeover {
+    /// Simulates the failover or move of a role away from its owner node, starting at this moment.
+    pub(super) fn simulate_takeover(&self, role: GroupId, cause: MoveCause) -> Takeover {
         let suspects = suspect_roles(self.estate(), &self.report.findings);
         match self.seed {
-            None => Takeover::of(&self.chain, &self.played, (role, cause), &Nominal, &suspects),
+            None => Takeover::simulate(&self.chain, &self.outcome, (role, cause), &Nominal, &suspects),
             Some(seed) => {
-                Takeover::of(&self.chain, &self.played, (role, cause), &Seeded::new(seed), &suspects)
+                Takeover::simulate(&self.chain, &self.outcome, (role, cause), &Seeded::new(seed), &suspects)
             }
         }
     }
 
-    /// The estate, with the changes that the steps made.
+    /// Returns the estate, with the changes that the simulated actions made.
     pub(super) fn estate(&self) -> &Estate {
-        self.chain.scenario.in_force(self.world().estate)
+        self.chain.scenario.estate_version(self.world().estate)
     }
 
     pub(super) fn world(&self) -> &World {
-        &self.played.run.last
+        &self.outcome.run.last
     }
 
-    /// The time given with `--at`, or else that of the last event.
+    /// Returns the time given with `--at`, or else the time of the last simulated event.
     pub(super) fn at_ms(&self) -> u64 {
         match self.chain.ends {
             Ends::AtHorizon => self.chain.scenario.horizon.0,
@@ -92,14 +92,14 @@ impl Moment {
 }
 
 /// Builds the error for a name that the estate does not have.
-pub(super) fn unknown<'a>(
+pub(super) fn unknown_object_error<'a>(
     kind: &'static str,
     name: &str,
     known: impl Iterator<Item = &'a str> + Clone,
 ) -> Error {
     let help = match nearest(name, known.clone()) {
         Some(near) => format!("did you mean `{near}`?"),
-        None => format!("known: {}", listed(known)),
+        None => format!("known: {}", join_names(known)),
     };
     Error::UnknownName { kind, name: name.to_owned(), help }
 }

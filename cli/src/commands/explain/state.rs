@@ -1,12 +1,12 @@
-//! `explain state`.
+//! `explain state`: shows why a node, role or resource is in its state.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
-use callboard_validator::words::names::{means_resource, means_role, same_name};
+use callboard_validator::words::names::{refers_to_resource, refers_to_role, same_name};
 
-use super::moment::{self, Moment, unknown};
+use super::moment::{self, SimulatedMoment, unknown_object_error};
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -17,36 +17,40 @@ use crate::render;
 ///
 /// `--then` simulates faults and actions first, as `what-if` does.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(&["rules"])))]
+#[command(mut_arg("show", allow_sections(&["rules"])))]
 pub struct Args {
     #[command(flatten)]
-    of: moment::Args,
+    moment: moment::Args,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 /// Simulates the steps, and prints the state of every object that has the name.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let mut moment = Moment::of(&args.of, io)?;
-    let assessment = moment.assess();
-    let (estate, name) = (moment.estate(), &args.of.name);
-    let all = named(estate);
-    let is_meant = |(known, subject): &&(&str, Subject)| match subject {
+    let mut moment = SimulatedMoment::simulate(&args.moment, io)?;
+    let assessment = moment.assess_impact();
+    let (estate, name) = (moment.estate(), &args.moment.name);
+    let all = subjects_by_name(estate);
+    let matches_name = |(known, subject): &&(&str, Subject)| match subject {
         Subject::Node(_) => same_name(name, known),
-        Subject::Group(_) => means_role(name, known),
-        Subject::Resource(_) => means_resource(name, known),
+        Subject::Group(_) => refers_to_role(name, known),
+        Subject::Resource(_) => refers_to_resource(name, known),
     };
-    let subjects: Vec<Subject> = all.iter().filter(is_meant).map(|(_, subject)| *subject).collect();
+    let subjects: Vec<Subject> = all.iter().filter(matches_name).map(|(_, subject)| *subject).collect();
     if subjects.is_empty() {
-        return Err(unknown("node, role or resource", name, all.iter().map(|(known, _)| *known)));
+        return Err(unknown_object_error(
+            "node, role or resource",
+            name,
+            all.iter().map(|(known, _)| *known),
+        ));
     }
-    let result = StatesV1::of(estate, &moment.played.run, &subjects, moment.at_ms());
-    args.view.write(
+    let result = StatesV1::of(estate, &moment.outcome.run, &subjects, moment.at_ms());
+    args.view.write_answer(
         args.format,
-        &answer::explain::of_states(&moment.path, (estate, &subjects), &result, &assessment),
+        &answer::explain::states_answer(&moment.path, (estate, &subjects), &result, &assessment),
         || &result,
         (&["rules"], &|_, out| render::state::render(&result, out)),
         io,
@@ -54,7 +58,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-fn named(estate: &Estate) -> Vec<(&str, Subject)> {
+fn subjects_by_name(estate: &Estate) -> Vec<(&str, Subject)> {
     let nodes = estate.cluster.nodes.pairs().map(|(id, node)| (node.name.as_str(), Subject::Node(id)));
     let groups = estate.groups.pairs().map(|(id, group)| (group.name.as_str(), Subject::Group(id)));
     let resources =

@@ -6,7 +6,7 @@ use callboard_sim::delegation::policy::{DomainPolicy, KdcUpdate, NtlmPolicy};
 use callboard_sim::model::estate::Estate;
 use clap::ValueEnum;
 
-use crate::text::phrases::{agree, host, list};
+use crate::text::phrases::{display_host, join_list, singular_or_plural};
 
 #[derive(Debug, clap::Args)]
 pub(super) struct DomainChange {
@@ -15,11 +15,11 @@ pub(super) struct DomainChange {
     kdc_update: Option<KdcUpdate>,
     /// Show what stops working with this NTLM policy in the domain
     #[arg(long, value_enum, value_name = "POLICY")]
-    ntlm: Option<Ntlm>,
+    ntlm: Option<NtlmOption>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Ntlm {
+enum NtlmOption {
     /// Clients fall back to NTLM.
     Allowed,
     /// A connection without a Kerberos ticket fails.
@@ -27,40 +27,42 @@ enum Ntlm {
 }
 
 impl DomainChange {
-    /// Makes the change in an estate, and returns the settings before it. `None` if no change is asked for.
-    pub(super) fn apply(&self, estate: &mut Estate) -> Option<DomainPolicy> {
-        self.phrase()?;
+    /// Applies `--kdc-update` and `--ntlm` to an estate, and returns the previous domain policy; `None` if
+    /// neither option was given.
+    pub(super) fn apply_to_estate(&self, estate: &mut Estate) -> Option<DomainPolicy> {
+        self.describe_change()?;
         let mut before = estate.domain.policy;
         if self.kdc_update.is_some() {
             // The default is the newest update, against which no update would change anything.
             before.kdc_update.get_or_insert(KdcUpdate::CONFIGURABLE_DEFAULT);
         }
         let ntlm = self.ntlm.map_or(before.ntlm, |ntlm| match ntlm {
-            Ntlm::Allowed => NtlmPolicy::Allowed,
-            Ntlm::Blocked => NtlmPolicy::Blocked,
+            NtlmOption::Allowed => NtlmPolicy::Allowed,
+            NtlmOption::Blocked => NtlmPolicy::Blocked,
         });
         estate.domain.policy =
             DomainPolicy { kdc_update: self.kdc_update.or(before.kdc_update), ntlm, ..before };
-        estate.domain.forget();
+        estate.domain.clear_directory_cache();
         Some(before)
     }
 
-    /// The start of a sentence about the change: "With NTLM blocked".
-    pub(super) fn phrase(&self) -> Option<String> {
+    /// Describes the domain change as the start of a sentence, such as "With NTLM blocked"; `None` if there
+    /// is no change.
+    pub(super) fn describe_change(&self) -> Option<String> {
         let update =
             self.kdc_update.map(|update| format!("the update of {update} on the domain controllers"));
         let ntlm = self
             .ntlm
-            .map(|ntlm| format!("NTLM {}", if ntlm == Ntlm::Blocked { "blocked" } else { "allowed" }));
+            .map(|ntlm| format!("NTLM {}", if ntlm == NtlmOption::Blocked { "blocked" } else { "allowed" }));
         let parts: Vec<String> = update.into_iter().chain(ntlm).collect();
         (!parts.is_empty()).then(|| format!("With {}", parts.join(" and ")))
     }
 
-    /// The fact that decides whether the change to AES breaks a chain, if the estate leaves it to the
-    /// default.
-    pub(super) fn caveat(&self, estate: &Estate, before: DomainPolicy) -> Option<String> {
-        let brings_aes = before.update() < KdcUpdate::AES_BY_DEFAULT
-            && estate.domain.policy.update() >= KdcUpdate::AES_BY_DEFAULT;
+    /// Returns a caveat if the update makes AES the default, and the estate does not state whether its
+    /// service accounts have AES keys.
+    pub(super) fn aes_keys_caveat(&self, estate: &Estate, before: DomainPolicy) -> Option<String> {
+        let brings_aes = before.effective_kdc_update() < KdcUpdate::AES_BY_DEFAULT
+            && estate.domain.policy.effective_kdc_update() >= KdcUpdate::AES_BY_DEFAULT;
         let states_keys = |name: &str| {
             estate
                 .domain
@@ -68,15 +70,15 @@ impl DomainChange {
                 .iter()
                 .any(|one| one.name.eq_ignore_ascii_case(name) && one.has_aes_keys.is_some())
         };
-        let identities = estate.calls.services.iter().flat_map(|service| &service.identities);
-        let accounts = identities.filter_map(|identity| identity.account_on(""));
+        let identities = estate.call_graph.services.iter().flat_map(|service| &service.identities);
+        let accounts = identities.filter_map(|identity| identity.directory_account_on(""));
         let unstated: BTreeSet<String> =
             accounts.filter(|name| !name.ends_with('$') && !states_keys(name)).collect();
         (self.kdc_update.is_some() && brings_aes && !unstated.is_empty()).then(|| {
             format!(
                 "whether {} {} AES keys; that is assumed until you state `has-aes-keys`",
-                list(unstated.iter().map(|name| host(name)), "and"),
-                agree(unstated.len(), "has", "have")
+                join_list(unstated.iter().map(|name| display_host(name)), "and"),
+                singular_or_plural(unstated.len(), "has", "have")
             )
         })
     }

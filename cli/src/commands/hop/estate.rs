@@ -1,23 +1,23 @@
-//! `hop ESTATE`.
+//! `hop ESTATE`: follows the chains of calls and the SSIS requests of an estate.
 
 use std::path::PathBuf;
 
-use callboard_sim::call_chain::{self, MAX_SIMULATIONS, Query, Route};
+use callboard_sim::call_chain::{self, CallRoute, ChainQuery, MAX_SIMULATIONS};
 use callboard_sim::clients::RequestVerdict;
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::seats::with_client_on_each_node;
-use callboard_sim::second_hop::table::{MOST_ROWS, Row, table};
+use callboard_sim::second_hop::table::{MAX_ROWS, Row, table};
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
-use super::Kdc;
+use super::KdcOption;
 use super::domain_change::DomainChange;
-use super::selection::Chosen;
+use super::selection::HopFilter;
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, View, sections};
-use crate::commands::with_or_without_cluster;
+use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
+use crate::commands::read_estate_for_calls;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -32,7 +32,7 @@ use crate::render::layout::Layout;
 /// The options of `hop ESTATE`.
 #[derive(Debug, clap::Args)]
 #[group(id = "ways")]
-#[command(mut_arg("show", sections(SECTIONS)))]
+#[command(mut_arg("show", allow_sections(SECTIONS)))]
 pub struct Args {
     /// The estate; `-` for standard input
     #[arg(required = true)]
@@ -47,38 +47,43 @@ pub struct Args {
     #[arg(long)]
     as_stated: bool,
     /// The kind of domain controller (KDC) to simulate
-    #[arg(long, value_enum, default_value_t = Kdc(Mode::Windows))]
-    mode: Kdc,
+    #[arg(long, value_enum, default_value_t = KdcOption(KdcMode::Windows))]
+    mode: KdcOption,
     #[command(flatten)]
     change: DomainChange,
-    /// End with exit code 1 if a chain, or a client's SSIS request, has this result in any placement of the roles
+    /// End with exit code 1 if a chain, or a client's SSIS request, has this result in any placement of the
+    /// roles
     #[arg(long, value_enum, value_name = "RESULT", value_delimiter = ',')]
-    fail_on: Vec<FailOn>,
+    fail_on: Vec<HopFailOn>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: HopsFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 /// The results of a chain or an SSIS request that a pipeline can fail on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum FailOn {
+enum HopFailOn {
     /// Nobody or ANONYMOUS LOGON arrives, or SSIS refuses a client.
     Broken,
     /// No source settles the result, or a fact is missing.
     Unknown,
 }
 
-impl FailOn {
-    fn of_chain(chain: &ChainV1) -> Option<FailOn> {
-        let failure = if chain.arrival.is_broken() { FailOn::Broken } else { FailOn::Unknown };
-        (!chain.arrival.works()).then_some(failure)
+impl HopFailOn {
+    fn from_chain(chain: &ChainV1) -> Option<HopFailOn> {
+        let failure = if chain.arrival.is_broken() { HopFailOn::Broken } else { HopFailOn::Unknown };
+        (!chain.arrival.is_success()).then_some(failure)
     }
 
-    fn of_request(hop: &HopV1) -> Option<FailOn> {
+    fn from_ssis_request(hop: &HopV1) -> Option<HopFailOn> {
         let is_unknown = hop.verdict == RequestVerdict::Unknown.name();
-        (!answer::hops::works(hop)).then_some(if is_unknown { FailOn::Unknown } else { FailOn::Broken })
+        (!answer::hops::is_access_allowed(hop)).then_some(if is_unknown {
+            HopFailOn::Unknown
+        } else {
+            HopFailOn::Broken
+        })
     }
 }
 
@@ -99,42 +104,46 @@ enum HopsFormat {
 /// Follows the chains and the SSIS hops of an estate, and writes the result.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
-    let name = inputs::estate(path, io)?;
-    let (mut estate, report) = with_or_without_cluster(&name, io)?;
-    let baseline = args.change.apply(&mut estate);
+    let name = inputs::resolve_estate(path, io)?;
+    let (mut estate, report) = read_estate_for_calls(&name, io)?;
+    let baseline = args.change.apply_to_estate(&mut estate);
     let has_ssis = estate.services.ids().any(|one| estate.is_ssis(one));
     // Without SSIS, an estate with calls has nobody who could open a package store.
-    let has_stores = estate.calls.calls.is_empty() || has_ssis;
+    let has_stores = estate.call_graph.calls.is_empty() || has_ssis;
     let stated_clients: Vec<String> = estate.clients.iter().map(|client| client.name.clone()).collect();
     let estate = if has_stores { with_client_on_each_node(estate) } else { estate };
-    let chosen = Chosen::of(&estate, has_stores, &args.clients, &args.targets)?;
-    let rows = store_rows(&estate, &chosen, args, &name)?;
-    let chains = chains(&estate, &chosen, args, baseline, &name)?;
+    let filter = HopFilter::new(&estate, has_stores, &args.clients, &args.targets)?;
+    let rows = simulate_store_access(&estate, &filter, args, &name)?;
+    let chains = simulate_chains(&estate, &filter, args, baseline, &name)?;
     if rows.is_empty() && chains.is_empty() {
-        let has_services = !estate.calls.services.is_empty() || estate.cluster.nodes.is_empty();
+        let has_services = !estate.call_graph.services.is_empty() || estate.cluster.nodes.is_empty();
         let what = if has_services { "chain of calls from a client" } else { "package store" };
         return Err(Error::NothingFound { name, what });
     }
     let mut hops = HopsV1::of(&estate, args.mode.0, &rows);
     hops.chains = chains;
-    let mut of_stores = (!rows.is_empty()).then(|| answer::hops::of(&name, &estate, &hops));
-    if let (Some(answer), Some(policy), Some(change)) = (&mut of_stores, baseline, args.change.phrase()) {
+    let mut stores_answer =
+        (!rows.is_empty()).then(|| answer::hops::store_access_answer(&name, &estate, &hops));
+    if let (Some(answer), Some(policy), Some(change)) =
+        (&mut stores_answer, baseline, args.change.describe_change())
+    {
         let mut earlier = estate.clone();
         earlier.domain.policy = policy;
-        earlier.domain.forget();
-        let before = HopsV1::of(&earlier, args.mode.0, &store_rows(&earlier, &chosen, args, &name)?);
-        answer.sentences.insert(0, answer::hops::effect_of_change(&change, &before, &hops));
+        earlier.domain.clear_directory_cache();
+        let before =
+            HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
+        answer.sentences.insert(0, answer::hops::describe_lost_access(&change, &before, &hops));
     }
-    let mut of_chains =
-        (!hops.chains.is_empty()).then(|| chain_answer(&name, &estate, &hops, args, baseline));
-    if let Some(answer) = of_stores.as_mut().or(of_chains.as_mut()) {
-        add_problems(answer, &name, &estate, &report, !rows.is_empty());
+    let mut chains_answer =
+        (!hops.chains.is_empty()).then(|| build_chain_answer(&name, &estate, &hops, args, baseline));
+    if let Some(answer) = stores_answer.as_mut().or(chains_answer.as_mut()) {
+        add_estate_problems(answer, &name, &estate, &report, !rows.is_empty());
     }
-    if let (Some(answer), None) = (&of_chains, &of_stores) {
+    if let (Some(answer), None) = (&chains_answer, &stores_answer) {
         hops.assumed.clone_from(&answer.assumed);
     }
-    write(args, &name, &hops, (of_chains, of_stores), io)?;
-    // The users that stand in on the nodes are not the estate's own, so they fail no pipeline.
+    write_hops(args, &name, &hops, (chains_answer, stores_answer), io)?;
+    // The clients that were added on each node are not in the estate, so `--fail-on` ignores them.
     let requests: Vec<&HopV1> =
         hops.hops.iter().filter(|hop| has_ssis && stated_clients.contains(&hop.client)).collect();
     if hops.chains.is_empty() && requests.is_empty() && !args.fail_on.is_empty() {
@@ -143,50 +152,67 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             "warning: --fail-on found no chain of calls and no SSIS request of a [[client]] to check"
         )?;
     }
-    let of_requests = requests.into_iter().filter_map(FailOn::of_request);
-    let mut results = hops.chains.iter().filter_map(FailOn::of_chain).chain(of_requests);
+    let request_failures = requests.into_iter().filter_map(HopFailOn::from_ssis_request);
+    let mut results = hops.chains.iter().filter_map(HopFailOn::from_chain).chain(request_failures);
     Ok(if results.any(|result| args.fail_on.contains(&result)) { Exit::Failed } else { Exit::Ok })
 }
 
-fn store_rows(estate: &Estate, chosen: &Chosen, args: &Args, name: &str) -> Result<Vec<Row>, Error> {
-    let Some(selection) = chosen.stores(args.as_stated) else { return Ok(Vec::new()) };
+fn simulate_store_access(
+    estate: &Estate,
+    chosen: &HopFilter,
+    args: &Args,
+    name: &str,
+) -> Result<Vec<Row>, Error> {
+    let Some(selection) = chosen.store_selection(args.as_stated) else { return Ok(Vec::new()) };
     table(estate, args.mode.0, &selection)
-        .ok_or_else(|| too_many(name, format!("more than {MOST_ROWS} {COMBINATIONS}")))
+        .ok_or_else(|| too_many_results_error(name, format!("more than {MAX_ROWS} {COMBINATIONS_PHRASE}")))
 }
 
-fn chains(
+fn simulate_chains(
     estate: &Estate,
-    chosen: &Chosen,
+    chosen: &HopFilter,
     args: &Args,
     baseline: Option<DomainPolicy>,
     name: &str,
 ) -> Result<Vec<ChainV1>, Error> {
-    let filter = |route: &Route| chosen.includes(route);
-    let query = Query { mode: args.mode.0, as_stated: args.as_stated, filter: Some(&filter), baseline };
-    let answers = call_chain::answers(estate, query).ok_or_else(|| {
-        too_many(name, format!("more than {MAX_SIMULATIONS} combinations of chain and owner nodes"))
+    let filter = |route: &CallRoute| chosen.includes_route(route);
+    let query =
+        ChainQuery { mode: args.mode.0, stated_owners_only: args.as_stated, filter: Some(&filter), baseline };
+    let answers = call_chain::evaluate_chains(estate, query).ok_or_else(|| {
+        too_many_results_error(
+            name,
+            format!("more than {MAX_SIMULATIONS} combinations of chain and owner nodes"),
+        )
     })?;
-    Ok(answers.iter().map(|answer| ChainV1::of(estate, answer)).collect())
+    Ok(answers.iter().map(|answer| ChainV1::from_answer(estate, answer)).collect())
 }
 
-fn chain_answer(
+fn build_chain_answer(
     name: &str,
     estate: &Estate,
     hops: &HopsV1,
     args: &Args,
     baseline: Option<DomainPolicy>,
 ) -> AnswerV1 {
-    let mut answer = answer::chains::of(name, &hops.chains, args.change.phrase().as_deref());
-    let prints_fixes = args.format == HopsFormat::Text && args.view.shows("fixes");
-    if let Some(reference) = answer::chains::reference_to_fixes(&hops.chains).filter(|_| prints_fixes) {
+    let mut answer =
+        answer::chains::chains_answer(name, &hops.chains, args.change.describe_change().as_deref());
+    let prints_fixes = args.format == HopsFormat::Text && args.view.is_requested("fixes");
+    if let Some(reference) = answer::chains::see_fixes_advice(&hops.chains).filter(|_| prints_fixes) {
         answer.to_do = vec![reference];
     }
-    answer.unknown.extend(baseline.and_then(|policy| args.change.caveat(estate, policy)));
+    answer.unknown.extend(baseline.and_then(|policy| args.change.aes_keys_caveat(estate, policy)));
     answer
 }
 
-/// The state of the cluster matters to SSIS. For chains alone, only errors in the estate do.
-fn add_problems(answer: &mut AnswerV1, name: &str, estate: &Estate, report: &Report, has_stores: bool) {
+/// Adds the estate's existing problems to an answer. The state of the cluster matters only to SSIS package
+/// stores; for chains of calls, only errors in the estate do.
+fn add_estate_problems(
+    answer: &mut AnswerV1,
+    name: &str,
+    estate: &Estate,
+    report: &Report,
+    has_stores: bool,
+) {
     if has_stores {
         answer::add_problems_of_estate(answer, name, estate, report);
     } else {
@@ -194,28 +220,29 @@ fn add_problems(answer: &mut AnswerV1, name: &str, estate: &Estate, report: &Rep
     }
 }
 
-/// `answers` are those about the chains and about the package stores; at least one is there.
-fn write(
+/// Writes the result of `hop`. `answers` holds the short answers about the chains and about the package
+/// stores, at least one of which is present.
+fn write_hops(
     args: &Args,
     name: &str,
     hops: &HopsV1,
     answers: (Option<AnswerV1>, Option<AnswerV1>),
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let section: render::Section<'_> = &|name, out| render::hops::section(hops, name, out);
+    let section: render::SectionPrinter<'_> = &|name, out| render::hops::print_section(hops, name, out);
     let format = match args.format {
         HopsFormat::Text => AnswerFormat::Text,
         HopsFormat::Json => AnswerFormat::Json,
         HopsFormat::Brief => AnswerFormat::Brief,
-        HopsFormat::Mermaid => return diagram(hops, name, io),
+        HopsFormat::Mermaid => return write_sequence_diagram(hops, name, io),
     };
     match answers {
         (Some(chains), stores) if format == AnswerFormat::Text => {
-            let offered = if stores.is_some() { &[] } else { args.view.offered(CHAIN_SECTIONS) };
-            render::chains::text(&chains, &hops.chains, offered, &mut Layout::of(io))?;
+            let offered = if stores.is_some() { &[] } else { args.view.sections_to_suggest(CHAIN_SECTIONS) };
+            render::chains::print_answer(&chains, &hops.chains, offered, &mut Layout::for_output(io))?;
             let Some(stores) = stores else { return args.view.write_sections(SECTIONS, section, io) };
             writeln!(io.out)?;
-            args.view.write(format, &stores, || hops, (SECTIONS, section), io)
+            args.view.write_answer(format, &stores, || hops, (SECTIONS, section), io)
         }
         (Some(mut chains), stores) => {
             if let Some(stores) = stores {
@@ -224,29 +251,31 @@ fn write(
                 chains.unknown.extend(stores.unknown);
                 chains.assumed.extend(stores.assumed);
             }
-            args.view.write(format, &chains, || hops, (SECTIONS, section), io)
+            args.view.write_answer(format, &chains, || hops, (SECTIONS, section), io)
         }
         (None, stores) => {
-            args.view.write(format, &stores.unwrap_or_default(), || hops, (SSIS_SECTIONS, section), io)
+            args.view.write_answer(format, &stores.unwrap_or_default(), || hops, (SSIS_SECTIONS, section), io)
         }
     }
 }
 
-fn diagram(hops: &HopsV1, name: &str, io: &mut Io<'_>) -> Result<(), Error> {
+fn write_sequence_diagram(hops: &HopsV1, name: &str, io: &mut Io<'_>) -> Result<(), Error> {
     match (hops.hops.as_slice(), hops.chains.as_slice()) {
         ([one], []) => Ok(render::sequence::render(one, io.out)?),
         ([], [one]) => Ok(render::sequence::render_chain(one, io.out)?),
-        (stores, []) => {
-            Err(too_many(name, format!("{} {COMBINATIONS}, and a diagram shows one", stores.len())))
-        }
-        (stores, chains) => {
-            Err(too_many(name, format!("{} results, and a diagram shows one", stores.len() + chains.len())))
-        }
+        (stores, []) => Err(too_many_results_error(
+            name,
+            format!("{} {COMBINATIONS_PHRASE}, and a diagram shows one", stores.len()),
+        )),
+        (stores, chains) => Err(too_many_results_error(
+            name,
+            format!("{} results, and a diagram shows one", stores.len() + chains.len()),
+        )),
     }
 }
 
-fn too_many(name: &str, found: String) -> Error {
+fn too_many_results_error(name: &str, found: String) -> Error {
     Error::TooMany { name: name.to_owned(), found, help: "choose with --client, --target and --as-stated" }
 }
 
-const COMBINATIONS: &str = "combinations of client, store and owner nodes";
+const COMBINATIONS_PHRASE: &str = "combinations of client, store and owner nodes";

@@ -1,11 +1,11 @@
-//! `hop`.
+//! The `hop` command: simulates Kerberos and NTLM double hops.
 
 mod domain_change;
 pub mod estate;
 mod selection;
 pub mod verify;
 
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use clap::{Subcommand, ValueEnum};
 
 use crate::error::Error;
@@ -14,26 +14,27 @@ use crate::io::Io;
 
 /// Show who arrives at the end of a double hop, why not, and the safest fix
 ///
-/// Follows each chain of calls from a client through its services, with the roles on each possible owner. For SSIS,
-/// tries each client, and a user on each node, against each msdb, package folder and share.
+/// Follows each chain of calls from a client through its services, with the roles on each possible owner. For
+/// SSIS, tries each client, and a user on each node, against each msdb, package folder and share.
 ///
 /// Example: callboard hop shipped:iis-to-sql-server
 #[derive(Debug, clap::Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {
     #[command(subcommand)]
-    command: Option<Command>,
+    command: Option<HopSubcommand>,
     #[command(flatten)]
     estate: estate::Args,
 }
 
-/// A mode, as an option.
+/// Wraps the kind of domain controller (KDC) to simulate, so that clap can parse it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Kdc(Mode);
+struct KdcOption(KdcMode);
 
-impl ValueEnum for Kdc {
+impl ValueEnum for KdcOption {
     fn value_variants<'a>() -> &'a [Self] {
-        const ALL: [Kdc; 3] = [Kdc(Mode::ALL[0]), Kdc(Mode::ALL[1]), Kdc(Mode::ALL[2])];
+        const ALL: [KdcOption; 3] =
+            [KdcOption(KdcMode::ALL[0]), KdcOption(KdcMode::ALL[1]), KdcOption(KdcMode::ALL[2])];
         &ALL
     }
 
@@ -43,14 +44,14 @@ impl ValueEnum for Kdc {
 }
 
 #[derive(Debug, Subcommand)]
-enum Command {
+enum HopSubcommand {
     Verify(verify::Args),
 }
 
-/// Does what was asked.
+/// Runs `callboard hop`, or its subcommand `verify`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     match &args.command {
-        Some(Command::Verify(verify)) => verify::run(verify, io),
+        Some(HopSubcommand::Verify(verify)) => verify::run(verify, io),
         None => estate::run(&args.estate, io),
     }
 }

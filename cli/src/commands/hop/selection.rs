@@ -1,45 +1,45 @@
 //! `--client` and `--target`, which choose among package stores as well as among chains of calls.
 
-use callboard_sim::call_chain::Route;
+use callboard_sim::call_chain::CallRoute;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::table::Selection;
-use callboard_sim::second_hop::target::Target;
+use callboard_sim::second_hop::target::StoreTarget;
 use callboard_validator::words::lists;
 use callboard_validator::words::names::{folded, same_name};
 
 use crate::error::Error;
 
-/// The options, checked against an estate.
-pub(super) struct Chosen {
-    /// The names of clients; empty for all.
+/// The values of `--client` and `--target`, checked against the names in an estate.
+pub(super) struct HopFilter {
+    /// The names of the selected clients; empty to select all.
     clients: Vec<String>,
-    /// Parts of the names of stores and services; empty for all.
+    /// Substrings of the names of the selected package stores and services; empty to select all.
     targets: Vec<String>,
-    /// `None` if no store is asked about.
+    /// The selected clients and SSIS package stores; `None` if the options select no package store.
     stores: Option<Selection>,
 }
 
-impl Chosen {
-    pub(super) fn of(
+impl HopFilter {
+    pub(super) fn new(
         estate: &Estate,
         has_stores: bool,
         clients: &[String],
         targets: &[String],
-    ) -> Result<Chosen, Error> {
-        let stores = if has_stores { Target::all(estate) } else { Vec::new() };
+    ) -> Result<HopFilter, Error> {
+        let stores = if has_stores { StoreTarget::all(estate) } else { Vec::new() };
         let store_names: Vec<String> = stores.iter().map(|store| store.name(estate)).collect();
-        let graph = &estate.calls;
+        let graph = &estate.call_graph;
 
-        let of_stores = estate.clients.iter().filter(|_| has_stores).map(|client| client.name.as_str());
+        let store_clients = estate.clients.iter().filter(|_| has_stores).map(|client| client.name.as_str());
         let known: Vec<&str> =
-            of_stores.chain(graph.clients.iter().map(|client| client.name.as_str())).collect();
-        let clients = checked(clients, &known, same_name, "client or node")?;
+            store_clients.chain(graph.clients.iter().map(|client| client.name.as_str())).collect();
+        let clients = parse_known_names(clients, &known, same_name, "client or node")?;
         let services = graph.services.iter().map(|service| service.name.as_str());
         let known: Vec<&str> = store_names.iter().map(String::as_str).chain(services).collect();
-        let targets = checked(
+        let targets = parse_known_names(
             targets,
             &known,
-            contains,
+            name_contains,
             if graph.services.is_empty() { "store" } else { "service or store" },
         )?;
 
@@ -47,31 +47,33 @@ impl Chosen {
         let client = |name: &String| estate.clients.find(|client| same_name(&client.name, name));
         selection.clients.extend(clients.iter().filter_map(client));
         for wanted in &targets {
-            for (store, _) in stores.iter().zip(&store_names).filter(|(_, name)| contains(name, wanted)) {
+            for (store, _) in stores.iter().zip(&store_names).filter(|(_, name)| name_contains(name, wanted))
+            {
                 if !selection.targets.contains(store) {
                     selection.targets.push(*store);
                 }
             }
         }
-        let is_asked = !stores.is_empty()
+        let selects_stores = !stores.is_empty()
             && selection.clients.is_empty() == clients.is_empty()
             && selection.targets.is_empty() == targets.is_empty();
-        Ok(Chosen { clients, targets, stores: is_asked.then_some(selection) })
+        Ok(HopFilter { clients, targets, stores: selects_stores.then_some(selection) })
     }
 
-    pub(super) fn stores(&self, as_stated: bool) -> Option<Selection> {
+    pub(super) fn store_selection(&self, as_stated: bool) -> Option<Selection> {
         self.stores.clone().map(|selection| Selection { as_stated, ..selection })
     }
 
-    pub(super) fn includes(&self, route: &Route) -> bool {
-        let is_on_route = |wanted: &String| route.path().skip(1).any(|service| contains(service, wanted));
+    pub(super) fn includes_route(&self, route: &CallRoute) -> bool {
+        let is_on_route =
+            |wanted: &String| route.path().skip(1).any(|service| name_contains(service, wanted));
         (self.clients.is_empty() || self.clients.iter().any(|name| same_name(name, &route.client.name)))
             && (self.targets.is_empty() || self.targets.iter().any(is_on_route))
     }
 }
 
 /// Splits the lists of an option, and refuses a word that matches none of the `known` names.
-fn checked(
+fn parse_known_names(
     written: &[String],
     known: &[&str],
     matches: fn(&str, &str) -> bool,
@@ -88,7 +90,7 @@ fn checked(
         .collect()
 }
 
-fn contains(name: &str, part: &str) -> bool {
+fn name_contains(name: &str, part: &str) -> bool {
     let (name, part) = (folded(name), folded(part));
     name.contains(&part) || name.contains(part.replace('/', "\\").trim_end_matches('\\'))
 }

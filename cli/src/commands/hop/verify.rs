@@ -1,11 +1,11 @@
-//! `hop verify`.
+//! `hop verify`: compares simulated delegation with a table of recorded cases.
 
 use std::path::PathBuf;
 
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_validator::recorded::{self, CaseTable};
 
-use super::Kdc;
+use super::KdcOption;
 use crate::commands::Format;
 use crate::error::Error;
 use crate::exit::Exit;
@@ -17,30 +17,30 @@ use crate::render;
 
 /// Simulate recorded delegation cases and compare the results with the record
 ///
-/// A case says how the directory is set up, what is tried, what KDCs answered, and what the published rules say that
-/// Windows does. Parts that a case lacks are not compared.
+/// A case says how the directory is set up, what is tried, what KDCs answered, and what the published rules
+/// say that Windows does. Parts that a case lacks are not compared.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// The table, as JSON; `-` for standard input
     file: PathBuf,
     /// Compare this KDC only; may be repeated
     #[arg(long = "mode", value_enum, value_name = "MODE", value_delimiter = ',')]
-    modes: Vec<Kdc>,
+    modes: Vec<KdcOption>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: Format,
 }
 
-/// Reads, simulates, compares, renders.
+/// Runs `callboard hop verify`: simulates each recorded case, and prints where the results differ.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let name = inputs::file(&args.file, io)?;
-    let table = read(&name, io)?;
+    let name = inputs::resolve_file(&args.file, io)?;
+    let table = read_case_table(&name, io)?;
     render::verify::complaints(&table, io.err)?;
     if !table.complaints.is_empty() {
         return Ok(Exit::CouldNot);
     }
-    let asked = |mode: &Mode| args.modes.is_empty() || args.modes.contains(&Kdc(*mode));
-    let modes: Vec<Mode> = Mode::ALL.into_iter().filter(asked).collect();
+    let is_selected = |mode: &KdcMode| args.modes.is_empty() || args.modes.contains(&KdcOption(*mode));
+    let modes: Vec<KdcMode> = KdcMode::ALL.into_iter().filter(is_selected).collect();
     let verified = recorded::verify(&table, &modes);
     match args.format {
         Format::Json => write_json(&VerifyV1::of(&table, &verified), io.out)?,
@@ -53,9 +53,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
 }
 
-fn read(name: &str, io: &Io<'_>) -> Result<CaseTable, Error> {
+fn read_case_table(name: &str, io: &Io<'_>) -> Result<CaseTable, Error> {
     let unreadable = |why: String| Error::Unreadable { name: name.to_owned(), why };
-    let bytes = inputs::read(name, io)?;
+    let bytes = inputs::read_file_bytes(name, io)?;
     recorded::read(name, bytes).map_err(|undecodable| {
         unreadable(format!("it is not text at byte {}: {}", undecodable.offset, undecodable.reason))
     })

@@ -10,11 +10,11 @@ use callboard_validator::words::releases;
 
 use crate::disk::restricted::RestrictedFiles;
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{STANDARD_INPUT, name_of, path_of};
+use crate::disk::{STANDARD_INPUT, name_of, path_from_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::library::WithLibrary;
+use crate::library::LibraryOverlayFiles;
 use crate::{cluster_exports, inputs};
 
 #[derive(Debug, clap::Args)]
@@ -42,7 +42,7 @@ impl FileOptions {
     }
 
     /// Runs a command with file access restricted as the options say, and redirects its result to `--output`.
-    pub(crate) fn run(
+    pub(crate) fn run_command(
         &self,
         command: &dyn Fn(&mut Io<'_>) -> Result<Exit, Error>,
         io: &mut Io<'_>,
@@ -53,16 +53,16 @@ impl FileOptions {
         let output_was_read = AtomicBool::new(false);
         let files = RestrictedFiles {
             files: io.files.as_ref(),
-            folder: folder.clone(),
+            confined_to: folder.clone(),
             output_was_read: &output_was_read,
 
-            output: output.and_then(|path| path.canonicalize().ok()),
+            output_file: output.and_then(|path| path.canonicalize().ok()),
         };
         let mut result = Vec::new();
-        let mut within = Io {
+        let mut command_io = Io {
             out: if file.is_some() { &mut result } else { io.out },
             err: io.err,
-            files: Box::new(WithLibrary(Box::new(files))),
+            files: Box::new(LibraryOverlayFiles(Box::new(files))),
             colour: io.colour && file.is_none(),
             watched: io.watched,
             width: io.width.filter(|_| file.is_none()),
@@ -70,18 +70,18 @@ impl FileOptions {
             interruptible: io.interruptible,
             confined_to: folder,
             windows: self.windows_server.or(io.windows),
-            asked: io.asked.as_mut().filter(|_| file.is_none()).map(|person| Box::new(person) as _),
+            asked: io.asked.as_mut().filter(|_| file.is_none()).map(|input| Box::new(input) as _),
         };
-        let mark = if self.bom { "\u{feff}" } else { "" };
-        write!(within.out, "{mark}")?;
-        let done = command(&mut within);
-        drop(within);
+        let bom = if self.bom { "\u{feff}" } else { "" };
+        write!(command_io.out, "{bom}")?;
+        let done = command(&mut command_io);
+        drop(command_io);
         // If the command failed without output, an existing result file is kept.
         if let Some(file) =
-            file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > mark.len())
+            file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > bom.len())
         {
             if output_was_read.into_inner()
-                && file.replaces.as_deref().is_some_and(cluster_exports::is_recognized)
+                && file.expected_content.as_deref().is_some_and(cluster_exports::is_recognized_export)
             {
                 io.out.write_all(&result)?;
                 let why = "it is one of the exports, and a result never replaces that: name another file"
@@ -90,7 +90,7 @@ impl FileOptions {
             }
 
             let files = [PendingWrite { bytes: result, ..file }];
-            if let Err(not_written) = write::write(&files) {
+            if let Err(not_written) = write::write_atomically(&files) {
                 io.out.write_all(&files[0].bytes)?;
                 return Err(not_written.into());
             }
@@ -100,7 +100,7 @@ impl FileOptions {
 }
 
 fn canonical_folder(path: &Path) -> Result<PathBuf, Error> {
-    let real = path_of(&name_of(path)).canonicalize().ok().filter(|real| real.is_dir());
+    let real = path_from_name(&name_of(path)).canonicalize().ok().filter(|real| real.is_dir());
     real.ok_or_else(|| Error::Unreadable { name: name_of(path), why: "there is no such folder".to_owned() })
 }
 
@@ -108,16 +108,21 @@ fn canonical_folder(path: &Path) -> Result<PathBuf, Error> {
 pub(crate) fn prepare_output_file(path: &Path, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
     let name = name_of(path);
     let refused = |why| Error::Unwritable { name: name.clone(), why };
-    inputs::refuse_shipped(&name)?;
+    inputs::ensure_not_shipped(&name)?;
     inputs::remove_stale_temp_files([path].into_iter(), io)?;
-    write::can_write(path, true).map_err(refused)?;
+    write::check_writable(path, true).map_err(refused)?;
     let replaces = write::read_existing(path, false).map_err(refused)?;
     if replaces.clone().is_some_and(|bytes| is_state_file(&bytes) || check::describes_cluster(&name, bytes)) {
         return Err(refused(
             "it describes a cluster, and a result never replaces that: name another file".to_owned(),
         ));
     }
-    Ok(PendingWrite { path: path.to_owned(), bytes: Vec::new(), replaces, is_user_named: false })
+    Ok(PendingWrite {
+        path: path.to_owned(),
+        bytes: Vec::new(),
+        expected_content: replaces,
+        is_user_named: false,
+    })
 }
 
 /// Returns true if the bytes are a state file of `serve` or `import`.

@@ -33,12 +33,12 @@ pub struct Selection {
 impl Selection {
     /// Returns the rules that `--only` and `--ignore` leave enabled, or an error if there are none.
     pub fn rules(&self) -> Result<Vec<&'static Rule>, Error> {
-        let left: Vec<&Rule> = RULES
+        let enabled: Vec<&Rule> = RULES
             .iter()
             .copied()
-            .filter(|rule| self.selects(rule.code) && !self.ignores(rule.code))
+            .filter(|rule| self.is_selected(rule.code) && !self.is_ignored(rule.code))
             .collect();
-        if left.is_empty() { Err(Error::NothingSelected) } else { Ok(left) }
+        if enabled.is_empty() { Err(Error::NothingSelected) } else { Ok(enabled) }
     }
 
     /// Removes the deselected findings from the report on the file `name`.
@@ -46,28 +46,30 @@ impl Selection {
         let Report { findings, not_checked, sources, .. } = report;
         findings.retain(|finding| {
             let path = finding.place.map_or(name, |place| &sources.get(place.source).name);
-            let wanted = self.selects(finding.code) || self.blocks_selected_rules(finding);
-            let ignored = self.ignores(finding.code)
-                || self.ignores_in(path, finding.code)
+            let wanted = self.is_selected(finding.code) || self.blocks_selected_rules(finding);
+            let ignored = self.is_ignored(finding.code)
+                || self.is_ignored_in_file(path, finding.code)
                 || self.hide_acknowledged
                     && finding.acknowledged.is_some()
                     && finding.severity < Severity::Error;
             wanted && !ignored || is_unreadable_file(finding)
         });
         not_checked.retain(|skipped| {
-            self.selects(skipped.code) && !self.ignores(skipped.code) && !self.ignores_in(name, skipped.code)
+            self.is_selected(skipped.code)
+                && !self.is_ignored(skipped.code)
+                && !self.is_ignored_in_file(name, skipped.code)
         });
     }
 
-    fn selects(&self, code: &str) -> bool {
+    fn is_selected(&self, code: &str) -> bool {
         self.only.is_empty() || self.only.iter().any(|codes| codes.matches(code))
     }
 
-    fn ignores(&self, code: &str) -> bool {
+    fn is_ignored(&self, code: &str) -> bool {
         self.ignore.iter().any(|codes| codes.matches(code))
     }
 
-    fn ignores_in(&self, path: &str, code: &str) -> bool {
+    fn is_ignored_in_file(&self, path: &str, code: &str) -> bool {
         self.per_file_ignore
             .iter()
             .any(|one| one.matches_path(path) && one.codes.iter().any(|it| it.matches(code)))
@@ -76,7 +78,7 @@ impl Selection {
     /// Returns true if a finding is a read error that prevented the selected rules from being checked.
     fn blocks_selected_rules(&self, finding: &Finding) -> bool {
         let needs_configuration = |rule: &&Rule| {
-            self.selects(rule.code)
+            self.is_selected(rule.code)
                 && rule.checks.iter().any(|check| matches!(check, Check::NeedsEstateForConfiguration))
         };
         finding.severity == Severity::Error
@@ -124,7 +126,7 @@ const MAX_BRACES: usize = 64;
 /// One `--per-file-ignore` value: a glob and the rule codes to ignore in matching files.
 #[derive(Debug, Clone)]
 struct PerFileIgnore {
-    files: GlobSet,
+    glob: GlobSet,
     /// Whether the glob has no `/`, and so matches only the file name.
     matches_name_only: bool,
     codes: Vec<CodePrefix>,
@@ -134,7 +136,7 @@ impl PerFileIgnore {
     fn matches_path(&self, path: &str) -> bool {
         let path = path.strip_prefix("./").unwrap_or(path);
         let file_name = path.rsplit_once('/').map_or(path, |(_, name)| name);
-        self.files.is_match(if self.matches_name_only { file_name } else { path })
+        self.glob.is_match(if self.matches_name_only { file_name } else { path })
     }
 }
 
@@ -155,13 +157,13 @@ impl FromStr for PerFileIgnore {
             .literal_separator(true)
             .case_insensitive(true)
             .build()
-            .and_then(wildcards::compile)
+            .and_then(wildcards::compile_glob)
             .map_err(|error| error.to_string())?;
         let codes = codes
             .split(',')
             .map(|code| code.parse::<CodePrefix>().map_err(|why| format!("`{}`: {why}", code.trim())));
         Ok(PerFileIgnore {
-            files,
+            glob: files,
             matches_name_only: !glob.contains('/'),
             codes: codes.collect::<Result<_, _>>()?,
         })

@@ -55,7 +55,7 @@ fn then_argument() -> Arg {
 
 impl FromArgMatches for Verbs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, Error> {
-        Ok(Verbs(group_into_actions(ordered_words(matches, &[VERB_ARG, THEN_ARG, AT_ARG]))))
+        Ok(Verbs(group_into_actions(words_in_typed_order(matches, &[VERB_ARG, THEN_ARG, AT_ARG]))))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), Error> {
@@ -66,7 +66,7 @@ impl FromArgMatches for Verbs {
 
 impl FromArgMatches for FollowingVerbs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, Error> {
-        Ok(FollowingVerbs(group_into_actions(ordered_words(matches, &[THEN_ARG]))))
+        Ok(FollowingVerbs(group_into_actions(words_in_typed_order(matches, &[THEN_ARG]))))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), Error> {
@@ -78,25 +78,25 @@ impl FromArgMatches for FollowingVerbs {
 /// One command-line word of an action.
 enum ActionWord {
     /// The verb directly after `--then`, which starts a new action.
-    Then(String),
+    NextVerb(String),
     /// A word that belongs to the current action.
-    Word(String),
-    /// The value of `--at`.
-    At(String),
+    Continuation(String),
+    /// The value of `--at`, which is the time at which an action starts.
+    StartTime(String),
 }
 
 /// Collects the values of the given clap arguments in command-line order.
-fn ordered_words(matches: &ArgMatches, of: &[&str]) -> Vec<ActionWord> {
+fn words_in_typed_order(matches: &ArgMatches, argument_ids: &[&str]) -> Vec<ActionWord> {
     let mut words: Vec<(usize, ActionWord)> = Vec::new();
-    for argument in of {
+    for argument in argument_ids {
         let Some(indices) = matches.indices_of(argument) else { continue };
         let mut indices = indices;
         for group in matches.get_occurrences::<String>(argument).into_iter().flatten() {
             for (position, word) in group.enumerate() {
                 let found = match *argument {
-                    THEN_ARG if position == 0 => ActionWord::Then(word.clone()),
-                    AT_ARG => ActionWord::At(word.clone()),
-                    _ => ActionWord::Word(word.clone()),
+                    THEN_ARG if position == 0 => ActionWord::NextVerb(word.clone()),
+                    AT_ARG => ActionWord::StartTime(word.clone()),
+                    _ => ActionWord::Continuation(word.clone()),
                 };
                 words.push((indices.next().expect("every value has an index"), found));
             }
@@ -107,17 +107,17 @@ fn ordered_words(matches: &ArgMatches, of: &[&str]) -> Vec<ActionWord> {
 }
 
 fn group_into_actions(words: Vec<ActionWord>) -> Vec<RequestedAction> {
-    let mut asked: Vec<RequestedAction> = Vec::new();
+    let mut actions: Vec<RequestedAction> = Vec::new();
     for word in words {
-        if matches!(word, ActionWord::Then(_)) || asked.is_empty() {
-            asked.push(RequestedAction::default());
+        if matches!(word, ActionWord::NextVerb(_)) || actions.is_empty() {
+            actions.push(RequestedAction::default());
         }
-        let last = asked.last_mut().expect("one was just pushed");
+        let last = actions.last_mut().expect("one was just pushed");
         match word {
-            ActionWord::Then(word) | ActionWord::Word(word) => last.words.push(word),
-            ActionWord::At(at) if last.at.is_none() => last.at = Some(at),
-            ActionWord::At(at) => last.words.push(format!("at={at}")),
+            ActionWord::NextVerb(word) | ActionWord::Continuation(word) => last.words.push(word),
+            ActionWord::StartTime(at) if last.at.is_none() => last.at = Some(at),
+            ActionWord::StartTime(at) => last.words.push(format!("at={at}")),
         }
     }
-    asked
+    actions
 }

@@ -6,10 +6,10 @@ use serde::Serialize;
 
 use crate::error::Error;
 use crate::io::Io;
-use crate::json::answer::{AnswerV1, Answered};
+use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::write_json;
 use crate::render::layout::Layout;
-use crate::render::{self, Section};
+use crate::render::{self, SectionPrinter};
 
 /// The output formats of a command that gives a short answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
@@ -50,7 +50,7 @@ impl LinesFormat {
 }
 
 #[derive(Debug, Default, clap::Args)]
-pub(crate) struct View {
+pub(crate) struct DetailOptions {
     /// Show everything below the answer
     #[arg(long, short)]
     pub(crate) verbose: bool,
@@ -60,54 +60,58 @@ pub(crate) struct View {
 }
 
 /// Returns a function that sets the allowed values of `--show` to a command's section names.
-pub(crate) fn sections(names: &'static [&'static str]) -> impl FnOnce(Arg) -> Arg {
+pub(crate) fn allow_sections(names: &'static [&'static str]) -> impl FnOnce(Arg) -> Arg {
     move |show| show.value_parser(PossibleValuesParser::new(names))
 }
 
-impl View {
+impl DetailOptions {
     /// Returns the view that `--show SECTION` selects.
-    pub(crate) fn showing(section: &str) -> View {
-        View { verbose: false, show: vec![section.to_owned()] }
+    pub(crate) fn with_section(section: &str) -> DetailOptions {
+        DetailOptions { verbose: false, show: vec![section.to_owned()] }
     }
 
     /// Writes an answer as JSON with the full result, or as text followed by the requested sections.
-    pub(crate) fn write<T: Serialize>(
+    pub(crate) fn write_answer<T: Serialize>(
         &self,
         format: AnswerFormat,
         answer: &AnswerV1,
         result: impl FnOnce() -> T,
-        (names, section): (&[&str], Section<'_>),
+        (names, section): (&[&str], SectionPrinter<'_>),
         io: &mut Io<'_>,
     ) -> Result<(), Error> {
         match format {
-            AnswerFormat::Json => write_json(&Answered { answer: Some(answer), result: result() }, io.out),
-            AnswerFormat::Brief => Ok(render::answer::brief(answer, io.out)?),
+            AnswerFormat::Json => write_json(&WithAnswer { answer: Some(answer), result: result() }, io.out),
+            AnswerFormat::Brief => Ok(render::answer::print_brief(answer, io.out)?),
             AnswerFormat::Text => {
-                render::answer::text(answer, self.offered(names), &mut Layout::of(io))?;
+                render::answer::print_answer(
+                    answer,
+                    self.sections_to_suggest(names),
+                    &mut Layout::for_output(io),
+                )?;
                 self.write_sections(names, section, io)
             }
         }
     }
 
-    /// The sections to point out below an answer: none if some are shown already.
-    pub(crate) fn offered<'a>(&self, names: &'a [&'a str]) -> &'a [&'a str] {
+    /// Returns the section names to suggest below an answer; none if `-v` or `--show` was given.
+    pub(crate) fn sections_to_suggest<'a>(&self, names: &'a [&'a str]) -> &'a [&'a str] {
         if self.verbose || !self.show.is_empty() { &[] } else { names }
     }
 
-    /// Whether a section is requested.
-    pub(crate) fn shows(&self, section: &str) -> bool {
+    /// Returns true if `-v` or `--show` asks for this section of the output.
+    pub(crate) fn is_requested(&self, section: &str) -> bool {
         self.verbose || self.show.iter().any(|shown| shown.eq_ignore_ascii_case(section))
     }
 
     pub(crate) fn write_sections(
         &self,
         names: &[&str],
-        section: Section<'_>,
+        section: SectionPrinter<'_>,
         io: &mut Io<'_>,
     ) -> Result<(), Error> {
-        let wanted: Vec<&str> = names.iter().copied().filter(|name| self.shows(name)).collect();
+        let wanted: Vec<&str> = names.iter().copied().filter(|name| self.is_requested(name)).collect();
         let mut text = Vec::new();
-        render::sections(&wanted, section, &mut text)?;
+        render::print_sections(&wanted, section, &mut text)?;
         if text.is_empty() && !self.show.is_empty() {
             text = format!("This result has no {}.\n", self.show.join(" or ")).into_bytes();
         }

@@ -12,6 +12,7 @@ use crate::error::Error;
 use crate::inputs;
 use crate::json::write_json;
 
+/// The output paths of `redact`: the folder for the redacted copy, and the file for the private name list.
 pub(super) struct Destination {
     pub(super) folder: PathBuf,
     pub(super) private_list: PathBuf,
@@ -19,31 +20,35 @@ pub(super) struct Destination {
 
 impl Destination {
     pub(super) fn new(folder: &Path, private_list: Option<&Path>) -> Result<Destination, Error> {
-        inputs::refuse_shipped(&name_of(folder))?;
+        inputs::ensure_not_shipped(&name_of(folder))?;
         let Some(name) = folder.file_name().filter(|_| folder != Path::new(STANDARD_INPUT)) else {
-            return Err(unwritable(folder, "the copy needs a folder of its own: name a new one with -o"));
+            return Err(unwritable_error(
+                folder,
+                "the copy needs a folder of its own: name a new one with -o",
+            ));
         };
         if folder.exists() && !fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none()) {
-            return Err(unwritable(folder, "it is there already: name a new or empty folder with -o"));
+            return Err(unwritable_error(folder, "it is there already: name a new or empty folder with -o"));
         }
-        let beside = folder.with_file_name(format!("{}.private.json", name.display()));
-        let private_list = private_list.map_or(beside, Path::to_owned);
-        inputs::refuse_shipped(&name_of(&private_list))?;
+        let default_list = folder.with_file_name(format!("{}.private.json", name.display()));
+        let private_list = private_list.map_or(default_list, Path::to_owned);
+        inputs::ensure_not_shipped(&name_of(&private_list))?;
         if fs::symlink_metadata(&private_list).is_ok() {
             let why =
                 "it is there already, and an earlier copy may need it: name another file with --private-list";
-            return Err(unwritable(&private_list, why));
+            return Err(unwritable_error(&private_list, why));
         }
         Ok(Destination { folder: folder.to_owned(), private_list })
     }
 
     /// Writes the copy and the private list: all files or none.
-    pub(super) fn write(&self, redaction: Redaction) -> Result<(), Error> {
-        fs::create_dir_all(&self.folder).map_err(|error| unwritable(&self.folder, &error.to_string()))?;
+    pub(super) fn write_redaction(&self, redaction: Redaction) -> Result<(), Error> {
+        fs::create_dir_all(&self.folder)
+            .map_err(|error| unwritable_error(&self.folder, &error.to_string()))?;
         // The folder is created first, because only existing paths can be canonicalized.
         let folder_of_list = Path::new(".").join(&self.private_list).with_file_name("").canonicalize();
         if folder_of_list.is_ok_and(|found| self.folder.canonicalize().is_ok_and(|folder| found == folder)) {
-            return Err(unwritable(
+            return Err(unwritable_error(
                 &self.private_list,
                 "it would be handed on with the copy: name a file outside that folder",
             ));
@@ -53,14 +58,14 @@ impl Destination {
         let new = |(name, bytes)| PendingWrite {
             path: self.folder.join(name),
             bytes,
-            replaces: None,
+            expected_content: None,
             is_user_named: false,
         };
         let copy: Vec<PendingWrite> = redaction.files.0.into_iter().map(new).collect();
-        Ok(write::write_with_private(&copy, &self.private_list, &list)?)
+        Ok(write::write_with_private_file(&copy, &self.private_list, &list)?)
     }
 }
 
-fn unwritable(path: &Path, why: &str) -> Error {
+fn unwritable_error(path: &Path, why: &str) -> Error {
     Error::Unwritable { name: name_of(path), why: why.to_owned() }
 }

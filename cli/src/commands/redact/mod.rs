@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::redact::redact;
 
-use super::cannot_simulate;
-use super::options::view::{AnswerFormat, View};
+use super::options::view::{AnswerFormat, DetailOptions};
+use super::report_cannot_simulate;
 use crate::answer;
 use crate::disk::name_of;
 use crate::error::Error;
@@ -45,7 +45,7 @@ pub(crate) struct Args {
 
 impl Args {
     /// Returns true if `--output` names the folder for the copy, and not a file for the printed result.
-    pub(crate) fn writes_folder(&self) -> bool {
+    pub(crate) fn has_output_folder(&self) -> bool {
         self.restore.is_none()
     }
 }
@@ -55,17 +55,22 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
 
     if let Some(list) = &args.restore {
-        return restore::run(&inputs::file(&args.file, io)?, &name_of(list), io);
+        return restore::print_restored(&inputs::resolve_file(&args.file, io)?, &name_of(list), io);
     }
-    let name = inputs::estate(&args.file, io)?;
+    let name = inputs::resolve_estate(&args.file, io)?;
     let folder = args.output.as_deref().unwrap_or(Path::new("redacted"));
     let destination = Destination::new(folder, args.private_list.as_deref())?;
-    let redaction = redact(io.files.as_ref(), &name).map_err(|report| cannot_simulate(&report, &name, io))?;
-    let result = RedactV1::of(&redaction, name_of(&destination.folder), name_of(&destination.private_list));
-    destination.write(redaction)?;
-    View::default().write(
+    let redaction =
+        redact(io.files.as_ref(), &name).map_err(|report| report_cannot_simulate(&report, &name, io))?;
+    let result = RedactV1::from_redaction(
+        &redaction,
+        name_of(&destination.folder),
+        name_of(&destination.private_list),
+    );
+    destination.write_redaction(redaction)?;
+    DetailOptions::default().write_answer(
         args.format,
-        &answer::redact::of(&result),
+        &answer::redact::redaction_answer(&result),
         || &result,
         (&[], &|_, _| Ok(())),
         io,

@@ -12,14 +12,14 @@ use crate::json::write_json;
 use crate::text::{printable, printable_lines};
 
 /// Prints an answer about a redacted copy with the original names.
-pub(super) fn run(answer: &str, list: &str, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(super) fn print_restored(answer: &str, list: &str, io: &mut Io<'_>) -> Result<Exit, Error> {
     let not_a_list = |_| Error::Unreadable {
         name: list.to_owned(),
         why: "it is not a private list; `callboard redact` writes one as FOLDER.private.json".to_owned(),
     };
     let list: PrivateList =
-        serde_json::from_str(&inputs::text(list, Origin::Typed, io)?).map_err(not_a_list)?;
-    let text = inputs::text(answer, Origin::Typed, io)?.replace("\r\n", "\n");
+        serde_json::from_str(&inputs::read_text(list, Origin::Typed, io)?).map_err(not_a_list)?;
+    let text = inputs::read_text(answer, Origin::Typed, io)?.replace("\r\n", "\n");
     let restored = match FileFormat::of("", &text) {
         FileFormat::Json => list.restore(&text, &escape_json),
         _ => list.restore(&text, &|name| printable(name).into_owned()),

@@ -9,7 +9,7 @@ use callboard_validator::import::{self, Imported};
 use callboard_validator::words::names::same_name;
 
 use crate::cluster_exports;
-use crate::disk::{files_below, path_of};
+use crate::disk::{files_below, path_from_name};
 use crate::error::Error;
 use crate::io::Io;
 
@@ -17,14 +17,14 @@ type ExportFiles = Vec<(String, Origin)>;
 
 /// The export files of one cluster, and the result of importing them together.
 pub(super) struct ClusterExports {
-    /// The folder or file after which their estate is named.
+    /// The folder or file after which the imported estate is named.
     pub(super) path: PathBuf,
     pub(super) imported: Result<Imported, Error>,
     files: ExportFiles,
 }
 
 impl ClusterExports {
-    fn of(path: &Path, files: ExportFiles, io: &Io<'_>) -> ClusterExports {
+    fn import_files(path: &Path, files: ExportFiles, io: &Io<'_>) -> ClusterExports {
         ClusterExports {
             path: path.to_owned(),
             imported: cluster_exports::import_in_memory(&files, io),
@@ -51,8 +51,8 @@ impl ClusterExports {
 }
 
 /// Groups the exports below a folder by cluster. Each export ends up in exactly one group.
-pub(super) fn find_below(folder: &Path, io: &Io<'_>) -> Vec<ClusterExports> {
-    let files = cluster_exports::files_of(folder);
+pub(super) fn find_clusters_below(folder: &Path, io: &Io<'_>) -> Vec<ClusterExports> {
+    let files = cluster_exports::list_export_candidates(folder);
     let is_export = |(name, origin): &(String, Origin)| import::is_export(io.files.as_ref(), name, *origin);
     let files: Vec<_> = files.into_iter().map(|file| (is_export(&file), file)).collect();
     group_by_cluster(folder, files, &files_below(folder, &["toml"]), io)
@@ -70,12 +70,12 @@ fn group_by_cluster(
     let all: ExportFiles = files.iter().map(|(_, file)| file.clone()).collect();
     match files.iter().filter(|(is_export, _)| *is_export).count() {
         0 => return Vec::new(),
-        1 if !has_estate(folder) => return vec![ClusterExports::of(folder, all, io)],
+        1 if !has_estate(folder) => return vec![ClusterExports::import_files(folder, all, io)],
         _ => {}
     }
     let mut entries: BTreeMap<PathBuf, Vec<_>> = BTreeMap::new();
     for file in files {
-        let path = path_of(&file.1.0);
+        let path = path_from_name(&file.1.0);
         let entry = path
             .strip_prefix(folder)
             .ok()
@@ -92,34 +92,37 @@ fn group_by_cluster(
             _ if entry.is_dir() && entry != folder => group_by_cluster(&entry, files, estates, io),
             // A log is large and can only supplement a cluster, so it is not imported alone.
             [(name, _)] if has_export && !name.to_lowercase().ends_with(".log") => {
-                vec![ClusterExports::of(&entry, plain.clone(), io)]
+                vec![ClusterExports::import_files(&entry, plain.clone(), io)]
             }
             _ => Vec::new(),
         };
         if has_estate(&entry) || found.len() > 1 || found.iter().any(|one| one.complete_import().is_some()) {
-            found.into_iter().for_each(|one| add_or_merge(&mut clusters, one, io));
+            found.into_iter().for_each(|one| add_or_merge_cluster(&mut clusters, one, io));
         } else {
             rest_has_export |= has_export;
             rest.extend(plain);
         }
     }
     match clusters.len() {
-        0 | 1 if !has_estate(folder) => return vec![ClusterExports::of(folder, all, io)],
+        0 | 1 if !has_estate(folder) => return vec![ClusterExports::import_files(folder, all, io)],
         1 if rest_has_export && clusters[0].path.is_file() => {
             rest.append(&mut clusters.remove(0).files);
-            clusters.push(ClusterExports::of(folder, rest, io));
+            clusters.push(ClusterExports::import_files(folder, rest, io));
         }
-        _ if rest_has_export => clusters.push(ClusterExports::of(folder, rest, io)),
+        _ if rest_has_export => clusters.push(ClusterExports::import_files(folder, rest, io)),
         _ => {}
     }
     clusters
 }
 
-fn add_or_merge(clusters: &mut Vec<ClusterExports>, new: ClusterExports, io: &Io<'_>) {
+fn add_or_merge_cluster(clusters: &mut Vec<ClusterExports>, new: ClusterExports, io: &Io<'_>) {
     match clusters.iter_mut().find(|known| known.is_same_cluster(&new)) {
         Some(known) => {
-            *known =
-                ClusterExports::of(&known.path, [std::mem::take(&mut known.files), new.files].concat(), io);
+            *known = ClusterExports::import_files(
+                &known.path,
+                [std::mem::take(&mut known.files), new.files].concat(),
+                io,
+            );
         }
         None => clusters.push(new),
     }

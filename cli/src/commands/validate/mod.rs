@@ -15,20 +15,20 @@ use jiff::civil::Date;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
-use crate::commands::options::view::{View, sections};
+use crate::commands::options::view::{DetailOptions, allow_sections};
 use crate::disk::canonical_path;
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::formats::{self, Checked, FindingsFormat};
+use crate::formats::{self, FindingsFormat, ValidationResults};
 use crate::inputs::{self, ScannedFiles};
 use crate::io::Io;
 use crate::progress::Progress;
 use crate::render;
-use targets::Targets;
+use targets::ValidationTargets;
 
 /// Check estates, scenarios, SSIS configuration files and registry exports for mistakes
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(render::findings::SECTIONS)))]
+#[command(mut_arg("show", allow_sections(render::findings::SECTIONS)))]
 pub struct Args {
     /// Files or folders to check, `-` for standard input
     #[arg(required_unless_present = "show_harm")]
@@ -54,7 +54,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: FindingsFormat,
     #[command(flatten)]
-    view: View,
+    view: DetailOptions,
 }
 
 /// Runs `callboard validate`.
@@ -63,9 +63,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return show_harm::run(code, args.format.try_into()?, io);
     }
     let rules = args.selection.rules()?;
-    let targets = Targets::of(&inputs::expanded(&args.paths), io)?;
+    let targets = ValidationTargets::from_paths(&inputs::expand_paths(&args.paths), io)?;
     let progress = Progress::start("checking files", io);
-    let (names, mut reports, all_read) = check_all(&targets, args.today, io.files.as_ref())?;
+    let (names, mut reports, all_read) = check_targets(&targets, args.today, io.files.as_ref())?;
     drop(progress);
     for (name, report) in names.iter().zip(&mut reports) {
         args.selection.apply(name, report);
@@ -83,15 +83,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     // JUnit needs a verdict for each file, and SARIF counts duplicates itself.
     if !matches!(args.format, FindingsFormat::Junit | FindingsFormat::Sarif) {
-        remove_duplicates(&mut reports);
+        remove_duplicate_findings(&mut reports);
     }
-    let checked = Checked { names: &names, reports: &reports, rules: &rules, fail_on };
+    let checked = ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on };
     formats::write(args.format, checked, io)?;
     if args.format == FindingsFormat::Text {
         let colour = io.colour;
         args.view.write_sections(
             render::findings::SECTIONS,
-            &|name, out| render::findings::section(&reports, colour, name, out),
+            &|name, out| render::findings::print_section(&reports, colour, name, out),
             io,
         )?;
     }
@@ -100,15 +100,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Checks each file alone, then cross-checks the files that no estate refers to. Returns the names, the
 /// reports, and whether every file was readable.
-fn check_all(
-    targets: &Targets,
+fn check_targets(
+    targets: &ValidationTargets,
     today: Option<Date>,
     files: &dyn Files,
 ) -> Result<(Vec<String>, Vec<Report>, bool), Error> {
     let mut names: Vec<String> = Vec::new();
     let mut reports: Vec<Report> = Vec::new();
     let (mut read, mut checked) = (BTreeSet::new(), BTreeSet::new());
-    let mut alone: Vec<String> = Vec::new();
+    let mut unreferenced: Vec<String> = Vec::new();
     let mut all_read = true;
     for name in targets.primary_files.iter().chain(&targets.supporting_files) {
         // An estate is checked even if a scenario has already read it, because the scenario may override
@@ -118,13 +118,13 @@ fn check_all(
         {
             continue;
         }
-        let is_typed = !targets.in_folders.contains(name);
+        let is_typed = !targets.scanned_files.contains(name);
         let in_folder = ScannedFiles(files);
-        let report = check::check_on(if is_typed { files } else { &in_folder }, name, today);
+        let report = check::check_as_of(if is_typed { files } else { &in_folder }, name, today);
         match Error::unreadable(&report, name) {
             Some(error) if is_typed => return Err(error),
             Some(_) => all_read = false,
-            None if is_supporting_file(name) => alone.push(name.clone()),
+            None if is_supporting_file(name) => unreferenced.push(name.clone()),
             None => {}
         }
         if !is_supporting_file(name) {
@@ -133,11 +133,11 @@ fn check_all(
         names.push(name.clone());
         reports.push(report);
     }
-    if let (true, Some(last)) = (alone.len() > 1, reports.last_mut()) {
-        last.merge(check::check_together(files, &alone));
+    if let (true, Some(last)) = (unreferenced.len() > 1, reports.last_mut()) {
+        last.merge(check::check_together(files, &unreferenced));
     }
-    for (name, notes) in &targets.notes {
-        let found = import::as_report(notes);
+    for (name, notes) in &targets.import_notes {
+        let found = import::notes_to_report(notes);
         match names.iter().position(|checked| checked == name) {
             Some(estate) => reports[estate].merge(found),
             None => {
@@ -151,10 +151,10 @@ fn check_all(
 
 /// Removes duplicate findings, which arise because every scenario reads its estate again. The estate's own
 /// report keeps them if there is one.
-fn remove_duplicates(reports: &mut [Report]) {
+fn remove_duplicate_findings(reports: &mut [Report]) {
     let mut reports: Vec<&mut Report> = reports.iter_mut().collect();
     let names_an_estate =
-        |report: &Report| report.sources.names().skip(1).any(|name| inputs::ends_with(name, &["toml"]));
+        |report: &Report| report.sources.names().skip(1).any(|name| inputs::has_extension(name, &["toml"]));
     reports.sort_by_key(|report| names_an_estate(report));
     let mut seen = BTreeSet::new();
     for Report { findings, sources, .. } in reports {
@@ -181,7 +181,7 @@ fn is_supporting_file(name: &str) -> bool {
     lower.ends_with(".reg") || lower.ends_with(".xml")
 }
 
-/// Fails for the formats that `--show-harm` does not support.
+/// Converts the format of `validate` for `--show-harm`, which supports only text and JSON.
 impl TryFrom<FindingsFormat> for Format {
     type Error = Error;
 

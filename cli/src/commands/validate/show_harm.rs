@@ -1,7 +1,7 @@
 //! `validate --show-harm`: simulates the problem that a rule warns about.
 
 use crate::analysis::outcome::{Outcome, RunOptions};
-use crate::commands::options::view::{AnswerFormat, View};
+use crate::commands::options::view::{AnswerFormat, DetailOptions};
 use callboard_validator::rule::{Harm, Rule};
 
 use crate::commands::{Format, explain, run};
@@ -39,6 +39,12 @@ fn simulate_harm(rule: &Rule, path: &str, format: Format, io: &mut Io<'_>) -> Re
             AnswerFormat::Text
         }
     };
-    run::write(&View::showing("timeline"), format, (std::slice::from_ref(&outcome), &[]), None, io)?;
+    run::write_outcomes(
+        &DetailOptions::with_section("timeline"),
+        format,
+        (std::slice::from_ref(&outcome), &[]),
+        None,
+        io,
+    )?;
     Ok(if outcome.passed() { Exit::Ok } else { Exit::Failed })
 }

@@ -8,19 +8,19 @@ use callboard_validator::finding::Report;
 use callboard_validator::suggestion::{Corrected, corrected};
 
 use crate::disk::write::{self, CHANGED_SINCE_READ, PendingWrite};
-use crate::disk::{STANDARD_INPUT, canonical_path, path_of};
+use crate::disk::{STANDARD_INPUT, canonical_path, path_from_name};
 use crate::error::Error;
 use crate::formats::patch;
 use crate::inputs;
 use crate::io::Io;
-use crate::text::phrases::agree;
-use crate::text::{plural, printable};
+use crate::text::phrases::singular_or_plural;
+use crate::text::{count_with_noun, printable};
 
 /// Prints the automatic fixes as a patch. With `write`, changes the files instead.
 pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error> {
     if write {
         let read: Vec<PathBuf> =
-            reports.iter().flat_map(|report| report.sources.names()).map(path_of).collect();
+            reports.iter().flat_map(|report| report.sources.names()).map(path_from_name).collect();
         inputs::remove_stale_temp_files(read.iter().map(PathBuf::as_path), io)?;
     }
     let mut files: Vec<Corrected> = Vec::new();
@@ -42,11 +42,11 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
         }
     }
     if write {
-        let asked_for: Vec<&str> =
+        let user_named: Vec<&str> =
             reports.iter().filter_map(|report| report.sources.names().next()).collect();
-        let change = |file| pending_write(file, asked_for.contains(&file.name.as_str()));
+        let change = |file| prepare_corrected_write(file, user_named.contains(&file.name.as_str()));
         let changes: Vec<PendingWrite> = files.iter().map(change).collect::<Result<_, _>>()?;
-        write::write(&changes)?;
+        write::write_atomically(&changes)?;
     }
     for file in &files {
         if write {
@@ -54,7 +54,7 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
         } else {
             let before =
                 io.files.read_named(&file.name).unwrap_or_else(|_| encode(&file.before, file.encoding));
-            if patch::write(file, [&before, &encode_like(&before, file)?], io.out)?
+            if patch::write_patch(file, [&before, &encode_like_original(&before, file)?], io.out)?
                 == patch::PatchKind::Binary
             {
                 writeln!(
@@ -70,9 +70,9 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
     writeln!(
         io.err,
         "{with_suggestion} of {} {} an automatic fix, {} to change",
-        plural(findings().count(), "finding"),
-        agree(with_suggestion, "has", "have"),
-        plural(files.len(), "file")
+        count_with_noun(findings().count(), "finding"),
+        singular_or_plural(with_suggestion, "has", "have"),
+        count_with_noun(files.len(), "file")
     )?;
     if files.is_empty() && findings().any(|finding| finding.code.starts_with("SYN")) {
         writeln!(io.err, "fix the SYN findings by hand first")?;
@@ -86,24 +86,29 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
 }
 
 /// Prepares the corrected file for writing. Fails if the file has changed since it was checked.
-fn pending_write(file: &Corrected, is_user_named: bool) -> Result<PendingWrite, Error> {
+fn prepare_corrected_write(file: &Corrected, is_user_named: bool) -> Result<PendingWrite, Error> {
     let refused = |why: String| Error::Unwritable { name: file.name.clone(), why };
     if file.name == STANDARD_INPUT {
         return Err(refused("it came from standard input".to_owned()));
     }
-    inputs::refuse_shipped(&file.name)?;
-    let path = path_of(&file.name);
+    inputs::ensure_not_shipped(&file.name)?;
+    let path = path_from_name(&file.name);
     let before = write::read_existing(&path, is_user_named).map_err(refused)?;
     let before = before.ok_or_else(|| refused("there is no such file".to_owned()))?;
     let is_as_read = decode(before.clone()).is_ok_and(|now| now.text == file.before);
     if !is_as_read {
         return Err(refused(CHANGED_SINCE_READ.to_owned()));
     }
-    Ok(PendingWrite { path, bytes: encode_like(&before, file)?, replaces: Some(before), is_user_named })
+    Ok(PendingWrite {
+        path,
+        bytes: encode_like_original(&before, file)?,
+        expected_content: Some(before),
+        is_user_named,
+    })
 }
 
 /// Encodes the corrected text in the original file's encoding.
-fn encode_like(before: &[u8], file: &Corrected) -> Result<Vec<u8>, Error> {
+fn encode_like_original(before: &[u8], file: &Corrected) -> Result<Vec<u8>, Error> {
     let mut bytes = encode(&file.after, file.encoding);
     // The encoder always writes a UTF-16 byte order mark, but the original may not have had one.
     const BYTE_ORDER_MARKS: [[u8; 2]; 2] = [[0xff, 0xfe], [0xfe, 0xff]];

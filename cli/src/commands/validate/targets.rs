@@ -7,17 +7,17 @@ use callboard_validator::import::{Imported, Note};
 
 use super::clusters::{self, ClusterExports};
 use crate::cluster_exports;
-use crate::disk::{files_below, name_of, path_of};
+use crate::disk::{files_below, name_of, path_from_name};
 use crate::error::Error;
-use crate::inputs::{self, Input};
+use crate::inputs::{self, ResolvedPath};
 use crate::io::Io;
 use crate::text::printable;
 
 /// The files and imported clusters that `validate` checks.
 #[derive(Default)]
-pub(super) struct Targets {
+pub(super) struct ValidationTargets {
     /// The files that were found by scanning a folder. If one is unreadable, the others are still checked.
-    pub(super) in_folders: BTreeSet<String>,
+    pub(super) scanned_files: BTreeSet<String>,
     /// The files named on the command line, the estates and scenarios in folders, and the estates imported
     /// from exports.
     pub(super) primary_files: Vec<String>,
@@ -26,17 +26,17 @@ pub(super) struct Targets {
     pub(super) supporting_files: Vec<String>,
     /// The notes from importing exports, keyed by the resulting estate's name, or by the exports' path if the
     /// import failed.
-    pub(super) notes: Vec<(String, Vec<Note>)>,
+    pub(super) import_notes: Vec<(String, Vec<Note>)>,
 }
 
-impl Targets {
-    pub(super) fn of(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Targets, Error> {
-        let mut targets = Targets::default();
+impl ValidationTargets {
+    pub(super) fn from_paths(paths: &[PathBuf], io: &mut Io<'_>) -> Result<ValidationTargets, Error> {
+        let mut targets = ValidationTargets::default();
         for path in paths {
-            let on_disk = path_of(&name_of(path));
+            let on_disk = path_from_name(&name_of(path));
             if on_disk.is_dir() {
                 targets.add_folder(path, &on_disk, io)?;
-            } else if let Some((name, imported)) = cluster_exports::imported(path, io)? {
+            } else if let Some((name, imported)) = cluster_exports::import_if_export(path, io)? {
                 targets.add_cluster(&name, imported, io)?;
             } else {
                 targets.add_files(path, true, io)?;
@@ -46,13 +46,15 @@ impl Targets {
     }
 
     fn add_folder(&mut self, path: &Path, folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
-        let (found, before) =
-            (clusters::find_below(folder, io), self.primary_files.len() + self.supporting_files.len());
+        let (found, before) = (
+            clusters::find_clusters_below(folder, io),
+            self.primary_files.len() + self.supporting_files.len(),
+        );
         if found.is_empty() || !files_below(folder, &["toml"]).is_empty() {
             self.add_files(path, found.is_empty(), io)?;
         } else {
-            let artefacts = cluster_exports::artefacts_beside(path, io);
-            self.in_folders.extend(artefacts.iter().cloned());
+            let artefacts = cluster_exports::list_supporting_files(path, io);
+            self.scanned_files.extend(artefacts.iter().cloned());
             self.supporting_files.extend(artefacts);
         }
         let mut skipped = Vec::new();
@@ -71,7 +73,7 @@ impl Targets {
             };
             let text = format!("`{name}` is not checked as a cluster: {why}");
             match is_cluster {
-                true => self.notes.push((name.clone(), vec![Note { place: name, text }])),
+                true => self.import_notes.push((name.clone(), vec![Note { place: name, text }])),
                 false => writeln!(io.err, "callboard: {}", printable(&text))?,
             }
         }
@@ -79,30 +81,30 @@ impl Targets {
     }
 
     fn add_cluster(&mut self, name: &str, imported: Imported, io: &mut Io<'_>) -> Result<(), Error> {
-        let (estate, notes) = cluster_exports::mount(name, imported, io)?;
+        let (estate, notes) = cluster_exports::mount_imported_estate(name, imported, io)?;
         if !self.primary_files.contains(&estate) {
-            self.notes.push((estate.clone(), notes.beyond_estate()));
+            self.import_notes.push((estate.clone(), notes.findings_not_in_estate()));
             self.primary_files.push(estate);
         }
         Ok(())
     }
 
-    fn add_files(&mut self, path: &Path, needs_one: bool, io: &mut Io<'_>) -> Result<(), Error> {
-        let files = match Input::of(path, io)? {
-            Input::File(name) => {
+    fn add_files(&mut self, path: &Path, must_find_file: bool, io: &mut Io<'_>) -> Result<(), Error> {
+        let files = match ResolvedPath::from_path(path, io)? {
+            ResolvedPath::File(name) => {
                 self.primary_files.push(name);
                 return Ok(());
             }
-            Input::Folder(files) => inputs::supported_files(files, io)?,
+            ResolvedPath::Folder(files) => inputs::keep_supported_files(files, io)?,
         };
-        if files.is_empty() && needs_one {
+        if files.is_empty() && must_find_file {
             let what = "estate, scenario, configuration file or registry export";
             return Err(Error::NothingFound { name: name_of(path), what });
         }
-        self.in_folders.extend(files.iter().cloned());
-        let (described, artefacts): (Vec<String>, Vec<String>) =
-            files.into_iter().partition(|name| inputs::ends_with(name, &["toml"]));
-        self.primary_files.extend(described);
+        self.scanned_files.extend(files.iter().cloned());
+        let (toml_files, artefacts): (Vec<String>, Vec<String>) =
+            files.into_iter().partition(|name| inputs::has_extension(name, &["toml"]));
+        self.primary_files.extend(toml_files);
         self.supporting_files.extend(artefacts);
         Ok(())
     }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 #[derive(Debug, Serialize)]
-pub(in crate::formats) struct Log {
+pub(in crate::formats) struct SarifLog {
     #[serde(rename = "$schema")]
     pub(super) schema: &'static str,
     pub(super) version: &'static str,
@@ -13,21 +13,21 @@ pub(in crate::formats) struct Log {
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct SarifRun {
-    pub(super) tool: Tool,
+    pub(super) tool: SarifTool,
     pub(super) invocations: [Invocation; 1],
-    pub(super) artifacts: Vec<Artifact>,
+    pub(super) artifacts: Vec<SarifArtifact>,
     pub(super) results: Vec<SarifResult>,
     pub(super) column_kind: &'static str,
 }
 
 #[derive(Debug, Serialize)]
-pub(super) struct Tool {
-    pub(super) driver: Driver,
+pub(super) struct SarifTool {
+    pub(super) driver: ToolDriver,
 }
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Driver {
+pub(super) struct ToolDriver {
     pub(super) name: &'static str,
     pub(super) version: &'static str,
     pub(super) semantic_version: &'static str,
@@ -40,21 +40,21 @@ pub(super) struct Driver {
 pub(super) struct RuleDescriptor {
     pub(super) id: &'static str,
     pub(super) name: &'static str,
-    pub(super) short_description: Message,
-    pub(super) full_description: Message,
-    pub(super) help: Help,
-    pub(super) default_configuration: Configuration,
+    pub(super) short_description: SarifMessage,
+    pub(super) full_description: SarifMessage,
+    pub(super) help: RuleHelp,
+    pub(super) default_configuration: RuleConfiguration,
     pub(super) properties: RuleProperties,
 }
 
 #[derive(Debug, Serialize)]
-pub(super) struct Help {
+pub(super) struct RuleHelp {
     pub(super) text: String,
     pub(super) markdown: &'static str,
 }
 
 #[derive(Debug, Serialize)]
-pub(super) struct Configuration {
+pub(super) struct RuleConfiguration {
     pub(super) level: &'static str,
 }
 
@@ -65,7 +65,7 @@ pub(super) struct RuleProperties {
 }
 
 #[derive(Debug, Serialize)]
-pub(super) struct Message {
+pub(super) struct SarifMessage {
     pub(super) text: String,
 }
 
@@ -81,8 +81,8 @@ pub(super) struct Invocation {
 pub(super) struct Notification {
     pub(super) associated_rule: RuleReference,
     pub(super) level: &'static str,
-    pub(super) message: Message,
-    pub(super) locations: [Location; 1],
+    pub(super) message: SarifMessage,
+    pub(super) locations: [SarifLocation; 1],
     pub(super) properties: NotificationProperties,
 }
 
@@ -98,7 +98,7 @@ pub(super) struct RuleReference {
 }
 
 #[derive(Debug, Serialize)]
-pub(super) struct Artifact {
+pub(super) struct SarifArtifact {
     pub(super) location: ArtifactLocation,
     pub(super) roles: [&'static str; 1],
 }
@@ -111,13 +111,14 @@ pub(super) struct SarifResult {
     pub(super) rule_index: usize,
     pub(super) kind: &'static str,
     pub(super) level: &'static str,
-    pub(super) message: Message,
-    pub(super) locations: [Location; 1],
+    pub(super) message: SarifMessage,
+    pub(super) locations: [SarifLocation; 1],
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) related_locations: Vec<Location>,
+    pub(super) related_locations: Vec<SarifLocation>,
     pub(super) partial_fingerprints: Fingerprints,
     pub(super) occurrence_count: usize,
-    /// Always serialized, because in SARIF an empty list means "not suppressed".
+    /// The suppressions of the result. Always serialized, because in SARIF an empty list means "not
+    /// suppressed".
     pub(super) suppressions: Vec<Suppression>,
     pub(super) properties: ResultProperties,
 }
@@ -126,7 +127,7 @@ pub(super) struct SarifResult {
 pub(super) struct Fingerprints {
     #[serde(rename = "finding/v1")]
     pub(super) finding: String,
-    /// The same fingerprint, under the only key that GitHub reads.
+    /// A copy of the finding's fingerprint, under the only key that GitHub reads.
     #[serde(rename = "primaryLocationLineHash")]
     pub(super) line: String,
 }
@@ -149,14 +150,14 @@ pub(super) struct ResultProperties {
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Location {
+pub(super) struct SarifLocation {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) id: Option<usize>,
     pub(super) physical_location: PhysicalLocation,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) logical_locations: Vec<LogicalLocation>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) message: Option<Message>,
+    pub(super) message: Option<SarifMessage>,
 }
 
 #[derive(Debug, Serialize)]
@@ -164,7 +165,7 @@ pub(super) struct Location {
 pub(super) struct PhysicalLocation {
     pub(super) artifact_location: ArtifactLocation,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) region: Option<Region>,
+    pub(super) region: Option<SourceRegion>,
 }
 
 #[derive(Debug, Serialize)]
@@ -174,7 +175,7 @@ pub(super) struct ArtifactLocation {
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Region {
+pub(super) struct SourceRegion {
     pub(super) start_line: usize,
     pub(super) start_column: usize,
     pub(super) end_line: usize,

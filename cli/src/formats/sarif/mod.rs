@@ -12,56 +12,62 @@ use callboard_validator::rules::RULES;
 use callboard_validator::source::Place;
 
 use self::log::*;
-use self::text::{message, uri};
+use self::text::{escape_message, path_to_uri};
 use super::repository_path;
-use super::{Checked, SourcePosition, rule_heading};
+use super::{SourcePosition, ValidationResults, rule_heading};
 use crate::text::fingerprint;
 
-const SCHEMA: &str =
+const SARIF_SCHEMA_URL: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 
 /// Builds the SARIF log for all checked files.
-pub(super) fn log(checked: Checked<'_>) -> Log {
+pub(super) fn build_log(checked: ValidationResults<'_>) -> SarifLog {
     let rules = mentioned_rules(checked);
     let mut results = Vec::new();
     let mut seen = BTreeMap::new();
     let mut notifications = Vec::new();
-    for (name, report) in checked.files() {
+    for (name, report) in checked.reports_by_file() {
         for finding in &report.findings {
-            add_or_count(result(finding, name, report, &rules), &mut results, &mut seen);
+            push_or_count_duplicate(
+                finding_to_result(finding, name, report, &rules),
+                &mut results,
+                &mut seen,
+            );
         }
-        notifications.extend(report.not_checked.iter().map(|skipped| notification(skipped, name, &rules)));
+        notifications.extend(
+            report.not_checked.iter().map(|skipped| skipped_rule_notification(skipped, name, &rules)),
+        );
     }
     make_fingerprints_unique(&mut results);
-    let driver = Driver {
+    let driver = ToolDriver {
         name: "callboard",
         version: env!("CARGO_PKG_VERSION"),
         semantic_version: env!("CARGO_PKG_VERSION"),
-        rules: rules.iter().map(|rule| descriptor(rule)).collect(),
+        rules: rules.iter().map(|rule| rule_descriptor(rule)).collect(),
     };
     let targets: BTreeSet<&str> = checked.names.iter().map(String::as_str).collect();
     let artifacts = targets
         .into_iter()
-        .map(|name| Artifact { location: artifact(name), roles: ["analysisTarget"] })
+        .map(|name| SarifArtifact { location: artifact_location(name), roles: ["analysisTarget"] })
         .collect();
     let invocation = Invocation { execution_successful: true, tool_execution_notifications: notifications };
     let run = SarifRun {
-        tool: Tool { driver },
+        tool: SarifTool { driver },
         invocations: [invocation],
         artifacts,
         results,
         column_kind: "unicodeCodePoints",
     };
-    Log { schema: SCHEMA, version: "2.1.0", runs: [run] }
+    SarifLog { schema: SARIF_SCHEMA_URL, version: "2.1.0", runs: [run] }
 }
 
 /// Returns the rules that have a finding or were skipped, sorted by code.
-fn mentioned_rules(checked: Checked<'_>) -> Vec<&'static Rule> {
-    let of = |report: &Report| {
+fn mentioned_rules(checked: ValidationResults<'_>) -> Vec<&'static Rule> {
+    let rule_codes = |report: &Report| {
         let findings = report.findings.iter().map(|finding| finding.code);
         findings.chain(report.not_checked.iter().map(|skipped| skipped.code)).collect::<Vec<_>>()
     };
-    let codes: BTreeSet<&str> = checked.reports.iter().flat_map(of).collect();
+    let codes: BTreeSet<&str> = checked.reports.iter().flat_map(rule_codes).collect();
     RULES.iter().copied().filter(|rule| codes.contains(rule.code)).collect()
 }
 
@@ -69,14 +75,17 @@ fn rule_index(code: &str, rules: &[&Rule]) -> usize {
     rules.iter().position(|rule| rule.code == code).expect("every rule that is mentioned is in the table")
 }
 
-fn descriptor(rule: &'static Rule) -> RuleDescriptor {
+fn rule_descriptor(rule: &'static Rule) -> RuleDescriptor {
     RuleDescriptor {
         id: rule.code,
         name: rule.name,
-        short_description: Message { text: rule.summary.to_owned() },
-        full_description: Message { text: full_description(rule) },
-        help: Help { text: format!("{}: {}", rule_heading(rule.code), rule.summary), markdown: rule.page },
-        default_configuration: Configuration { level: level(rule.severity) },
+        short_description: SarifMessage { text: rule.summary.to_owned() },
+        full_description: SarifMessage { text: full_description(rule) },
+        help: RuleHelp {
+            text: format!("{}: {}", rule_heading(rule.code), rule.summary),
+            markdown: rule.page,
+        },
+        default_configuration: RuleConfiguration { level: sarif_level(rule.severity) },
         properties: RuleProperties { grade: rule.grade.name(), sources: rule.sources },
     }
 }
@@ -87,7 +96,7 @@ fn full_description(rule: &Rule) -> String {
     paragraph.unwrap_or(rule.summary).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-fn level(severity: Severity) -> &'static str {
+fn sarif_level(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
@@ -95,15 +104,15 @@ fn level(severity: Severity) -> &'static str {
     }
 }
 
-fn result(finding: &Finding, name: &str, report: &Report, rules: &[&Rule]) -> SarifResult {
-    let path = SourcePosition::of_finding(finding, report).map_or(name, |position| position.path);
+fn finding_to_result(finding: &Finding, name: &str, report: &Report, rules: &[&Rule]) -> SarifResult {
+    let path = SourcePosition::from_finding(finding, report).map_or(name, |position| position.path);
     SarifResult {
         rule_id: finding.code,
         rule_index: rule_index(finding.code, rules),
         kind: "fail",
-        level: level(finding.severity),
-        message: message(&finding.message),
-        locations: [Location {
+        level: sarif_level(finding.severity),
+        message: escape_message(&finding.message),
+        locations: [SarifLocation {
             id: None,
             physical_location: physical_location(finding.place, name, report),
             logical_locations: vec![LogicalLocation { name: finding.object.clone() }],
@@ -127,12 +136,16 @@ fn result(finding: &Finding, name: &str, report: &Report, rules: &[&Rule]) -> Sa
 
 /// Adds a result, or increments the count of an identical one. Duplicates arise because each scenario reads
 /// its estate again.
-fn add_or_count(result: SarifResult, results: &mut Vec<SarifResult>, seen: &mut BTreeMap<String, usize>) {
-    let whole = serde_json::to_string(&result).expect("strings and numbers can be written");
-    if let Some(known) = seen.get(&whole) {
+fn push_or_count_duplicate(
+    result: SarifResult,
+    results: &mut Vec<SarifResult>,
+    seen: &mut BTreeMap<String, usize>,
+) {
+    let serialized = serde_json::to_string(&result).expect("strings and numbers can be written");
+    if let Some(known) = seen.get(&serialized) {
         results[*known].occurrence_count += 1;
     } else {
-        seen.insert(whole, results.len());
+        seen.insert(serialized, results.len());
         results.push(result);
     }
 }
@@ -141,11 +154,11 @@ fn add_or_count(result: SarifResult, results: &mut Vec<SarifResult>, seen: &mut 
 fn make_fingerprints_unique(results: &mut [SarifResult]) {
     let mut known: BTreeMap<String, usize> = BTreeMap::new();
     for result in results {
-        let print = &mut result.partial_fingerprints.finding;
-        let count = known.entry(print.clone()).or_default();
+        let key = &mut result.partial_fingerprints.finding;
+        let count = known.entry(key.clone()).or_default();
         *count += 1;
-        print.push_str(&format!(":{count}"));
-        result.partial_fingerprints.line = print.clone();
+        key.push_str(&format!(":{count}"));
+        result.partial_fingerprints.line = key.clone();
     }
 }
 
@@ -156,50 +169,50 @@ fn suppressions(finding: &Finding) -> Vec<Suppression> {
     finding.acknowledged.iter().map(accepted).collect()
 }
 
-fn related_locations(finding: &Finding, report: &Report) -> Vec<Location> {
+fn related_locations(finding: &Finding, report: &Report) -> Vec<SarifLocation> {
     let places = finding.related.iter().enumerate();
     places
-        .map(|(number, (place, label))| Location {
+        .map(|(number, (place, label))| SarifLocation {
             id: Some(number + 1),
             physical_location: physical_location(Some(*place), "", report),
             logical_locations: Vec::new(),
-            message: Some(message(label)),
+            message: Some(escape_message(label)),
         })
         .collect()
 }
 
 fn physical_location(place: Option<Place>, name: &str, report: &Report) -> PhysicalLocation {
-    let Some(position) = place.map(|place| SourcePosition::of(place, report)) else {
+    let Some(position) = place.map(|place| SourcePosition::from_place(place, report)) else {
         // GitHub requires a region in every result.
-        let region = Region { start_line: 1, start_column: 1, end_line: 1, end_column: 1 };
-        return PhysicalLocation { artifact_location: artifact(name), region: Some(region) };
+        let region = SourceRegion { start_line: 1, start_column: 1, end_line: 1, end_column: 1 };
+        return PhysicalLocation { artifact_location: artifact_location(name), region: Some(region) };
     };
-    let region = Region {
+    let region = SourceRegion {
         start_line: position.start.line,
         start_column: position.start.column,
         end_line: position.end.line,
         end_column: position.end.column,
     };
-    PhysicalLocation { artifact_location: artifact(position.path), region: Some(region) }
+    PhysicalLocation { artifact_location: artifact_location(position.path), region: Some(region) }
 }
 
-fn artifact(name: &str) -> ArtifactLocation {
-    ArtifactLocation { uri: uri(&repository_path(name)) }
+fn artifact_location(name: &str) -> ArtifactLocation {
+    ArtifactLocation { uri: path_to_uri(&repository_path(name)) }
 }
 
-fn notification(skipped: &NotChecked, name: &str, rules: &[&Rule]) -> Notification {
+fn skipped_rule_notification(skipped: &NotChecked, name: &str, rules: &[&Rule]) -> Notification {
     let NotChecked { code, object, why, detail } = skipped;
     Notification {
         associated_rule: RuleReference { id: code, index: rule_index(code, rules) },
         level: "note",
-        message: message(&format!(
+        message: escape_message(&format!(
             "{} was not checked: {object}: {detail} ({})",
             rule_heading(code),
             why.name()
         )),
-        locations: [Location {
+        locations: [SarifLocation {
             id: None,
-            physical_location: PhysicalLocation { artifact_location: artifact(name), region: None },
+            physical_location: PhysicalLocation { artifact_location: artifact_location(name), region: None },
             logical_locations: vec![LogicalLocation { name: object.clone() }],
             message: None,
         }],

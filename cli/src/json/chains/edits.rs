@@ -1,9 +1,11 @@
 //! A fix as edits of the estate, so that it can be tried in the file before it is made in the domain.
 
-use callboard_sim::call_chain::{AccountChange, CallChange, Change, ClientChange, Route, ServiceChange};
+use callboard_sim::call_chain::{
+    AccountChange, CallChange, CallRoute, ClientChange, RouteChange, ServiceChange,
+};
 use callboard_sim::delegation::account::{Account, UserAccountControl};
 use callboard_sim::delegation::hop::ImpersonationLevel;
-use callboard_sim::model::call::{ActsAs, Identity};
+use callboard_sim::model::call::{CallAccount, ProcessIdentity};
 use callboard_validator::document::keys::Key;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -11,50 +13,56 @@ use serde_json::{Value, json};
 
 /// A new value for one key of the estate.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct EditV1 {
-    /// `directory.account`, `service`, `call` or `client`.
+#[schemars(rename = "EditV1")]
+pub struct EstateEditV1 {
+    /// The estate table to edit: `directory.account`, `service`, `call` or `client`.
     pub table: &'static str,
-    /// The `name` of the table. An account that the estate does not list is to be added. Null for a call.
+    /// The `name` of the table to edit; null for a call. An account that the estate does not list must be
+    /// added.
     pub name: Option<String>,
     /// The number of the call in the file, from 1. Null for other tables.
     pub number: Option<usize>,
-    /// The key.
+    /// The estate key whose value changes.
     pub key: &'static str,
-    /// Its whole new value; null removes the key.
+    /// The key's complete new value; null removes the key.
     pub value: Value,
 }
 
-/// The edits that lead to `route`, in which `changes` have been made.
-pub(super) fn of(route: &Route, changes: &[Change]) -> Vec<EditV1> {
-    let mut edits: Vec<EditV1> = Vec::new();
+/// Converts the changes of a fix to edits of the estate. `route` must already have the changes applied.
+pub(super) fn estate_edits(route: &CallRoute, changes: &[RouteChange]) -> Vec<EstateEditV1> {
+    let mut edits: Vec<EstateEditV1> = Vec::new();
     for change in changes {
         let (table, name, number, values) = match change {
-            Change::Account(name, change) => {
+            RouteChange::Account(name, change) => {
                 let account = route.directory.account(name).expect("a change adds the account that it names");
-                ("directory.account", Some(name), None, vec![of_account(account, change)])
+                ("directory.account", Some(name), None, vec![account_edit(account, change)])
             }
-            Change::Service(name, change) => ("service", Some(name), None, vec![of_service(route, change)]),
-            Change::Call(position, change) => ("call", None, Some(position + 1), of_call(route, change)),
-            Change::Client(name, change) => ("client", Some(name), None, vec![of_client(change)]),
+            RouteChange::Service(name, change) => {
+                ("service", Some(name), None, vec![service_edit(route, change)])
+            }
+            RouteChange::Call(position, change) => {
+                ("call", None, Some(position + 1), call_edits(route, change))
+            }
+            RouteChange::Client(name, change) => ("client", Some(name), None, vec![client_edit(change)]),
         };
         for (key, value) in values {
-            let edit = EditV1 { table, name: name.cloned(), number, key: key.name(), value };
+            let edit = EstateEditV1 { table, name: name.cloned(), number, key: key.name(), value };
             edits.retain(|known| {
                 (known.table, &known.name, known.number, known.key) != (table, &edit.name, number, edit.key)
             });
             edits.push(edit);
         }
-        if matches!(change, Change::Account(_, AccountChange::LeaveProtectedUsers))
-            && route.client.is_protected
+        if matches!(change, RouteChange::Account(_, AccountChange::LeaveProtectedUsers))
+            && route.client.is_protected_user
         {
             let (name, key) = (Some(route.client.name.clone()), Key::UserGroups.name());
-            edits.push(EditV1 { table: "client", name, number: None, key, value: Value::Null });
+            edits.push(EstateEditV1 { table: "client", name, number: None, key, value: Value::Null });
         }
     }
     edits
 }
 
-fn of_account(account: &Account, change: &AccountChange) -> (Key, Value) {
+fn account_edit(account: &Account, change: &AccountChange) -> (Key, Value) {
     let default = Account::new("", account.kind);
     match change {
         AccountChange::AddSpn(_) | AccountChange::RemoveSpn(_) => {
@@ -83,39 +91,43 @@ fn of_account(account: &Account, change: &AccountChange) -> (Key, Value) {
     }
 }
 
-fn of_service(route: &Route, change: &ServiceChange) -> (Key, Value) {
+fn service_edit(route: &CallRoute, change: &ServiceChange) -> (Key, Value) {
     match change {
         ServiceChange::AcceptNegotiate => (Key::AcceptedAuthentication, json!("negotiate")),
         ServiceChange::UseAppPoolCredentials => (Key::UseAppPoolCredentials, json!(true)),
-        ServiceChange::RunAs(identity) => (Key::CalledServiceAccount, json!(written(route, identity))),
-    }
-}
-
-fn of_call(route: &Route, change: &CallChange) -> Vec<(Key, Value)> {
-    let acts_as = |word: &str, login: Value| vec![(Key::CallAs, json!(word)), (Key::CallLogin, login)];
-    match change {
-        CallChange::UseHost(host) => vec![(Key::CallHost, json!(host)), (Key::CnameOf, Value::Null)],
-        CallChange::UseARecord => vec![(Key::CnameOf, Value::Null)],
-        CallChange::IncludePort => vec![(Key::IncludePortInSpn, json!(true))],
-        CallChange::Authenticate(protocol) => vec![(Key::OfferedAuthentication, json!(protocol.name()))],
-        CallChange::ActAs(ActsAs::Caller) => acts_as("caller", Value::Null),
-        CallChange::ActAs(ActsAs::Service) => acts_as("service", Value::Null),
-        CallChange::ActAs(ActsAs::SqlLogin(login)) => acts_as("stored-login", json!(login)),
-        CallChange::ActAs(ActsAs::WindowsLogin(identity)) => {
-            acts_as("stored-login", json!(written(route, identity)))
+        ServiceChange::RunAs(identity) => {
+            (Key::CalledServiceAccount, json!(format_identity(route, identity)))
         }
     }
 }
 
-fn of_client(change: &ClientChange) -> (Key, Value) {
+fn call_edits(route: &CallRoute, change: &CallChange) -> Vec<(Key, Value)> {
+    let acts_as = |word: &str, login: Value| vec![(Key::CallAs, json!(word)), (Key::CallLogin, login)];
     match change {
-        ClientChange::RequestForwardable => (Key::Forwardable, json!(true)),
-        ClientChange::Forward(forwarding) => (Key::ForwardsTicket, json!(forwarding.name())),
-        ClientChange::Allow(level) => (Key::ImpersonationLevel, json!(level_name(*level))),
+        CallChange::UseHost(host) => vec![(Key::CallHost, json!(host)), (Key::CnameOf, Value::Null)],
+        CallChange::UseARecord => vec![(Key::CnameOf, Value::Null)],
+        CallChange::IncludePortInSpn => vec![(Key::IncludePortInSpn, json!(true))],
+        CallChange::Authenticate(protocol) => vec![(Key::OfferedAuthentication, json!(protocol.name()))],
+        CallChange::ActAs(CallAccount::Caller) => acts_as("caller", Value::Null),
+        CallChange::ActAs(CallAccount::Service) => acts_as("service", Value::Null),
+        CallChange::ActAs(CallAccount::SqlLogin(login)) => acts_as("stored-login", json!(login)),
+        CallChange::ActAs(CallAccount::WindowsLogin(identity)) => {
+            acts_as("stored-login", json!(format_identity(route, identity)))
+        }
     }
 }
 
-pub(super) fn level_name(level: ImpersonationLevel) -> &'static str {
+fn client_edit(change: &ClientChange) -> (Key, Value) {
+    match change {
+        ClientChange::RequestForwardable => (Key::Forwardable, json!(true)),
+        ClientChange::SetTgtForwarding(forwarding) => (Key::ForwardsTicket, json!(forwarding.name())),
+        ClientChange::AllowImpersonationLevel(level) => {
+            (Key::ImpersonationLevel, json!(impersonation_level_name(*level)))
+        }
+    }
+}
+
+pub(super) fn impersonation_level_name(level: ImpersonationLevel) -> &'static str {
     match level {
         ImpersonationLevel::Anonymous => "anonymous",
         ImpersonationLevel::Identify => "identify",
@@ -124,11 +136,12 @@ pub(super) fn level_name(level: ImpersonationLevel) -> &'static str {
     }
 }
 
-/// An account that a fix proposes: one of the domain, or the computer's.
-fn written(route: &Route, identity: &Identity) -> String {
+/// Formats the account that a fix proposes as an estate states it: a domain account, or else
+/// `NetworkService`.
+fn format_identity(route: &CallRoute, identity: &ProcessIdentity) -> String {
     match identity {
-        Identity::Domain { name, domain: Some(domain) } => format!(r"{domain}\{name}"),
-        Identity::Domain { name, domain: None } => route.qualified(name),
+        ProcessIdentity::Domain { name, domain: Some(domain) } => format!(r"{domain}\{name}"),
+        ProcessIdentity::Domain { name, domain: None } => route.qualified_account_name(name),
         _ => "NetworkService".to_owned(),
     }
 }

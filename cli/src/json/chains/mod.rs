@@ -8,61 +8,63 @@ pub(crate) mod wording;
 
 use std::collections::BTreeMap;
 
-use callboard_sim::call_chain::{ChainAnswer, ChainOutcome, ChainVerdict, HopOutcome, Route};
+use callboard_sim::call_chain::{CallChainOutcome, CallRoute, ChainAnswer, ChainVerdict, HopOutcome};
 use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::placement::Placement;
-use callboard_sim::verdict::ChainBreak;
+use callboard_sim::second_hop::placement::RolePlacement;
+use callboard_sim::verdict::CallChainBreak;
 use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub use edits::EditV1;
-pub use fixes::{FixStepV1, FixV1};
+pub use edits::EstateEditV1;
+pub use fixes::{ChainFixV1, FixStepV1};
 
-use super::hops::{StepV1, step};
-use wording::Wording;
+use super::hops::{StepV1, exchange_to_json};
+use wording::ChainDescriber;
 
-/// One chain of calls, in one placement of its roles.
+/// The result of one chain of calls from a client through services, for one placement of its roles.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ChainV1 {
-    /// The names of the client and the services.
+    /// The names of the chain's client and services, in call order.
     pub path: Vec<String>,
-    /// Role to node: the first placement with this result, beginning with the stated one. Null if the chain
-    /// uses no role.
+    /// The owner node of each role in the first placement that has this result; the stated placement is tried
+    /// first. Null if the chain uses no role.
     pub placement: Option<BTreeMap<String, String>>,
     /// Whether the roles are on other nodes than the estate states.
     pub after_failover: bool,
-    /// Who arrives at the end: `as-user`, `as-service`, `as-stored-login`, `anonymous`, `refused` or
-    /// `unknown`.
+    /// The identity that the last service sees: `as-user`, `as-service`, `as-stored-login`, `anonymous`,
+    /// `refused` or `unknown`.
     pub verdict: &'static str,
-    /// The first hop at which nobody or ANONYMOUS LOGON arrives; 1 is the first call.
+    /// The number of the first call that is refused or arrives as ANONYMOUS LOGON, from 1.
     pub failing_hop: Option<usize>,
-    /// The first hop to repair, which can be an earlier one.
+    /// The number of the first call that needs a fix, which can precede the failing one.
     pub cause_hop: Option<usize>,
-    /// The result in one sentence.
+    /// The chain's result in one sentence.
     pub summary: String,
-    /// The reasons why the user does not arrive, the first to repair first.
+    /// The reasons why the user's identity does not reach the last service, in the order in which to fix
+    /// them.
     pub causes: Vec<String>,
-    /// One element for each call.
+    /// The result of each call of the chain, in order.
     pub hops: Vec<ChainHopV1>,
-    /// The error message that people see. With `as-service` they see it only if that account has no
-    /// permission.
+    /// The error message that users see. With the verdict `as-service`, they see it only if the service's
+    /// account has no permission.
     pub message: Option<String>,
     /// Changes that make the chain work, each simulated, the safest first.
-    pub fixes: Vec<FixV1>,
-    /// Whether no fixes were searched for, because too many chains need one.
+    pub fixes: Vec<ChainFixV1>,
+    /// Whether the search for fixes was skipped, because too many chains need one.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fixes_omitted: bool,
-    /// The defaults that decide the result.
+    /// The default settings that callboard assumed, and that decide the chain's result.
     pub assumed: Vec<String>,
-    /// With `--kdc-update` or `--ntlm`: the result without that change.
+    /// The chain's result without the domain change of `--kdc-update` or `--ntlm`; missing without those
+    /// options.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub before: Option<ChainBeforeV1>,
-    /// `verdict` as a type.
+    pub before: Option<ChainBaselineV1>,
+    /// The chain's verdict as an enum, for code that evaluates it.
     #[serde(skip)]
     pub(crate) arrival: ChainVerdict,
-    /// Whether the verdict is `anonymous` at a service that opens no session for such a caller.
+    /// Whether the verdict is `anonymous`, and the called service opens no session for an anonymous caller.
     #[serde(skip)]
     pub(crate) opens_no_session: bool,
 }
@@ -70,69 +72,75 @@ pub struct ChainV1 {
 /// One call of a chain.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ChainHopV1 {
-    /// The client or service that calls.
+    /// The client or service that makes the call.
     pub from: String,
     /// The service that is called.
     pub to: String,
-    /// The computer that calls.
+    /// The computer from which the call is made.
     pub from_computer: String,
     /// The computer that is called; for a clustered service, the owner node.
     pub to_computer: String,
     /// The SPN that the caller asks for; null if the call needs none.
     pub spn: Option<String>,
-    /// `kerberos`, `ntlm` or `credssp`; `none` for a form or a SQL login, and behind the failing hop.
+    /// The authentication protocol: `kerberos`, `ntlm` or `credssp`. It is `none` for a web form or a SQL
+    /// login, and for calls after the failing one.
     pub protocol: &'static str,
     /// Whether the call stays within one computer.
     pub local: bool,
     /// The kind of delegation that is used or tried: `forwarded-tgt`, `s4u2proxy` or `s4u2self+s4u2proxy`.
     pub delegation: Option<&'static str>,
-    /// An account, a login, `NT AUTHORITY\ANONYMOUS LOGON`, or null for nobody.
+    /// The identity that the called service sees: an account, a login or `NT AUTHORITY\ANONYMOUS LOGON`; null
+    /// if the call does not arrive.
     pub arrives_as: Option<String>,
-    /// The rules that decide the hop.
+    /// The ids of the rules that decide the call's result.
     pub rules: Vec<&'static str>,
-    /// The exchanges, in order.
+    /// The protocol exchanges of the call, in order.
     pub steps: Vec<StepV1>,
 }
 
 /// The result of a chain before a change to the domain.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ChainBeforeV1 {
-    /// Who arrives at the end.
+#[schemars(rename = "ChainBeforeV1")]
+pub struct ChainBaselineV1 {
+    /// The chain's verdict before the domain change, such as `as-user`.
     pub verdict: &'static str,
-    /// The protocol of each hop.
+    /// The authentication protocol of each call before the domain change.
     pub protocols: Vec<&'static str>,
     /// Whether the change alters the verdict or a protocol.
     pub changes: bool,
-    /// `verdict` as a type.
+    /// The chain's verdict as an enum, for code that evaluates it.
     #[serde(skip)]
     pub(crate) arrival: ChainVerdict,
 }
 
-/// A chain that works today and not after a failover.
+/// A chain of calls that works with the current owner nodes, but not after a failover.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct BrokenChainV1 {
-    /// The single faults that can lead to it, as lines of a script. Empty if it takes a move or several
-    /// faults.
+    /// The single faults that can cause the failover, as lines of a scenario script. Empty if it takes a move
+    /// or several faults.
     pub faults: Vec<String>,
-    /// The chain after the failover. `hop` has its fixes.
+    /// The chain's result after the failover, without fixes; `callboard hop` lists those.
     pub chain: ChainV1,
 }
 
 impl BrokenChainV1 {
-    pub(super) fn of(estate: &Estate, ChainBreak { change, faults }: &ChainBreak) -> BrokenChainV1 {
-        let chain = ChainV1::without_fixes(estate, &change.route, &change.placement, &change.outcome);
+    pub(super) fn from_break(
+        estate: &Estate,
+        CallChainBreak { change, faults }: &CallChainBreak,
+    ) -> BrokenChainV1 {
+        let chain = ChainV1::from_outcome(estate, &change.route, &change.placement, &change.outcome);
         BrokenChainV1 {
-            faults: faults.iter().map(|fault| written::line(estate, fault)).collect(),
+            faults: faults.iter().map(|fault| written::describe_fault(estate, fault)).collect(),
             chain: ChainV1 { after_failover: true, ..chain },
         }
     }
 }
 
 impl ChainV1 {
-    /// Words one result of [`callboard_sim::call_chain::answers`].
-    pub fn of(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
+    /// Converts the result of a chain of calls to JSON, with its sentences and fixes.
+    pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
         let ChainAnswer { route, placement, outcome, .. } = answer;
-        let before = answer.before.as_ref().map(|before| ChainBeforeV1 {
+        let before = answer.baseline_outcome.as_ref().map(|before| ChainBaselineV1 {
             verdict: before.verdict.name(),
             protocols: before.hops.iter().map(|hop| hop.protocol.name()).collect(),
             changes: !before.behaves_like(outcome),
@@ -140,27 +148,27 @@ impl ChainV1 {
         });
         ChainV1 {
             after_failover: !answer.is_stated,
-            fixes: answer.fixes.iter().flatten().map(|fix| FixV1::of(answer, fix)).collect(),
+            fixes: answer.fixes.iter().flatten().map(|fix| ChainFixV1::from_fix(answer, fix)).collect(),
             fixes_omitted: answer.fixes.is_none(),
             before,
-            ..ChainV1::without_fixes(estate, route, placement, outcome)
+            ..ChainV1::from_outcome(estate, route, placement, outcome)
         }
     }
 
-    /// Words one result of [`callboard_sim::call_chain::follow`].
-    pub fn without_fixes(
+    /// Converts the simulated outcome of a chain of calls to JSON, without fixes.
+    pub(crate) fn from_outcome(
         estate: &Estate,
-        route: &Route,
-        placement: &Placement,
-        outcome: &ChainOutcome,
+        route: &CallRoute,
+        placement: &RolePlacement,
+        outcome: &CallChainOutcome,
     ) -> ChainV1 {
-        let wording = Wording { route, placement, outcome };
+        let wording = ChainDescriber { route, placement, outcome };
         let owners = placement.0.iter();
         let owners = owners.map(|(role, node)| {
             (estate.groups[*role].name.clone(), estate.cluster.nodes[*node].name.clone())
         });
         let hop = |(index, hop): (usize, &HopOutcome)| ChainHopV1 {
-            from: route.origin_name(index).to_owned(),
+            from: route.caller_name(index).to_owned(),
             to: route.legs[index].service.name.clone(),
             from_computer: hop.from_computer.clone(),
             to_computer: hop.to_computer.clone(),
@@ -170,7 +178,7 @@ impl ChainV1 {
             delegation: hop.mechanism.map(Mechanism::name),
             arrives_as: hop.arrives_as.clone(),
             rules: hop.rules.clone(),
-            steps: hop.steps.iter().map(step).collect(),
+            steps: hop.steps.iter().map(exchange_to_json).collect(),
         };
         ChainV1 {
             path: route.path().map(str::to_owned).collect(),
@@ -179,13 +187,13 @@ impl ChainV1 {
             verdict: outcome.verdict.name(),
             failing_hop: outcome.failing_hop().map(|index| index + 1),
             cause_hop: outcome.cause_hop().map(|index| index + 1),
-            summary: wording.summary(),
-            causes: outcome.causes.iter().map(|cause| wording.cause(cause)).collect(),
+            summary: wording.summarize_outcome(),
+            causes: outcome.causes.iter().map(|cause| wording.describe_cause(cause)).collect(),
             hops: outcome.hops.iter().enumerate().map(hop).collect(),
             message: outcome.message.clone(),
             fixes: Vec::new(),
             fixes_omitted: false,
-            assumed: outcome.assumptions.iter().map(|one| wording.assumption(one)).collect(),
+            assumed: outcome.assumptions.iter().map(|one| wording.describe_assumption(one)).collect(),
             before: None,
             arrival: outcome.verdict,
             opens_no_session: wording.opens_no_session(),

@@ -1,57 +1,63 @@
-//! Sentences for the result of a chain and its assumptions, and the way in which they name things.
+//! Describes the result and the assumptions of a chain of calls in sentences, and formats the names in them.
 
-use callboard_sim::call_chain::{Cause, ChainAssumption, ChainOutcome, ChainVerdict, Fault, Route};
+use callboard_sim::call_chain::{
+    CallChainOutcome, CallRoute, ChainAssumption, ChainFault, ChainVerdict, FailureCause,
+};
 use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::delegation::policy::KdcUpdate;
-use callboard_sim::second_hop::placement::Placement;
+use callboard_sim::second_hop::placement::RolePlacement;
 
-use crate::text::phrases::{cut, host, name};
+use crate::text::phrases::{display_host, quoted_name, truncate_chars};
 
-/// Longer accounts and SPNs are cut in a sentence. JSON fields and commands have them whole.
-const LONGEST_IDENTIFIER: usize = 120;
+/// The maximum length of an account or SPN in a sentence. JSON fields and commands are never truncated.
+const MAX_IDENTIFIER_CHARS: usize = 120;
 
-/// An account or an SPN in a sentence.
-pub(crate) fn identifier(text: &str) -> String {
-    cut(text, LONGEST_IDENTIFIER)
+/// Truncates an account name or an SPN for use in a sentence.
+pub(crate) fn truncate_identifier(text: &str) -> String {
+    truncate_chars(text, MAX_IDENTIFIER_CHARS)
 }
 
-/// The names on a chain: `Anna > Shop > Orders`.
-pub(crate) fn path<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
-    names.into_iter().map(host).collect::<Vec<_>>().join(" > ")
+/// Joins the names of a chain's client and services, as in `Anna > Shop > Orders`.
+pub(crate) fn format_chain_path<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+    names.into_iter().map(display_host).collect::<Vec<_>>().join(" > ")
 }
 
-/// An account of a route as people write it: `WEB1$`, or `CONTOSO\svc-sql`.
-pub(super) fn account(route: &Route, account: &str) -> String {
-    identifier(&if is_computer(route, account) { account.to_owned() } else { route.qualified(account) })
+/// Formats an account as administrators write it: `WEB1$`, or `CONTOSO\svc-sql`.
+pub(super) fn format_account(route: &CallRoute, account: &str) -> String {
+    truncate_identifier(&if is_computer_account(route, account) {
+        account.to_owned()
+    } else {
+        route.qualified_account_name(account)
+    })
 }
 
-pub(super) fn is_computer(route: &Route, account: &str) -> bool {
+pub(super) fn is_computer_account(route: &CallRoute, account: &str) -> bool {
     let kind = route.directory.account(account).map(|account| account.kind);
     matches!(kind, Some(AccountKind::Computer | AccountKind::VirtualComputerObject))
 }
 
-/// The client or the service that makes a call.
-pub(super) fn origin(route: &Route, hop: usize) -> String {
-    if hop == 0 { host(&route.client.name) } else { name(route.origin_name(hop)) }
+/// Formats the name of the client or service that makes a call, for use in a sentence.
+pub(super) fn display_caller(route: &CallRoute, hop: usize) -> String {
+    if hop == 0 { display_host(&route.client.name) } else { quoted_name(route.caller_name(hop)) }
 }
 
-/// One result of one chain.
+/// Builds the sentences that describe one simulated outcome of a chain of calls.
 #[derive(Clone, Copy)]
-pub(super) struct Wording<'a> {
-    pub(super) route: &'a Route,
-    pub(super) placement: &'a Placement,
-    pub(super) outcome: &'a ChainOutcome,
+pub(super) struct ChainDescriber<'a> {
+    pub(super) route: &'a CallRoute,
+    pub(super) placement: &'a RolePlacement,
+    pub(super) outcome: &'a CallChainOutcome,
 }
 
-impl Wording<'_> {
-    pub(super) fn summary(self) -> String {
+impl ChainDescriber<'_> {
+    pub(super) fn summarize_outcome(self) -> String {
         let last = self.route.legs.len() - 1;
-        let (client, end) = (origin(self.route, 0), self.target(last));
-        let at = self.outcome.ends_at.unwrap_or(last);
-        let (from, to) = (origin(self.route, at), self.target(at));
-        let arrival = identifier(self.outcome.hops[at].arrives_as.as_deref().unwrap_or_default());
+        let (client, end) = (display_caller(self.route, 0), self.display_callee(last));
+        let at = self.outcome.stopped_at_hop.unwrap_or(last);
+        let (from, to) = (display_caller(self.route, at), self.display_callee(at));
+        let arrival = truncate_identifier(self.outcome.hops[at].arrives_as.as_deref().unwrap_or_default());
         let is_service_anonymous =
-            matches!(self.outcome.causes[..], [Cause { fault: Fault::NoDomainIdentity, .. }]);
+            matches!(self.outcome.causes[..], [FailureCause { fault: ChainFault::NoDomainIdentity, .. }]);
         match self.outcome.verdict {
             ChainVerdict::AsUser => format!("{client} reaches {end} as {arrival}."),
             ChainVerdict::AsService => {
@@ -81,52 +87,59 @@ impl Wording<'_> {
         }
     }
 
-    /// Whether the verdict is `anonymous`, but the target never sees ANONYMOUS LOGON.
+    /// Returns true if the verdict is `anonymous`, but the called service never sees ANONYMOUS LOGON.
     pub(super) fn opens_no_session(self) -> bool {
         let sees_it = |hop: usize| self.route.legs[hop].service.service_type.row().sees_anonymous_logon;
-        self.outcome.verdict == ChainVerdict::Anonymous && !self.outcome.ends_at.is_some_and(sees_it)
+        self.outcome.verdict == ChainVerdict::Anonymous && !self.outcome.stopped_at_hop.is_some_and(sees_it)
     }
 
-    pub(super) fn assumption(self, assumption: &ChainAssumption) -> String {
+    pub(super) fn describe_assumption(self, assumption: &ChainAssumption) -> String {
         match assumption {
-            ChainAssumption::Impersonates(service) => format!("{} impersonates its callers", name(service)),
-            ChainAssumption::DoesNotImpersonate(service) => {
-                format!("{} does not impersonate its callers", name(service))
+            ChainAssumption::Impersonates(service) => {
+                format!("{} impersonates its callers", quoted_name(service))
             }
-            ChainAssumption::RunsAsComputer(service) => format!("{} runs as the computer", name(service)),
+            ChainAssumption::DoesNotImpersonate(service) => {
+                format!("{} does not impersonate its callers", quoted_name(service))
+            }
+            ChainAssumption::RunsAsComputer(service) => {
+                format!("{} runs as the computer", quoted_name(service))
+            }
             ChainAssumption::AcceptsOnlyNtlm(service) => {
-                format!("{} accepts only NTLM, as setup leaves it under a domain account", name(service))
+                format!(
+                    "{} accepts only NTLM, as setup leaves it under a domain account",
+                    quoted_name(service)
+                )
             }
             ChainAssumption::KernelMode(service) => {
-                format!("{} uses kernel mode without useAppPoolCredentials", name(service))
+                format!("{} uses kernel mode without useAppPoolCredentials", quoted_name(service))
             }
             ChainAssumption::HasSpns { account, service } => {
-                format!("{} has the SPNs of {}", self.account(account), name(service))
+                format!("{} has the SPNs of {}", self.display_account(account), quoted_name(service))
             }
             ChainAssumption::NoFurtherSpns(account) => {
-                format!("nobody has added an SPN to {}", self.account(account))
+                format!("nobody has added an SPN to {}", self.display_account(account))
             }
             ChainAssumption::NoDelegationSettings(account) => {
-                format!("{} has no delegation settings", self.account(account))
+                format!("{} has no delegation settings", self.display_account(account))
             }
             ChainAssumption::ForwardsTgt(client) => format!(
                 "{} forwards the TGT, which Edge without a policy and Credential Guard (default in Windows 11) prevent",
-                host(client)
+                display_host(client)
             ),
             ChainAssumption::CredSspEnabled(service) => {
                 format!(
                     "CredSSP is enabled at both ends of the call to {}, and the password is typed in",
-                    name(service)
+                    quoted_name(service)
                 )
             }
             ChainAssumption::TrustedHost(address) => {
-                format!("{} is in TrustedHosts, or HTTPS is used", host(address))
+                format!("{} is in TrustedHosts, or HTTPS is used", display_host(address))
             }
             ChainAssumption::LoopbackAllowed(alias) => {
-                format!("{} is in BackConnectionHostNames", host(alias))
+                format!("{} is in BackConnectionHostNames", display_host(alias))
             }
             ChainAssumption::BrowserService(spn) => {
-                format!("{} of the browser service is registered and allowed too", identifier(spn))
+                format!("{} of the browser service is registered and allowed too", truncate_identifier(spn))
             }
             ChainAssumption::NewestKdcUpdate => {
                 format!("the domain controllers have the update of {}", KdcUpdate::NEWEST)
@@ -140,11 +153,11 @@ impl Wording<'_> {
         }
     }
 
-    pub(super) fn target(self, hop: usize) -> String {
-        name(&self.route.legs[hop].service.name)
+    pub(super) fn display_callee(self, hop: usize) -> String {
+        quoted_name(&self.route.legs[hop].service.name)
     }
 
-    pub(super) fn account(self, name: &str) -> String {
-        account(self.route, name)
+    pub(super) fn display_account(self, name: &str) -> String {
+        format_account(self.route, name)
     }
 }

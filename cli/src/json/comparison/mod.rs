@@ -8,13 +8,13 @@ use serde::Serialize;
 /// Microsoft's table of trade-offs between SSIS placements, with simulated values.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ComparisonV1 {
-    /// Always `comparison/1`.
+    /// The format identifier, always `comparison/1`.
     pub schema: &'static str,
     /// The estate of each column.
     pub estates: ColumnsV1<EstateV1>,
     /// Caveats that apply to the whole table.
     pub notes: Vec<String>,
-    /// The five rows of Microsoft's table.
+    /// The five rows of Microsoft's table of trade-offs between SSIS placements.
     pub rows: Vec<RowV1>,
     /// The topics that the simulation does not cover.
     pub not_modelled: Vec<&'static str>,
@@ -41,7 +41,7 @@ pub struct EstateV1 {
     pub name: String,
     /// The placement of SSIS: `same-group`, `different-group` or `stand-alone`.
     pub placement: &'static str,
-    /// Which SSIS and which SQL Server were measured, and where they are.
+    /// A description of the SSIS service and SQL Server instance that were measured, with their roles.
     pub measured: String,
 }
 
@@ -70,7 +70,7 @@ pub struct CellV1 {
     pub assumed: bool,
     /// A sentence that explains the value.
     pub detail: String,
-    /// When the value applies, and which conditions are met or missing.
+    /// Sentences on when the value applies, and which of its preconditions are met or missing.
     pub conditions: Vec<String>,
     /// The inputs of the measurement.
     pub inputs: Vec<InputV1>,
@@ -102,7 +102,7 @@ pub struct InputV1 {
 /// One of the individual measurements behind a cell.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct PartV1 {
-    /// The situation: `before`, or a fault or action.
+    /// The situation that was measured: `before` (normal operation), or a fault or action.
     pub when: String,
     /// The object or quantity that was measured.
     pub what: String,

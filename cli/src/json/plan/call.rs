@@ -6,34 +6,41 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-type Parameter = (Cow<'static, str>, Argument);
+type NamedArgument = (Cow<'static, str>, PowerShellArgument);
+
+/// The form that the arguments of a PowerShell call have in JSON.
+type ArgumentsByName = BTreeMap<String, PowerShellArgument>;
 
 /// A call of a cmdlet, or of a function of the change script.
 #[derive(Serialize, Deserialize, JsonSchema)]
-pub(crate) struct Call {
+#[schemars(rename = "Call")]
+pub(crate) struct PowerShellCall {
+    /// The name of the cmdlet or function.
     pub(crate) command: Cow<'static, str>,
     #[serde(serialize_with = "serialize_in_order", deserialize_with = "deserialize_from_map")]
-    #[schemars(with = "BTreeMap<String, Argument>")]
-    pub(crate) parameters: Vec<Parameter>,
+    #[schemars(with = "ArgumentsByName")]
+    pub(crate) parameters: Vec<NamedArgument>,
     /// The command whose output is piped into this one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) input: Option<Box<Call>>,
+    pub(crate) input: Option<Box<PowerShellCall>>,
 }
 
+/// The value of a parameter in a PowerShell call.
 #[derive(Serialize, Deserialize, JsonSchema)]
 #[serde(untagged)]
-pub(crate) enum Argument {
+#[schemars(rename = "Argument")]
+pub(crate) enum PowerShellArgument {
     Switch(bool),
     Number(i64),
     Text(String),
-    List(Vec<Argument>),
-    Call(Call),
+    List(Vec<PowerShellArgument>),
+    Call(PowerShellCall),
 }
 
-fn serialize_in_order<S: Serializer>(parameters: &[Parameter], to: S) -> Result<S::Ok, S::Error> {
+fn serialize_in_order<S: Serializer>(parameters: &[NamedArgument], to: S) -> Result<S::Ok, S::Error> {
     to.collect_map(parameters.iter().map(|(name, value)| (name, value)))
 }
 
-fn deserialize_from_map<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<Parameter>, D::Error> {
+fn deserialize_from_map<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<NamedArgument>, D::Error> {
     Ok(BTreeMap::deserialize(from)?.into_iter().collect())
 }

@@ -8,31 +8,33 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::call::{Argument, Call};
-pub(crate) use self::step::{ByHandV1, PlanChangeV1, RehearsedStepV1, SideEffectV1, SourceV1};
+pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
+pub(crate) use self::step::{
+    DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, RehearsedStepV1, SideEffectV1,
+};
 
 /// A change plan whose steps have been simulated.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct PlanV1 {
-    /// Always `plan/1`.
+    /// The format identifier, always `plan/1`.
     pub(crate) schema: &'static str,
     /// The version of callboard that wrote the plan. Missing before 0.1.2.
     #[schemars(default)]
     pub(crate) version: &'static str,
     /// The hash that a reviewer approves: the SHA-256 of all other fields except `answer`.
     pub(crate) hash: String,
-    /// The SHA-256 of `answer` without its `to_do`. Missing before 0.1.2.
+    /// The SHA-256 of the plan's `answer` without its `to_do`. Missing before 0.1.2.
     #[schemars(default)]
     pub(crate) answer_hash: String,
     pub(crate) title: String,
-    pub(crate) lineage: LineageV1,
-    pub(crate) engine: EngineV1,
+    pub(crate) lineage: ClusterIdentityV1,
+    pub(crate) engine: PowerShellEngineV1,
     pub(crate) gate: GateV1,
     pub(crate) interruptions: Vec<PlanInterruptionV1>,
     /// Problems that the plan introduces, but that do not close the gate.
-    pub(crate) warnings: Vec<WarningV1>,
+    pub(crate) warnings: Vec<PlanWarningV1>,
     /// Errors of the current estate that the plan does not fix.
-    pub(crate) older_errors: Vec<WarningV1>,
+    pub(crate) older_errors: Vec<PlanWarningV1>,
     /// Alternative step orders that were simulated, with their results.
     pub(crate) other_orders: Vec<String>,
     /// Manual work that must be done before the first step.
@@ -40,29 +42,33 @@ pub(crate) struct PlanV1 {
     pub(crate) preparations: Vec<String>,
     /// Remaining manual work that no step covers.
     pub(crate) not_included: Vec<String>,
-    /// The four tasks of Microsoft's procedure, if the plan makes SSIS a cluster resource.
-    pub(crate) phases: Vec<PhaseV1>,
+    /// The four tasks of Microsoft's procedure for clustering SSIS, if the plan makes SSIS a cluster
+    /// resource.
+    pub(crate) phases: Vec<ProcedurePhaseV1>,
     /// A description of the cluster's state before the first step.
     pub(crate) now: String,
     /// The nodes on which the script must not run, because they leave the cluster.
     pub(crate) not_on: Vec<String>,
     /// The preconditions that the script checks before it makes a change.
-    pub(crate) needs: Vec<FactV1>,
+    pub(crate) needs: Vec<ScriptConditionV1>,
     pub(crate) steps: Vec<RehearsedStepV1>,
     /// The postconditions that the script checks at the end.
-    pub(crate) proofs: Vec<FactV1>,
-    pub(crate) origin: OriginV1,
+    pub(crate) proofs: Vec<ScriptConditionV1>,
+    pub(crate) origin: PlanInputsV1,
 }
 
 /// The identity of the cluster that a plan is for. A field is empty if the estate does not state it.
 #[derive(Serialize, Deserialize, JsonSchema)]
-pub(crate) struct LineageV1 {
+#[schemars(rename = "LineageV1")]
+pub(crate) struct ClusterIdentityV1 {
     pub(crate) cluster: String,
     pub(crate) id: String,
 }
 
+/// The PowerShell edition and minimum version that the change script needs.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct EngineV1 {
+#[schemars(rename = "EngineV1")]
+pub(crate) struct PowerShellEngineV1 {
     pub(crate) name: &'static str,
     pub(crate) at_least: &'static str,
 }
@@ -70,6 +76,7 @@ pub(crate) struct EngineV1 {
 /// The safety check that decides whether the plan may be run.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct GateV1 {
+    /// Whether the plan may be run.
     pub(crate) open: bool,
     /// Current values that are missing from the estate, each with the command that reads it. An override
     /// cannot accept these.
@@ -78,7 +85,7 @@ pub(crate) struct GateV1 {
     pub(crate) obstacles: Vec<String>,
     /// Harmful effects that close the gate, unless there is an override.
     pub(crate) objections: Vec<String>,
-    /// The entries of `unread`, `obstacles` and `objections` as structured data.
+    /// The reasons in `unread`, `obstacles` and `objections`, as structured data.
     #[schemars(default)]
     pub(crate) reasons: Vec<GateReasonV1>,
     /// The reason given with `--override` for accepting the objections.
@@ -86,7 +93,7 @@ pub(crate) struct GateV1 {
     pub(crate) overridden: Option<String>,
 }
 
-/// A reason why the gate closes or warns.
+/// A problem that the simulation of a plan found, which blocks the plan or causes a warning.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct GateReasonV1 {
     /// The kind of reason, such as `unread`, `step-refused`, `finding`, `wrong-configuration`, `quorum-lost`
@@ -105,20 +112,22 @@ pub(crate) struct GateReasonV1 {
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "InterruptionV1")]
 pub(crate) struct PlanInterruptionV1 {
+    /// The name of the resource or service that goes offline.
     pub(crate) of: String,
-    /// The total offline time.
+    /// The total time for which the resource or service is offline.
     pub(crate) seconds: u64,
     pub(crate) from_step: usize,
     pub(crate) to_step: usize,
-    /// Whether it is still offline, or removed, at the end.
+    /// Whether the resource or service is still offline, or removed, at the end of the plan.
     pub(crate) for_good: bool,
     /// Whether the outage spans a manual step, whose duration is not included in `seconds`.
     pub(crate) waits_for_person: bool,
-    /// The separate outages. The resource is online between them.
+    /// The separate outages, between which the resource or service is online.
     #[schemars(default)]
     pub(crate) outages: Vec<PlanOutageV1>,
 }
 
+/// One continuous outage of a resource or service during a plan.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "OutageV1")]
 pub(crate) struct PlanOutageV1 {
@@ -128,7 +137,8 @@ pub(crate) struct PlanOutageV1 {
 }
 
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct WarningV1 {
+#[schemars(rename = "WarningV1")]
+pub(crate) struct PlanWarningV1 {
     /// The code of the validation rule, if the warning comes from one.
     pub(crate) rule: Option<&'static str>,
     #[serde(flatten)]
@@ -137,17 +147,23 @@ pub(crate) struct WarningV1 {
 
 /// A condition that the script checks by reading the cluster.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct FactV1 {
+#[schemars(rename = "FactV1")]
+pub(crate) struct ScriptConditionV1 {
+    /// The setting or state that the script checks.
     pub(crate) what: String,
+    /// The value that the checked setting or state must have.
     pub(crate) is: String,
-    pub(crate) read: Call,
-    /// Whether it is checked only before the first step, because a started plan should be finished
+    /// The PowerShell call that reads the actual value.
+    pub(crate) read: PowerShellCall,
+    /// Whether the condition is checked only before the first step, because a started plan should be finished
     /// regardless.
     pub(crate) only_at_start: bool,
 }
 
+/// One task of Microsoft's procedure for clustering SSIS, with the plan's progress on it.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct PhaseV1 {
+#[schemars(rename = "PhaseV1")]
+pub(crate) struct ProcedurePhaseV1 {
     pub(crate) name: &'static str,
     pub(crate) documented: &'static [&'static str],
     /// The numbers of the phase's steps, or `done before`, or `missing`.
@@ -156,7 +172,8 @@ pub(crate) struct PhaseV1 {
 
 /// The inputs from which the plan was made.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct OriginV1 {
+#[schemars(rename = "OriginV1")]
+pub(crate) struct PlanInputsV1 {
     pub(crate) current: EmbeddedEstateV1,
     /// The desired estate. A patch plan has none.
     pub(crate) desired: Option<EmbeddedEstateV1>,
@@ -165,7 +182,7 @@ pub(crate) struct OriginV1 {
     pub(crate) renames: Vec<[String; 2]>,
     /// The Windows update that each node gets, such as `KB5031989`.
     pub(crate) update: Option<String>,
-    /// For a patch plan without `update`: a node counts as done if it was restarted after this time.
+    /// The time after which a restart marks a node as done, in a patch plan without `update`.
     pub(crate) since: Option<String>,
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,

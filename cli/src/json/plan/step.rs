@@ -3,9 +3,9 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{Call, FactV1};
+use super::{PowerShellCall, ScriptConditionV1};
 
-/// A group of changes that must be made together.
+/// One step of a change plan: a group of changes that must be made together.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "StepV1")]
 pub(crate) struct RehearsedStepV1 {
@@ -23,14 +23,14 @@ pub(crate) struct RehearsedStepV1 {
     pub(crate) simulated: bool,
     /// Microsoft's documentation pages for the step.
     #[schemars(default)]
-    pub(crate) sources: Vec<SourceV1>,
+    pub(crate) sources: Vec<DocumentationLinkV1>,
     /// Where the step takes effect: `any-node`, `node:NAME` or `owner-of:ROLE`. The script gets there by
     /// PowerShell remoting.
     pub(crate) run_on: String,
     pub(crate) seconds: u64,
     /// The resources and services that are offline during or after the step.
     pub(crate) interrupts: Vec<String>,
-    /// The entries of `interrupts` with their outage times, as display text.
+    /// The interrupted resources and services with their outage times, as display text.
     pub(crate) interruption: String,
     /// A short description of how to undo the step.
     pub(crate) undo: String,
@@ -47,13 +47,13 @@ pub(crate) struct RehearsedStepV1 {
     pub(crate) failures: Vec<String>,
     /// The preconditions of the step. If one is not met, the script stops with exit code 3.
     #[schemars(default)]
-    pub(crate) requires: Vec<FactV1>,
+    pub(crate) requires: Vec<ScriptConditionV1>,
     /// The preconditions of the step's undo.
     #[schemars(default)]
-    pub(crate) undo_requires: Vec<FactV1>,
+    pub(crate) undo_requires: Vec<ScriptConditionV1>,
     /// The postconditions of the step, in addition to the new values of its changes.
     #[schemars(default)]
-    pub(crate) results: Vec<FactV1>,
+    pub(crate) results: Vec<ScriptConditionV1>,
     pub(crate) changes: Vec<PlanChangeV1>,
 }
 
@@ -61,26 +61,28 @@ pub(crate) struct RehearsedStepV1 {
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "ChangeV1")]
 pub(crate) struct PlanChangeV1 {
+    /// The name of the setting that changes.
     pub(crate) what: String,
-    /// The old value. Missing, like `undo`, if the step has just created the object.
+    /// The setting's old value. Missing, like `undo`, if the step has just created the object.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) from: Option<String>,
-    /// The new value. Missing, like `do`, if the step removes the object.
+    /// The setting's new value. Missing, like `do`, if the step removes the object.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) to: Option<String>,
-    pub(crate) read: Call,
+    pub(crate) read: PowerShellCall,
     #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
-    pub(crate) make: Option<Call>,
+    pub(crate) make: Option<PowerShellCall>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) undo: Option<Call>,
+    pub(crate) undo: Option<PowerShellCall>,
     /// Other settings of the plan that change as a side effect.
     pub(crate) also: Vec<SideEffectV1>,
     /// Whether the value may contain a password, and so is never displayed.
     pub(crate) sensitive: bool,
-    pub(crate) by_hand: Option<ByHandV1>,
-    pub(crate) undo_by_hand: Option<ByHandV1>,
+    pub(crate) by_hand: Option<ManualInstructionsV1>,
+    pub(crate) undo_by_hand: Option<ManualInstructionsV1>,
 }
 
+/// A setting that changes as a side effect of changing another one.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct SideEffectV1 {
     pub(crate) what: String,
@@ -88,15 +90,18 @@ pub(crate) struct SideEffectV1 {
     pub(crate) to: String,
 }
 
+/// The title and URL of a Microsoft documentation page.
 #[derive(PartialEq, Serialize, JsonSchema)]
-pub(crate) struct SourceV1 {
+#[schemars(rename = "SourceV1")]
+pub(crate) struct DocumentationLinkV1 {
     pub(crate) title: &'static str,
     pub(crate) url: String,
 }
 
 /// Instructions for making a change without the script.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct ByHandV1 {
+#[schemars(rename = "ByHandV1")]
+pub(crate) struct ManualInstructionsV1 {
     pub(crate) menu: Option<String>,
     /// The instruction, if only a person can make the change.
     pub(crate) task: Option<String>,
@@ -105,7 +110,7 @@ pub(crate) struct ByHandV1 {
 }
 
 impl RehearsedStepV1 {
-    pub(crate) fn needs_person(&self) -> bool {
+    pub(crate) fn is_manual(&self) -> bool {
         self.who == "person"
     }
 }

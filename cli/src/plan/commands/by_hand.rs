@@ -7,15 +7,15 @@ use callboard_validator::change::{
 };
 use callboard_validator::words::accounts::built_in_sid;
 
-use super::Transition;
-use crate::json::plan::Call;
+use super::SettingTransition;
+use crate::json::plan::PowerShellCall;
 use crate::plan::planner::addresses;
-use crate::plan::planner::step::object_of;
+use crate::plan::planner::step::owning_object;
 use crate::text::powershell::pasted_literal as literal;
 
 const REPLICA_QUERY: &str = "the query of `callboard import --query`";
 
-fn get_command(kind: Kind, name: &str) -> String {
+fn lookup_command(kind: Kind, name: &str) -> String {
     let noun = match kind {
         Kind::Estate | Kind::Cluster | Kind::Quorum => return "Get-Cluster".to_owned(),
         Kind::Network => "Network",
@@ -30,28 +30,28 @@ fn get_command(kind: Kind, name: &str) -> String {
     }
 }
 
-fn literal_list(texts: &[String], glue: &str) -> String {
+fn join_literals(texts: &[String], separator: &str) -> String {
     if texts.is_empty() {
         "''".to_owned()
     } else {
-        texts.iter().map(|text| literal(text)).collect::<Vec<_>>().join(glue)
+        texts.iter().map(|text| literal(text)).collect::<Vec<_>>().join(separator)
     }
 }
 
 /// Wraps a command in `Invoke-Command`, to run it on the node that has the setting.
-fn on_owning_node(setting: &Setting, command: &str) -> String {
-    let node = match object_of(setting) {
+fn invoke_on_owning_node(setting: &Setting, command: &str) -> String {
+    let node = match owning_object(setting) {
         (Kind::Node, node) => literal(node),
-        (kind, disk) => format!("({}).OwnerNode.Name", get_command(kind, disk)),
+        (kind, disk) => format!("({}).OwnerNode.Name", lookup_command(kind, disk)),
     };
     format!("Invoke-Command -ComputerName {node} {{ {command} }}")
 }
 
 /// Returns a role's name in Windows, which translates the names of the core role and Available Storage.
-fn real_name(cluster: &LiveCluster, role: &str) -> String {
+fn localized_role_name(cluster: &LiveCluster, role: &str) -> String {
     let stated =
         cluster.read(&Setting::Other { kind: Kind::Role, name: role.to_owned(), key: Key::RealName.name() });
-    addresses::text(stated).unwrap_or_else(|| role.to_owned())
+    addresses::non_empty_text(stated).unwrap_or_else(|| role.to_owned())
 }
 
 /// Formats an account for `icacls`. Built-in accounts are given by SID, because their names are translated.
@@ -64,9 +64,9 @@ fn registry_path(key: &str) -> String {
 }
 
 /// Returns the command that displays a setting's current value.
-pub(in crate::plan) fn command_to_read(setting: &Setting) -> String {
-    let (kind, name) = object_of(setting);
-    let piped = |command: &str| format!("{} | {command} | Format-List *", get_command(kind, name));
+pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
+    let (kind, name) = owning_object(setting);
+    let piped = |command: &str| format!("{} | {command} | Format-List *", lookup_command(kind, name));
     match setting {
         Setting::Property(_, property) if property.is_private() => {
             piped(&format!("Get-ClusterParameter -Name {}", property.name))
@@ -81,19 +81,21 @@ pub(in crate::plan) fn command_to_read(setting: &Setting) -> String {
         Setting::StartType { service, .. }
         | Setting::ServiceAccount { service, .. }
         | Setting::Service { service, .. } => {
-            on_owning_node(setting, &format!("sc.exe qc {}", literal(service)))
+            invoke_on_owning_node(setting, &format!("sc.exe qc {}", literal(service)))
         }
         Setting::RegistryValue { key, .. } => {
-            on_owning_node(setting, &format!("Get-ItemProperty -LiteralPath {}", registry_path(key)))
+            invoke_on_owning_node(setting, &format!("Get-ItemProperty -LiteralPath {}", registry_path(key)))
         }
         Setting::Folder(_, path) => {
-            on_owning_node(setting, &format!("Test-Path -LiteralPath {}", literal(path)))
+            invoke_on_owning_node(setting, &format!("Test-Path -LiteralPath {}", literal(path)))
         }
         Setting::File(_, path) => {
-            on_owning_node(setting, &format!("Get-Content -LiteralPath {}", literal(path)))
+            invoke_on_owning_node(setting, &format!("Get-Content -LiteralPath {}", literal(path)))
         }
-        Setting::Rights { path, .. } => on_owning_node(setting, &format!("icacls.exe {}", literal(path))),
-        Setting::Update(_) => on_owning_node(setting, "Get-HotFix"),
+        Setting::Rights { path, .. } => {
+            invoke_on_owning_node(setting, &format!("icacls.exe {}", literal(path)))
+        }
+        Setting::Update(_) => invoke_on_owning_node(setting, "Get-HotFix"),
         Setting::Replica(_) => REPLICA_QUERY.to_owned(),
         Setting::Other { .. } if setting.key() == Some(Key::Replicas) => REPLICA_QUERY.to_owned(),
         Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
@@ -105,20 +107,23 @@ pub(in crate::plan) fn command_to_read(setting: &Setting) -> String {
         | Setting::Name { .. }
         | Setting::Owner(_)
         | Setting::State(_)
-        | Setting::Property(..) => format!("{} | Format-List *", get_command(kind, name)),
+        | Setting::Property(..) => format!("{} | Format-List *", lookup_command(kind, name)),
     }
 }
 
 /// Returns the console command for a change that the script makes with `call`.
 ///
 /// Only the changes for which the script uses its own functions or other parameters are written out here.
-pub(in crate::plan) fn command_to_write(
-    &Transition { setting, from, to, before, then, .. }: &Transition<'_>,
-    call: &Call,
+pub(in crate::plan) fn console_write_command(
+    &SettingTransition { setting, from, to, before, after, .. }: &SettingTransition<'_>,
+    call: &PowerShellCall,
 ) -> String {
-    let ((kind, name), text) = (object_of(setting), literal(&to.to_string()));
-    let object =
-        if kind == Kind::Role { get_command(kind, &real_name(then, name)) } else { get_command(kind, name) };
+    let ((kind, name), text) = (owning_object(setting), literal(&to.to_string()));
+    let object = if kind == Kind::Role {
+        lookup_command(kind, &localized_role_name(after, name))
+    } else {
+        lookup_command(kind, name)
+    };
     let piped = |command: &str| format!("{object} | {command}");
     match (setting, to) {
         (Setting::Node(_), _) if call.command == "Resume-ClusterNode" => {
@@ -127,26 +132,28 @@ pub(in crate::plan) fn command_to_write(
         (Setting::Resource(_), Value::Resource { kind, role }) if *from == Value::None => format!(
             "Add-ClusterResource -Name {} -Group {} -ResourceType {}",
             literal(name),
-            literal(&real_name(then, role)),
+            literal(&localized_role_name(after, role)),
             literal(kind)
         ),
         (Setting::Resource(_), Value::Resource { role, .. }) => {
-            piped(&format!("Move-ClusterResource -Group {}", literal(&real_name(then, role))))
+            piped(&format!("Move-ClusterResource -Group {}", literal(&localized_role_name(after, role))))
         }
         (Setting::State(_), _) => {
             piped(if *to == Value::ONLINE { "Start-ClusterResource" } else { "Stop-ClusterResource" })
         }
-        (Setting::Name { .. }, _) => format!("({}).Name = {text}", get_command(kind, &from.to_string())),
+        (Setting::Name { .. }, _) => format!("({}).Name = {text}", lookup_command(kind, &from.to_string())),
         (Setting::Property(_, of), _)
-            if of.id() == Key::Address && !addresses::subnet_changes(before, then, name).is_empty() =>
+            if of.estate_key() == Key::Address
+                && !addresses::subnet_changes(before, after, name).is_empty() =>
         {
-            let companions = addresses::subnet_changes(before, then, name).into_iter().map(|(key, value)| {
-                format!(
-                    "; {} = {}",
-                    if key == Key::Network { "Network" } else { "SubnetMask" },
-                    literal(&value)
-                )
-            });
+            let companions =
+                addresses::subnet_changes(before, after, name).into_iter().map(|(key, value)| {
+                    format!(
+                        "; {} = {}",
+                        if key == Key::Network { "Network" } else { "SubnetMask" },
+                        literal(&value)
+                    )
+                });
             piped(&format!(
                 "Set-ClusterParameter -Multiple @{{ Address = {text}{}; EnableDhcp = 0 }}",
                 String::from_iter(companions)
@@ -154,7 +161,7 @@ pub(in crate::plan) fn command_to_write(
         }
         (Setting::Property(_, of), _) => property_command(&object, of, to),
         (Setting::PreferredOwners(_) | Setting::PossibleOwners(_), _) => {
-            piped(&format!("Set-ClusterOwnerNode -Owners {}", literal_list(&to.names(), ", ")))
+            piped(&format!("Set-ClusterOwnerNode -Owners {}", join_literals(&to.names(), ", ")))
         }
         (Setting::Dependencies(_), _) => {
             piped(&format!("Set-ClusterResourceDependency -Dependency {}", dependency_expression(to)))
@@ -168,16 +175,16 @@ pub(in crate::plan) fn command_to_write(
             "Get-ClusterCheckpoint | Where-Object {{ $_.Name -eq {} }} | Remove-ClusterCheckpoint -Force",
             literal(key)
         )),
-        _ => match local_command(setting, from, to) {
-            Some(command) => on_owning_node(setting, &command),
-            None => call.for_console(&object),
+        _ => match node_local_command(setting, from, to) {
+            Some(command) => invoke_on_owning_node(setting, &command),
+            None => call.to_console_text(&object),
         },
     }
 }
 
 /// Returns the command that changes a service, registry value, file or folder on the node that has it.
 /// Returns `None` for a setting of the cluster.
-fn local_command(setting: &Setting, from: &Value, to: &Value) -> Option<String> {
+fn node_local_command(setting: &Setting, from: &Value, to: &Value) -> Option<String> {
     Some(match (setting, to) {
         (Setting::StartType { service, .. }, _) => {
             format!("Set-Service -Name {} -StartupType {to}", literal(service))
@@ -191,7 +198,7 @@ fn local_command(setting: &Setting, from: &Value, to: &Value) -> Option<String> 
             let folder = parent_of(path)
                 .map(|folder| format!("New-Item -ItemType Directory -Force -Path {}\n    ", literal(folder)));
             let lines =
-                literal_list(&file.text.lines().map(str::to_owned).collect::<Vec<_>>(), ",\n        ");
+                join_literals(&file.text.lines().map(str::to_owned).collect::<Vec<_>>(), ",\n        ");
             format!(
                 "{}Set-Content -LiteralPath {} -Encoding {} -Value {lines}",
                 folder.unwrap_or_default(),
@@ -218,7 +225,7 @@ fn property_command(object: &str, property: &Property, to: &Value) -> String {
     let value = match to {
         Value::Number(number) => number.to_string(),
         Value::Text(text) => literal(text),
-        _ => literal_list(&to.names(), ", "),
+        _ => join_literals(&to.names(), ", "),
     };
     match property.name {
         "DnsName" => format!(
@@ -240,13 +247,14 @@ fn property_command(object: &str, property: &Property, to: &Value) -> String {
 /// resource ids are used.
 fn dependency_expression(to: &Value) -> String {
     let Value::Dependencies(parts) = to else { return literal("") };
-    let (names, mut place) = (to.names(), 0..);
+    let (names, mut indexes) = (to.names(), 0..);
     let by_id = names.iter().any(|name| name.contains(['[', ']']));
-    let mut part = |any: &Vec<String>| {
+    let mut part = |alternatives: &Vec<String>| {
         format!(
             "([{}])",
-            any.iter()
-                .zip(&mut place)
+            alternatives
+                .iter()
+                .zip(&mut indexes)
                 .map(|(name, at)| if by_id { format!("{{{at}}}") } else { name.clone() })
                 .collect::<Vec<_>>()
                 .join("] or [")
@@ -260,7 +268,7 @@ fn dependency_expression(to: &Value) -> String {
         "({text} -f {})",
         names
             .iter()
-            .map(|name| format!("({}).Id", get_command(Kind::Resource, name)))
+            .map(|name| format!("({}).Id", lookup_command(Kind::Resource, name)))
             .collect::<Vec<_>>()
             .join(", ")
     )
@@ -279,7 +287,7 @@ fn registry_command(key: &str, name: &str, from: &Value, to: &Value) -> String {
         RegistryData::STRING | RegistryData::EXPAND_STRING => literal(&data.text),
         RegistryData::DWORD => format!("0x{:08X}", data.text.parse::<u32>().unwrap_or_default()),
         RegistryData::MULTI_STRING => {
-            literal_list(&data.text.lines().map(str::to_owned).collect::<Vec<_>>(), ", ")
+            join_literals(&data.text.lines().map(str::to_owned).collect::<Vec<_>>(), ", ")
         }
         RegistryData::QWORD => format!("([BitConverter]::ToInt64({}, 0))", bytes()),
         _ => format!("({})", bytes()),
@@ -297,9 +305,9 @@ fn registry_command(key: &str, name: &str, from: &Value, to: &Value) -> String {
 
 /// Returns the menu path for a change in Failover Cluster Manager or another Windows tool, if there is one.
 pub(in crate::plan) fn menu_path(
-    &Transition { setting, from, to, then, .. }: &Transition<'_>,
+    &SettingTransition { setting, from, to, after, .. }: &SettingTransition<'_>,
 ) -> Option<String> {
-    let (kind, name) = object_of(setting);
+    let (kind, name) = owning_object(setting);
     let place = match kind {
         Kind::Node => "Nodes, ",
         Kind::Network => "Networks, ",
@@ -331,7 +339,7 @@ pub(in crate::plan) fn menu_path(
             });
         }
         (Setting::Resource(_), _) => "More Actions, Assign to Another Role",
-        (Setting::Owner(role), _) if !super::has_availability_group(then, role) => "Move, Select Node",
+        (Setting::Owner(role), _) if !super::has_availability_group(after, role) => "Move, Select Node",
         (Setting::State(_), _) => {
             if *to == Value::ONLINE {
                 "Bring Online"
@@ -379,19 +387,19 @@ pub(in crate::plan) fn menu_path(
 
 /// Returns the usual cause if this kind of change fails.
 pub(in crate::plan) fn usual_failure_cause(
-    &Transition { setting, from, to, then, .. }: &Transition<'_>,
+    &SettingTransition { setting, from, to, after, .. }: &SettingTransition<'_>,
 ) -> &'static str {
     match setting {
         Setting::Node(_) if *from == Value::None => {
             "the node fails validation, or one was evicted less than a minute ago."
         }
         Setting::Node(_) => "a role has no other node that may own it.",
-        Setting::Owner(role) if then.availability_group_in(role).is_some() => {
+        Setting::Owner(role) if after.availability_group_in_role(role).is_some() => {
             "the replica is not synchronized (error 41142), or the statement was not run on it."
         }
         Setting::Replica(_) => "the statement was not run on the primary, or a replica is disconnected.",
         Setting::Owner(_) => "the node is paused, or is no possible owner of one of the resources.",
-        Setting::State(name) if *to == Value::ONLINE => match then.description().type_of(name) {
+        Setting::State(name) if *to == Value::ONLINE => match after.description().type_of(name) {
             "IP Address" => "another computer has the address, or the node is not in its network.",
             "Network Name" => "the cluster may not create the computer object (event 1194).",
             "Physical Disk" => "the node has no path to the disk.",

@@ -3,16 +3,18 @@
 
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
 
-use super::{Transition, service_call};
-use crate::json::plan::Call;
+use super::{SettingTransition, service_call};
+use crate::json::plan::PowerShellCall;
 use crate::plan::planner::Plan;
-use crate::plan::planner::services::{engine_service, instance_of};
+use crate::plan::planner::services::{engine_service_name, sql_instance_name};
 
 /// Returns the command that verifies a manual change. If there is none, the person confirms the step.
-pub(super) fn command_to_read(setting: &Setting, plan: &Plan) -> Option<Call> {
+pub(super) fn verification_call(setting: &Setting, plan: &Plan) -> Option<PowerShellCall> {
     match setting {
         Setting::Instance { node, resource } => Some(
-            Call::of("Read-Instance").text("Node", node).text("Instance", &instance_of(&plan.end, resource)?),
+            PowerShellCall::new("Read-Instance")
+                .with_text("Node", node)
+                .with_text("Instance", &sql_instance_name(&plan.end, resource)?),
         ),
         Setting::Other { name, .. } if setting.key() == Some(Key::SqlServiceAccount) => {
             let owners = plan.end.read(&Setting::PossibleOwners(name.clone())).names();
@@ -21,15 +23,24 @@ pub(super) fn command_to_read(setting: &Setting, plan: &Plan) -> Option<Call> {
                     .iter()
                     .all(|one| one.read(&Setting::Node((*node).clone())) == Value::UP)
             };
-            let node = owners.iter().find(is_up).filter(|_| !plan.start.read(setting).means(&Value::None))?;
-            Some(service_call("Read-Account", node, &engine_service(&instance_of(&plan.end, name)?)))
+            let node = owners
+                .iter()
+                .find(is_up)
+                .filter(|_| !plan.start.read(setting).is_equivalent_to(&Value::None))?;
+            Some(service_call(
+                "Read-Account",
+                node,
+                &engine_service_name(&sql_instance_name(&plan.end, name)?),
+            ))
         }
         _ => None,
     }
 }
 
-pub(super) fn task(transition: &Transition<'_>) -> Option<String> {
-    let Transition { setting, to, then, is_undo, .. } = *transition;
+/// Returns the instruction for a change that only a person can make; `None` if no specific text exists for
+/// it.
+pub(super) fn manual_instruction(transition: &SettingTransition<'_>) -> Option<String> {
+    let SettingTransition { setting, to, after, is_undo, .. } = *transition;
     Some(match setting {
         Setting::Instance { node, resource } if *to == Value::PRESENT => format!(
             "On {node}, run SQL Server Setup: Installation, Add node to a SQL Server failover cluster \
@@ -51,8 +62,8 @@ pub(super) fn task(transition: &Transition<'_>) -> Option<String> {
              Configuration Manager."
         ),
         Setting::Files { from, to: targets } => {
-            let old = with_volumes(then, from);
-            let new: Vec<String> = targets.iter().map(|disk| with_volumes(then, disk)).collect();
+            let old = describe_disk(after, from);
+            let new: Vec<String> = targets.iter().map(|disk| describe_disk(after, disk)).collect();
             let new = if new.is_empty() { "another place".to_owned() } else { new.join(" and ") };
             let (source, target) = if is_undo { (new, old) } else { (old, new) };
             let what = if is_undo { "the files that came from there" } else { "all files" };
@@ -64,7 +75,7 @@ pub(super) fn task(transition: &Transition<'_>) -> Option<String> {
             )
         }
         Setting::Other { kind: Kind::Resource, name, .. } => match setting.key()? {
-            Key::Volumes if to.means(&Value::None) => {
+            Key::Volumes if to.is_equivalent_to(&Value::None) => {
                 format!(
                     "In Failover Cluster Manager, take the drive letter of {name} away, or give it a free \
                      one."
@@ -84,7 +95,8 @@ pub(super) fn task(transition: &Transition<'_>) -> Option<String> {
     })
 }
 
-fn with_volumes(cluster: &LiveCluster, disk: &str) -> String {
+/// Formats a disk's name, followed by its drive letters and mount points in parentheses.
+fn describe_disk(cluster: &LiveCluster, disk: &str) -> String {
     match &cluster.description().mount_points(disk)[..] {
         [] => disk.to_owned(),
         roots => format!("{disk} ({})", roots.join(", ").to_uppercase()),

@@ -13,8 +13,8 @@ use callboard_validator::files::Files;
 use callboard_validator::settings;
 use callboard_validator::words::names::same_name;
 
-use crate::json::plan::{Argument, Call, OriginV1};
-use crate::plan::planner::conditions::roles_on;
+use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall};
+use crate::plan::planner::conditions::roles_owned_by;
 use crate::plan::planner::{Plan, addresses};
 use crate::text::sha256;
 
@@ -24,54 +24,59 @@ const SCRIPTED_TYPES: [&str; 4] = ["Generic Service", "Generic Application", "IP
 
 /// Returns the call that looks up an object by exact name. The cmdlets' own `-Name` would interpret
 /// wildcards.
-fn find_object(kind: Kind, name: &str) -> Call {
-    Call::of(match kind {
-        Kind::Estate | Kind::Cluster | Kind::Quorum => return Call::of("Get-Cluster"),
+fn lookup_call(kind: Kind, name: &str) -> PowerShellCall {
+    PowerShellCall::new(match kind {
+        Kind::Estate | Kind::Cluster | Kind::Quorum => return PowerShellCall::new("Get-Cluster"),
         Kind::Network => "Find-Network",
         Kind::Node => "Find-Node",
         Kind::Role => "Find-Role",
         Kind::Resource => "Find-Resource",
     })
-    .text("Name", name)
+    .with_text("Name", name)
 }
 
-fn service_call(command: &'static str, node: &str, service: &str) -> Call {
-    Call::of(command).text("Node", node).text("Service", service)
+fn service_call(command: &'static str, node: &str, service: &str) -> PowerShellCall {
+    PowerShellCall::new(command).with_text("Node", node).with_text("Service", service)
 }
 
-fn registry_call(command: &'static str, node: &str, key: &str, name: &str) -> Call {
-    Call::of(command).text("Node", node).text("Key", key).text("Name", name)
+fn registry_call(command: &'static str, node: &str, key: &str, name: &str) -> PowerShellCall {
+    PowerShellCall::new(command).with_text("Node", node).with_text("Key", key).with_text("Name", name)
 }
 
-fn path_call(command: &'static str, volume: &Volume, path: &str) -> Call {
-    Call::of(command)
-        .with(
+fn path_call(command: &'static str, volume: &Volume, path: &str) -> PowerShellCall {
+    PowerShellCall::new(command)
+        .with_argument(
             "Node",
             match volume {
-                Volume::Local(node) => Argument::Text(node.clone()),
-                Volume::Disk(disk) => Argument::Call(Call::of("Find-Host").text("Name", disk)),
+                Volume::Local(node) => PowerShellArgument::Text(node.clone()),
+                Volume::Disk(disk) => {
+                    PowerShellArgument::Call(PowerShellCall::new("Find-Host").with_text("Name", disk))
+                }
             },
         )
-        .text("Path", path)
+        .with_text("Path", path)
 }
 
-pub(super) fn manual_task(task: &str) -> Call {
-    Call::of("Request-Person").text("Task", task)
+pub(super) fn manual_task_call(task: &str) -> PowerShellCall {
+    PowerShellCall::new("Request-Person").with_text("Task", task)
 }
 
-fn confirmation_call(command: &'static str, setting: &Setting) -> Call {
-    Call::of(command).text("Id", &sha256(setting.identity().as_bytes())[..8])
+fn confirmation_call(command: &'static str, setting: &Setting) -> PowerShellCall {
+    PowerShellCall::new(command).with_text("Id", &sha256(setting.identity().as_bytes())[..8])
 }
 
 pub(super) fn has_availability_group(cluster: &LiveCluster, role: &str) -> bool {
     let estate = cluster.estate();
     cluster.role(role).is_ok_and(|role| {
-        estate.groups[role].resources.iter().any(|one| estate.resources[*one].is_availability_group())
+        estate.groups[role]
+            .resources
+            .iter()
+            .any(|resource_id| estate.resources[*resource_id].is_availability_group())
     })
 }
 
-/// Whether the cluster has an availability group whose replicas the estate does not list.
-pub(super) fn lacks_replicas(cluster: &LiveCluster) -> bool {
+/// Returns true if the cluster has an availability group whose replicas the estate does not list.
+pub(super) fn has_unlisted_replicas(cluster: &LiveCluster) -> bool {
     let estate = cluster.estate();
     estate
         .resources
@@ -80,27 +85,28 @@ pub(super) fn lacks_replicas(cluster: &LiveCluster) -> bool {
 }
 
 /// Returns true if a node hosts a primary replica, or if the estate lacks the replicas to rule that out.
-fn may_have_primary(cluster: &LiveCluster, node: &str) -> bool {
-    lacks_replicas(cluster)
-        || roles_on(cluster, node).iter().any(|role| has_availability_group(cluster, role))
+fn may_host_primary(cluster: &LiveCluster, node: &str) -> bool {
+    has_unlisted_replicas(cluster)
+        || roles_owned_by(cluster, node).iter().any(|role| has_availability_group(cluster, role))
 }
 
-pub(super) fn command_to_read(setting: &Setting, plan: &Plan, origin: &OriginV1) -> Call {
-    let named = |command, name: &str| Call::of(command).text("Name", name);
+/// Returns the call with which the change script reads a setting's current value.
+pub(super) fn read_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -> PowerShellCall {
+    let named = |command, name: &str| PowerShellCall::new(command).with_text("Name", name);
     match setting {
         Setting::Node(name) => named("Read-Node", name),
         Setting::Role(name) => named("Read-Role", name),
         Setting::Resource(name) => named("Read-Resource", name),
         Setting::State(name) => named("Read-State", name),
         Setting::Owner(role) => named("Read-Owner", role),
-        Setting::Property(name, property) => find_object(property.of, name)
-            .pipe(if property.is_private() { "Read-Parameter" } else { "Read-Property" })
-            .text("Name", property.name),
+        Setting::Property(name, property) => lookup_call(property.of, name)
+            .pipe_to(if property.is_private() { "Read-Parameter" } else { "Read-Property" })
+            .with_text("Name", property.name),
         Setting::PreferredOwners(role) => named("Read-PreferredOwner", role),
         Setting::PossibleOwners(name) => named("Read-PossibleOwner", name),
         Setting::Dependencies(name) => named("Read-Dependency", name),
-        Setting::Witness => Call::of("Read-Witness"),
-        Setting::Checkpoint { resource, key } => named("Read-Checkpoint", resource).text("Key", key),
+        Setting::Witness => PowerShellCall::new("Read-Witness"),
+        Setting::Checkpoint { resource, key } => named("Read-Checkpoint", resource).with_text("Key", key),
         Setting::StartType { node, service } => service_call("Read-StartType", node, service),
         Setting::ServiceAccount { node, service } => service_call("Read-Account", node, service),
         Setting::Service { node, service } => {
@@ -112,20 +118,24 @@ pub(super) fn command_to_read(setting: &Setting, plan: &Plan, origin: &OriginV1)
                         if same_name(service_name, service)
                 )
             });
-            service_call("Read-Service", node, service)
-                .with("Resources", Argument::list(running.map(|one| one.name.clone()).collect()))
+            service_call("Read-Service", node, service).with_argument(
+                "Resources",
+                PowerShellArgument::from_texts(running.map(|one| one.name.clone()).collect()),
+            )
         }
         Setting::RegistryValue { node, key, name } => registry_call("Read-Registry", node, key, name),
         Setting::Folder(volume, path) => path_call("Read-Folder", volume, path),
         Setting::File(volume, path) => path_call("Read-TextFile", volume, path),
         Setting::Rights { volume, path, account } => {
-            path_call("Read-Right", volume, path).text("Account", account)
+            path_call("Read-Right", volume, path).with_text("Account", account)
         }
         Setting::Update(node) => match &origin.update {
-            Some(update) => Call::of("Read-Update").text("Node", node).text("Id", update),
-            None => Call::of("Read-Restart")
-                .text("Node", node)
-                .text("Since", origin.since.as_deref().unwrap_or_default()),
+            Some(update) => {
+                PowerShellCall::new("Read-Update").with_text("Node", node).with_text("Id", update)
+            }
+            None => PowerShellCall::new("Read-Restart")
+                .with_text("Node", node)
+                .with_text("Since", origin.since.as_deref().unwrap_or_default()),
         },
         Setting::Replica(_) => confirmation_call("Read-Confirmation", setting),
         Setting::Name { kind, old, new } => {
@@ -134,12 +144,12 @@ pub(super) fn command_to_read(setting: &Setting, plan: &Plan, origin: &OriginV1)
                 Kind::Network => "Network",
                 _ => "Resource",
             };
-            Call::of("Read-Name")
-                .text("Kind", kind)
-                .with("Names", Argument::list(vec![old.clone(), new.clone()]))
+            PowerShellCall::new("Read-Name")
+                .with_text("Kind", kind)
+                .with_argument("Names", PowerShellArgument::from_texts(vec![old.clone(), new.clone()]))
         }
         Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
-            manual::command_to_read(setting, plan)
+            manual::verification_call(setting, plan)
                 .unwrap_or_else(|| confirmation_call("Read-Confirmation", setting))
         }
     }
@@ -154,108 +164,120 @@ pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
             | Setting::Files { .. }
             | Setting::FilePaths(_)
             | Setting::Replica(_)
-    ) && manual::command_to_read(setting, plan).is_none()
+    ) && manual::verification_call(setting, plan).is_none()
 }
 
 /// A change of one setting in one direction: forward, or as its undo.
-pub(super) struct Transition<'a> {
+pub(super) struct SettingTransition<'a> {
     pub(super) setting: &'a Setting,
     pub(super) from: &'a Value,
     pub(super) to: &'a Value,
     pub(super) before: &'a LiveCluster,
-    /// The simulated cluster after the transition.
-    pub(super) then: &'a LiveCluster,
+    /// The simulated cluster after the setting has changed.
+    pub(super) after: &'a LiveCluster,
     pub(super) is_undo: bool,
 }
 
-pub(super) fn command_to_write(transition: &Transition<'_>, plan: &Plan, origin: &OriginV1) -> Call {
-    let Transition { setting, from, to, before, then, is_undo } = *transition;
+/// Returns the call with which the change script changes a setting, or asks a person to change it.
+pub(super) fn write_call(
+    transition: &SettingTransition<'_>,
+    plan: &Plan,
+    origin: &PlanInputsV1,
+) -> PowerShellCall {
+    let SettingTransition { setting, from, to, before, after, is_undo } = *transition;
     let (text, is_removed) = (to.to_string(), *to == Value::None);
-    let resource = |name: &str, command| find_object(Kind::Resource, name).pipe(command);
+    let resource = |name: &str, command| lookup_call(Kind::Resource, name).pipe_to(command);
     match setting {
         // A drain would move a primary replica without asking whether the other one has caught up.
         Setting::Node(name)
-            if (from, to) == (&Value::UP, &Value::PAUSED) && may_have_primary(before, name) =>
+            if (from, to) == (&Value::UP, &Value::PAUSED) && may_host_primary(before, name) =>
         {
-            manual_task(&format!(
+            manual_task_call(&format!(
                 "Check that all replicas are synchronized. Fail each availability group whose primary is \
                  {name} over in SQL Server. Then drain {name}: Suspend-ClusterNode with -Drain."
             ))
         }
         Setting::Node(name) => node_call(name, from, to),
         Setting::Role(name) if is_removed => {
-            find_object(Kind::Role, name).pipe("Remove-ClusterGroup").switch("Force")
+            lookup_call(Kind::Role, name).pipe_to("Remove-ClusterGroup").with_switch("Force")
         }
-        Setting::Role(name) => Call::of("Add-ClusterGroup").text("Name", name),
+        Setting::Role(name) => PowerShellCall::new("Add-ClusterGroup").with_text("Name", name),
         Setting::Resource(name) => resource_call(name, transition),
         Setting::State(name) => resource(
             name,
             if *to == Value::ONLINE { "Start-ClusterResource" } else { "Stop-ClusterResource" },
         )
-        .with("Wait", Argument::Number(180)),
-        Setting::Owner(role) if has_availability_group(then, role) => {
+        .with_argument("Wait", PowerShellArgument::Number(180)),
+        Setting::Owner(role) if has_availability_group(after, role) => {
             let without_replicas = || {
                 format!(
                     "Fail the availability group of the role {role} over to {to}: \
                      ALTER AVAILABILITY GROUP ... FAILOVER, on that node."
                 )
             };
-            manual_task(&replicas::failover(role, transition).unwrap_or_else(without_replicas))
+            manual_task_call(
+                &replicas::failover_instruction(role, transition).unwrap_or_else(without_replicas),
+            )
         }
-        Setting::Replica(work) => {
-            confirmation_call("Request-Confirmation", setting).text("Task", &replicas::task(work, transition))
+        Setting::Replica(work) => confirmation_call("Request-Confirmation", setting)
+            .with_text("Task", &replicas::replica_instruction(work, transition)),
+        Setting::Owner(role) => {
+            lookup_call(Kind::Role, role).pipe_to("Move-ClusterGroup").with_text("Node", &text)
         }
-        Setting::Owner(role) => find_object(Kind::Role, role).pipe("Move-ClusterGroup").text("Node", &text),
-        Setting::Name { kind, .. } => find_object(*kind, &from.to_string())
-            .pipe("Set-Property")
-            .text("Name", "Name")
-            .text("Value", &text),
-        Setting::Property(name, of) if of.id() == Key::Address => {
-            addresses::subnet_changes(before, then, name)
-                .iter()
-                .fold(property_call(name, of, to), |call, (key, value)| {
-                    call.text(if *key == Key::Network { "Network" } else { "Mask" }, value)
-                })
-        }
+        Setting::Name { kind, .. } => lookup_call(*kind, &from.to_string())
+            .pipe_to("Set-Property")
+            .with_text("Name", "Name")
+            .with_text("Value", &text),
+        Setting::Property(name, of) if of.estate_key() == Key::Address => addresses::subnet_changes(
+            before, after, name,
+        )
+        .iter()
+        .fold(property_call(name, of, to), |call, (key, value)| {
+            call.with_text(if *key == Key::Network { "Network" } else { "Mask" }, value)
+        }),
         Setting::Property(name, of) => property_call(name, of, to),
-        Setting::PreferredOwners(role) => find_object(Kind::Role, role).pipe("Set-ClusterOwnerNode").with(
-            "Owners",
-            if to.names().is_empty() { Argument::Text(String::new()) } else { Argument::list(to.names()) },
-        ),
-        Setting::PossibleOwners(name) => {
-            resource(name, "Set-ClusterOwnerNode").with("Owners", Argument::list(to.names()))
+        Setting::PreferredOwners(role) => {
+            lookup_call(Kind::Role, role).pipe_to("Set-ClusterOwnerNode").with_argument(
+                "Owners",
+                if to.names().is_empty() {
+                    PowerShellArgument::Text(String::new())
+                } else {
+                    PowerShellArgument::from_texts(to.names())
+                },
+            )
         }
-        Setting::Dependencies(name) => {
-            resource(name, "Set-ClusterResourceDependency").with("Dependency", dependency_expression(to))
-        }
+        Setting::PossibleOwners(name) => resource(name, "Set-ClusterOwnerNode")
+            .with_argument("Owners", PowerShellArgument::from_texts(to.names())),
+        Setting::Dependencies(name) => resource(name, "Set-ClusterResourceDependency")
+            .with_argument("Dependency", dependency_expression(to)),
         Setting::Witness => witness_call(to),
-        Setting::Checkpoint { resource: name, key } if is_removed => Call::of("Find-Checkpoint")
-            .text("Name", name)
-            .text("Key", key)
-            .pipe("Remove-ClusterCheckpoint")
-            .switch("Force"),
+        Setting::Checkpoint { resource: name, key } if is_removed => PowerShellCall::new("Find-Checkpoint")
+            .with_text("Name", name)
+            .with_text("Key", key)
+            .pipe_to("Remove-ClusterCheckpoint")
+            .with_switch("Force"),
         Setting::Checkpoint { resource: name, key } => {
-            resource(name, "Add-ClusterCheckpoint").text("RegistryCheckpoint", key)
+            resource(name, "Add-ClusterCheckpoint").with_text("RegistryCheckpoint", key)
         }
         Setting::StartType { node, service } if is_removed => {
-            manual_task(&format!("Uninstall the service {service} on {node}."))
+            manual_task_call(&format!("Uninstall the service {service} on {node}."))
         }
-        Setting::StartType { node, service } if *from == Value::None => {
-            manual_task(&format!("Install the service {service} on {node}, and give it the start type {to}."))
-        }
+        Setting::StartType { node, service } if *from == Value::None => manual_task_call(&format!(
+            "Install the service {service} on {node}, and give it the start type {to}."
+        )),
         Setting::StartType { node, service } => {
-            service_call("Set-StartType", node, service).text("To", &text)
+            service_call("Set-StartType", node, service).with_text("To", &text)
         }
         Setting::ServiceAccount { node, service } => {
-            manual_task(&format!("Let the service {service} on {node} log on as {to}."))
+            manual_task_call(&format!("Let the service {service} on {node} log on as {to}."))
         }
         Setting::Service { node, service } => {
-            service_call("Set-ServiceState", node, service).text("To", &text)
+            service_call("Set-ServiceState", node, service).with_text("To", &text)
         }
         Setting::RegistryValue { node, key, name } => match to {
             Value::Data(data) => registry_call("Set-Registry", node, key, name)
-                .text("Type", data.type_name())
-                .text("To", &data.text),
+                .with_text("Type", data.type_name())
+                .with_text("To", &data.text),
             _ => registry_call("Remove-Registry", node, key, name),
         },
         Setting::Folder(volume, path) => {
@@ -263,27 +285,30 @@ pub(super) fn command_to_write(transition: &Transition<'_>, plan: &Plan, origin:
         }
         Setting::File(volume, path) => match to {
             Value::File(file) => path_call("Set-TextFile", volume, path)
-                .text("Encoding", if file.is_utf16 { "Unicode" } else { "UTF8" })
-                .with("Lines", Argument::list(file.text.lines().map(str::to_owned).collect())),
+                .with_text("Encoding", if file.is_utf16 { "Unicode" } else { "UTF8" })
+                .with_argument(
+                    "Lines",
+                    PowerShellArgument::from_texts(file.text.lines().map(str::to_owned).collect()),
+                ),
             _ => path_call("Remove-TextFile", volume, path),
         },
         Setting::Rights { volume, path, account } => path_call("Set-Right", volume, path)
-            .text("Account", account)
-            .text("Letters", if is_removed { "" } else { &text }),
-        Setting::Update(node) => manual_task(&format!(
+            .with_text("Account", account)
+            .with_text("Letters", if is_removed { "" } else { &text }),
+        Setting::Update(node) => manual_task_call(&format!(
             "{} {} on {node}, restart it, and wait until the cluster shows it as Paused.",
             if is_removed { "Remove" } else { "Install" },
             origin.update.as_deref().unwrap_or("the updates")
         )),
         Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
-            let task = manual::task(transition).unwrap_or_else(|| {
+            let task = manual::manual_instruction(transition).unwrap_or_else(|| {
                 let what = describe_section_changes(setting, origin, is_undo)
                     .unwrap_or_else(|| format!("{from} to {to}"));
                 format!("{setting}: change {what}.")
             });
             match needs_confirmation(setting, plan) {
-                true => confirmation_call("Request-Confirmation", setting).text("Task", &task),
-                false => manual_task(&task),
+                true => confirmation_call("Request-Confirmation", setting).with_text("Task", &task),
+                false => manual_task_call(&task),
             }
         }
     }
@@ -291,110 +316,119 @@ pub(super) fn command_to_write(transition: &Transition<'_>, plan: &Plan, origin:
 
 /// Describes only the differences within a section of the estate, because the whole section is too long to
 /// print.
-fn describe_section_changes(setting: &Setting, origin: &OriginV1, is_undo: bool) -> Option<String> {
+fn describe_section_changes(setting: &Setting, origin: &PlanInputsV1, is_undo: bool) -> Option<String> {
     let Setting::Other { kind: Kind::Estate, key, .. } = setting else { return None };
-    let (current, desired) = (origin.current.files(), origin.desired.as_ref()?.files());
+    let (current, desired) = (origin.current.to_memory_files(), origin.desired.as_ref()?.to_memory_files());
     let files = |name: &str| {
         name.strip_prefix("desired/").map_or_else(|| current.read(name), |name| desired.read(name))
     };
     let all = settings::differences(&files, ESTATE_FILE, &format!("desired/{ESTATE_FILE}"));
-    let own: Vec<String> = all
+    let section_changes: Vec<String> = all
         .into_iter()
-        .filter(|one| one.object.starts_with(key))
-        .map(|one| {
-            let [from, to] = if is_undo { [one.b, one.a] } else { [one.a, one.b] }
-                .map(|value| value.unwrap_or_else(|| "none".to_owned()));
+        .filter(|difference| difference.object.starts_with(key))
+        .map(|difference| {
+            let [from, to] =
+                if is_undo { [difference.b, difference.a] } else { [difference.a, difference.b] }
+                    .map(|value| value.unwrap_or_else(|| "none".to_owned()));
             format!(
                 "{} from {from} to {to}",
-                [one.object].into_iter().chain(one.key).collect::<Vec<_>>().join(", ")
+                [difference.object].into_iter().chain(difference.key).collect::<Vec<_>>().join(", ")
             )
         })
         .collect();
-    (!own.is_empty()).then(|| own.join("; "))
+    (!section_changes.is_empty()).then(|| section_changes.join("; "))
 }
 
-fn node_call(name: &str, from: &Value, to: &Value) -> Call {
-    let piped = |command| find_object(Kind::Node, name).pipe(command);
+fn node_call(name: &str, from: &Value, to: &Value) -> PowerShellCall {
+    let piped = |command| lookup_call(Kind::Node, name).pipe_to(command);
     match (from, to) {
-        (Value::None, _) => Call::of("Add-ClusterNode").text("Name", name).switch("NoStorage"),
-        (_, Value::None) => piped("Remove-ClusterNode").switch("Force"),
+        (Value::None, _) => {
+            PowerShellCall::new("Add-ClusterNode").with_text("Name", name).with_switch("NoStorage")
+        }
+        (_, Value::None) => piped("Remove-ClusterNode").with_switch("Force"),
         _ if *from == Value::DOWN => piped("Start-ClusterNode"),
         _ if *to == Value::DOWN => piped("Stop-ClusterNode"),
-        _ if *to == Value::PAUSED => piped("Suspend-ClusterNode").switch("Drain").switch("Wait"),
-        _ => piped("Resume-ClusterNode").text("Failback", "NoFailback"),
+        _ if *to == Value::PAUSED => piped("Suspend-ClusterNode").with_switch("Drain").with_switch("Wait"),
+        _ => piped("Resume-ClusterNode").with_text("Failback", "NoFailback"),
     }
 }
 
-fn resource_call(name: &str, transition: &Transition<'_>) -> Call {
+fn resource_call(name: &str, transition: &SettingTransition<'_>) -> PowerShellCall {
     match (transition.from, transition.to) {
         (Value::Resource { .. }, Value::Resource { role, .. }) => {
-            Call::of("Move-Resource").text("Name", name).text("Role", role)
+            PowerShellCall::new("Move-Resource").with_text("Name", name).with_text("Role", role)
         }
         (_, Value::Resource { kind, role }) if SCRIPTED_TYPES.contains(&kind.as_str()) => {
-            find_object(Kind::Role, role)
-                .pipe("Add-ClusterResource")
-                .text("Name", name)
-                .text("ResourceType", kind)
+            lookup_call(Kind::Role, role)
+                .pipe_to("Add-ClusterResource")
+                .with_text("Name", name)
+                .with_text("ResourceType", kind)
         }
         (_, Value::Resource { kind, role }) => {
             let volumes: String = transition
-                .then
+                .after
                 .description()
                 .mount_points(name)
                 .iter()
                 .flat_map(|volume| [" ".to_owned(), volume.to_uppercase()])
                 .collect();
-            manual_task(&format!(
+            manual_task_call(&format!(
                 "Add the {kind}{volumes} to the role {role}, name its resource {name}, and leave it offline."
             ))
         }
         (Value::Resource { kind, .. }, _) if kind.starts_with("SQL Server") => {
-            manual_task(&format!("Remove {name} with the tools of SQL Server."))
+            manual_task_call(&format!("Remove {name} with the tools of SQL Server."))
         }
-        _ => find_object(Kind::Resource, name).pipe("Remove-ClusterResource").switch("Force"),
+        _ => lookup_call(Kind::Resource, name).pipe_to("Remove-ClusterResource").with_switch("Force"),
     }
 }
 
-fn property_call(name: &str, property: &Property, to: &Value) -> Call {
+fn property_call(name: &str, property: &Property, to: &Value) -> PowerShellCall {
     let value = match to {
-        Value::Number(number) => Argument::Number(*number),
-        Value::Text(text) => Argument::Text(text.clone()),
-        _ if property.is_list() => Argument::list(to.names()),
-        _ => Argument::Text(String::new()),
+        Value::Number(number) => PowerShellArgument::Number(*number),
+        Value::Text(text) => PowerShellArgument::Text(text.clone()),
+        _ if property.is_list() => PowerShellArgument::from_texts(to.names()),
+        _ => PowerShellArgument::Text(String::new()),
     };
-    let piped = |command| find_object(property.of, name).pipe(command);
+    let piped = |command| lookup_call(property.of, name).pipe_to(command);
     match property.name {
         "Address" => piped("Set-Address"),
         "DnsName" => piped("Set-DnsName"),
-        name if property.is_private() => piped("Set-ClusterParameter").text("Name", name),
-        name => piped("Set-Property").text("Name", name),
+        name if property.is_private() => piped("Set-ClusterParameter").with_text("Name", name),
+        name => piped("Set-Property").with_text("Name", name),
     }
-    .with("Value", value)
+    .with_argument("Value", value)
 }
 
 /// Returns the argument that builds a dependency expression from resource names when the script runs.
-fn dependency_expression(to: &Value) -> Argument {
+fn dependency_expression(to: &Value) -> PowerShellArgument {
     let parts = if let Value::Dependencies(parts) = to { parts.clone() } else { Vec::new() };
-    let parts = parts
-        .into_iter()
-        .map(|mut any| if any.len() == 1 { Argument::Text(any.remove(0)) } else { Argument::list(any) });
-    Argument::Call(Call::of("Join-Resource").with("All", Argument::List(parts.collect())))
+    let parts = parts.into_iter().map(|mut any| {
+        if any.len() == 1 {
+            PowerShellArgument::Text(any.remove(0))
+        } else {
+            PowerShellArgument::from_texts(any)
+        }
+    });
+    PowerShellArgument::Call(
+        PowerShellCall::new("Join-Resource").with_argument("All", PowerShellArgument::List(parts.collect())),
+    )
 }
 
 /// Returns the call that sets the witness, using the parameter names that every Windows release accepts.
-fn witness_call(to: &Value) -> Call {
-    let quorum = Call::of("Set-ClusterQuorum");
+fn witness_call(to: &Value) -> PowerShellCall {
+    let quorum = PowerShellCall::new("Set-ClusterQuorum");
     match to {
-        Value::Witness(Witness::Disk, disk) => quorum.text("NodeAndDiskMajority", disk),
-        Value::Witness(Witness::DiskOnly, disk) => quorum.text("DiskOnly", disk),
-        Value::Witness(Witness::Share(path), name) => {
-            Call::of("Set-ShareWitness").text("Path", path.as_deref().unwrap_or_default()).text("Name", name)
-        }
+        Value::Witness(Witness::Disk, disk) => quorum.with_text("NodeAndDiskMajority", disk),
+        Value::Witness(Witness::DiskOnly, disk) => quorum.with_text("DiskOnly", disk),
+        Value::Witness(Witness::Share(path), name) => PowerShellCall::new("Set-ShareWitness")
+            .with_text("Path", path.as_deref().unwrap_or_default())
+            .with_text("Name", name),
         // This step is manual, because a plan must not contain the access key.
-        Value::Witness(Witness::Cloud, name) => manual_task(&format!(
+        Value::Witness(Witness::Cloud, name) => manual_task_call(&format!(
             "Run Set-ClusterQuorum -CloudWitness with your -AccountName and -AccessKey, and name its \
              resource {name}."
         )),
-        _ => quorum.switch("NodeMajority"),
+        _ => quorum.with_switch("NodeMajority"),
     }
 }

@@ -4,88 +4,102 @@ use std::collections::BTreeMap;
 
 use callboard_validator::change::{Kind, Setting, Value};
 
-use super::{changes, join_all, procedure};
-use crate::json::plan::{Argument, Call, FactV1, OriginV1};
+use super::{join_with_and, procedure, setting_changes};
+use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
 use crate::plan::commands;
 use crate::plan::planner::Plan;
-use crate::plan::planner::conditions::{Condition, roles_on};
+use crate::plan::planner::conditions::{Condition, roles_owned_by};
 
-pub(super) fn of(condition: &Condition, plan: &Plan, origin: &OriginV1) -> FactV1 {
+/// Converts a condition to its JSON form: a label, the expected value, and the call that reads the actual
+/// value.
+pub(super) fn condition_to_json(
+    condition: &Condition,
+    plan: &Plan,
+    origin: &PlanInputsV1,
+) -> ScriptConditionV1 {
     let (what, is, read) = match condition {
-        Condition::Is(setting, value) => {
-            (setting.to_string(), value.to_string(), commands::command_to_read(setting, plan, origin))
+        Condition::HasValue(setting, value) => {
+            (setting.to_string(), value.to_string(), commands::read_call(setting, plan, origin))
         }
-        Condition::OnlyRoles { node, roles } => {
-            let (read, roles) = (Call::of("Read-NodeRole").text("Node", node), Vec::from_iter(roles.clone()));
+        Condition::OwnsOnlyRoles { node, roles } => {
+            let (read, roles) =
+                (PowerShellCall::new("Read-NodeRole").with_text("Node", node), Vec::from_iter(roles.clone()));
             if roles.is_empty() {
                 (format!("Roles on {node}"), Value::None.to_string(), read)
             } else {
-                let what = format!("Roles on {node} other than {}", join_all(&roles));
-                (what, Value::None.to_string(), read.with("Except", Argument::list(roles)))
+                let what = format!("Roles on {node} other than {}", join_with_and(&roles));
+                (
+                    what,
+                    Value::None.to_string(),
+                    read.with_argument("Except", PowerShellArgument::from_texts(roles)),
+                )
             }
         }
         Condition::DriveLetters { disk, letters } => (
             format!("Drive letter of {disk}"),
             letters.to_string(),
-            Call::of("Read-DriveLetter").text("Name", disk),
+            PowerShellCall::new("Read-DriveLetter").with_text("Name", disk),
         ),
         Condition::NoPendingRestart(node) => (
             format!("Pending restart of {node}"),
             Value::None.to_string(),
-            Call::of("Read-PendingRestart").text("Node", node),
+            PowerShellCall::new("Read-PendingRestart").with_text("Node", node),
         ),
     };
-    FactV1 { what, is, read, only_at_start: false }
+    ScriptConditionV1 { what, is, read, only_at_start: false }
 }
 
 /// Returns the preconditions of the whole plan: the states of the nodes, the witness and the affected roles
 /// are as rehearsed.
-pub(super) fn preconditions(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
+pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
     let estate = plan.start.estate();
-    let touched: Vec<_> = changes(plan).filter_map(|change| plan.start.role(change.role()?).ok()).collect();
-    let counts = |id| {
+    let affected_roles: Vec<_> =
+        setting_changes(plan).filter_map(|change| plan.start.role(change.role()?).ok()).collect();
+    let is_relevant = |id| {
         estate.cluster.witness.is_some_and(|witness| witness.resource == id)
-            || touched.contains(&estate.resources[id].group) && !estate.is_alternative(id)
+            || affected_roles.contains(&estate.resources[id].group) && !estate.is_alternative(id)
     };
     let states = estate
         .resources
         .pairs()
-        .filter(|(id, _)| counts(*id))
+        .filter(|(id, _)| is_relevant(*id))
         .map(|(_, one)| Setting::State(one.name.clone()))
         .filter(|state| plan.start.read(state) == Value::ONLINE);
-    let stays = |setting: &Setting| {
+    let is_unchanged = |setting: &Setting| {
         plan.start.read(setting) == plan.end.read(setting)
             && plan.settings.iter().all(|planned| planned.identity() != setting.identity())
     };
     let nodes = plan.start.description().names(Kind::Node).into_iter().map(Setting::Node);
-    let unchanged = nodes.chain(states).filter(stays).map(|setting| {
-        let fact = of(&Condition::Is(setting.clone(), plan.end.read(&setting)), plan, origin);
-        FactV1 { only_at_start: origin.desired.is_some(), ..fact }
+    let unchanged = nodes.chain(states).filter(is_unchanged).map(|setting| {
+        let fact =
+            condition_to_json(&Condition::HasValue(setting.clone(), plan.end.read(&setting)), plan, origin);
+        ScriptConditionV1 { only_at_start: origin.desired.is_some(), ..fact }
     });
-    let roles = roles_at_start(plan).map(|one| FactV1 { only_at_start: true, ..of(&one, plan, origin) });
+    let roles = initial_placement_conditions(plan)
+        .map(|one| ScriptConditionV1 { only_at_start: true, ..condition_to_json(&one, plan, origin) });
     unchanged.chain(roles).collect()
 }
 
 /// Returns later steps' conditions on role placement, to check them before the first change instead of
 /// failing halfway.
-fn roles_at_start(plan: &Plan) -> impl Iterator<Item = Condition> {
+fn initial_placement_conditions(plan: &Plan) -> impl Iterator<Item = Condition> {
     let (mut first, mut of_first_step) = (BTreeMap::new(), Vec::new());
     for (at, step) in plan.steps.iter().enumerate() {
         for condition in &step.conditions.before {
-            if let Condition::OnlyRoles { node, roles } = condition {
+            if let Condition::OwnsOnlyRoles { node, roles } = condition {
                 first.entry(node).or_insert(roles);
                 of_first_step.extend((at == 0).then_some(node));
             }
         }
     }
     first.into_iter().filter(move |(node, _)| !of_first_step.contains(node)).map(|(node, roles)| {
-        Condition::OnlyRoles { node: node.clone(), roles: roles | &roles_on(&plan.start, node) }
+        Condition::OwnsOnlyRoles { node: node.clone(), roles: roles | &roles_owned_by(&plan.start, node) }
     })
 }
 
 /// Returns the final checks: interrupted resources are online, SSIS has loaded its configuration, and new
 /// nodes have their services.
-pub(super) fn postconditions(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
+pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
     let mut settings: Vec<Setting> = plan
         .workloads
         .interruptions(&plan.start, &plan.end)
@@ -93,8 +107,8 @@ pub(super) fn postconditions(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
         .map(Setting::State)
         .filter(|state| plan.end.read(state) == Value::ONLINE)
         .collect();
-    let mut of_ssis = Vec::new();
-    for change in changes(plan) {
+    let mut ssis_checks = Vec::new();
+    for change in setting_changes(plan) {
         match &change.setting {
             Setting::Node(node) if change.from == Value::None => settings.extend(
                 plan.end
@@ -103,10 +117,10 @@ pub(super) fn postconditions(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
                     .filter(|one| matches!(one, Setting::StartType { .. })),
             ),
             Setting::State(name) if change.to == Value::ONLINE && procedure::is_ssis(&plan.end, name) => {
-                of_ssis.push(FactV1 {
+                ssis_checks.push(ScriptConditionV1 {
                     what: format!("Warnings of {name} about its configuration file"),
                     is: Value::None.to_string(),
-                    read: Call::of("Read-SsisWarning").text("Name", name),
+                    read: PowerShellCall::new("Read-SsisWarning").with_text("Name", name),
                     only_at_start: false,
                 });
             }
@@ -115,7 +129,7 @@ pub(super) fn postconditions(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
     }
     let at_end = |setting: Setting| {
         let value = plan.end.read(&setting);
-        of(&Condition::Is(setting, value), plan, origin)
+        condition_to_json(&Condition::HasValue(setting, value), plan, origin)
     };
-    settings.into_iter().map(at_end).chain(of_ssis).collect()
+    settings.into_iter().map(at_end).chain(ssis_checks).collect()
 }

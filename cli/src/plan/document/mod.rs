@@ -1,4 +1,4 @@
-//! Turns a rehearsed plan into `plan/1`.
+//! Converts a rehearsed change plan to the JSON format `plan/1`.
 
 mod facts;
 mod origin;
@@ -16,50 +16,50 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 
 use super::commands;
 use crate::json::plan::{
-    EngineV1, GateV1, LineageV1, OriginV1, PlanInterruptionV1, PlanOutageV1, PlanV1, RehearsedStepV1,
-    WarningV1,
+    ClusterIdentityV1, GateV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanV1, PlanWarningV1,
+    PowerShellEngineV1, RehearsedStepV1,
 };
 use crate::plan::planner::Plan;
-use crate::plan::planner::step::{Lifecycle, SettingChange, object_of};
+use crate::plan::planner::step::{ObjectLifecycle, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
-use crate::text::phrases::{duration, sentence};
-use crate::text::plural;
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_duration, to_sentence};
 
-fn seconds(time: Millis) -> u64 {
+fn seconds_rounded_up(time: Millis) -> u64 {
     time.0.div_ceil(1000)
 }
 
-fn changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
-    plan.steps.iter().flat_map(|one| &one.step.changes)
+fn setting_changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
+    plan.steps.iter().flat_map(|step| &step.step.changes)
 }
 
 impl PlanV1 {
-    /// Builds the JSON plan. Its hashes are empty until [`PlanV1::seal`] is called.
-    pub(crate) fn of(plan: &Plan, origin: OriginV1) -> PlanV1 {
-        let cluster = |key| plan.start.description().text("", key).unwrap_or_default().to_owned();
-        let (mut steps, gate) = (steps::of(plan, &origin), &plan.gate);
+    /// Builds the JSON plan. Its hashes are empty until [`PlanV1::compute_hashes`] is called.
+    pub(crate) fn from_plan(plan: &Plan, origin: PlanInputsV1) -> PlanV1 {
+        let cluster = |key| plan.start.description().text_value("", key).unwrap_or_default().to_owned();
+        let (mut steps, gate) = (steps::steps_to_json(plan, &origin), &plan.gate);
         PlanV1 {
             schema: "plan/1",
             version: env!("CARGO_PKG_VERSION"),
             hash: String::new(),
             answer_hash: String::new(),
-            title: title(plan, &origin),
-            lineage: LineageV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
-            engine: EngineV1 { name: "windows-powershell", at_least: "4.0" },
-            gate: reasons::gate(gate, origin.overridden.clone()),
-            interruptions: interruptions(plan, &steps),
-            warnings: reasons::warnings(gate),
-            older_errors: gate.older_errors.iter().map(reasons::warning).collect(),
+            title: plan_title(plan, &origin),
+            lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
+            engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
+            gate: reasons::gate_to_json(gate, origin.overridden.clone()),
+            interruptions: interruptions_to_json(plan, &steps),
+            warnings: reasons::warnings_to_json(gate),
+            older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
             preparations: plan.preparations.clone(),
             other_orders: plan
-                .lost_edits
+                .overwritten_edits
                 .iter()
-                .flat_map(|lost| procedure::other_orders(plan, lost))
+                .flat_map(|lost| procedure::describe_other_orders(plan, lost))
                 .collect(),
-            not_included: not_included(plan, &origin),
-            phases: procedure::phases(plan, &mut steps),
+            not_included: manual_follow_ups(plan, &origin),
+            phases: procedure::assign_phases(plan, &mut steps),
             now: "No step is done.".to_owned(),
-            not_on: changes(plan)
+            not_on: setting_changes(plan)
                 .filter_map(|change| match &change.setting {
                     Setting::Node(node) if [Value::None, Value::DOWN].contains(&change.to) => {
                         Some(node.clone())
@@ -74,27 +74,37 @@ impl PlanV1 {
         }
     }
 
-    /// Returns the notice that every output shows if the gate is overridden.
+    /// Returns the notice that every output shows if the user has overridden the plan's safety checks (the
+    /// gate).
     pub(crate) fn override_line(&self) -> Option<String> {
         self.gate.overridden.as_ref().map(|reason| format!("The gate is overridden: {reason}"))
     }
 
-    /// Returns a sentence for each interruption and one for the unsimulated steps, or "Nothing is
-    /// interrupted."
+    /// Returns a sentence for each workload that the plan interrupts, and one that lists the steps that are
+    /// not simulated. If there are neither, the only sentence is "Nothing is interrupted."
     pub(crate) fn interruption_lines(&self) -> Vec<String> {
-        let of_one = |one: &PlanInterruptionV1| match &one.outages[..] {
+        let describe = |one: &PlanInterruptionV1| match &one.outages[..] {
             [only] => {
-                format!("{}: {} is {}.", sentence(&only.steps()).trim_end_matches('.'), one.of, one.length())
+                format!(
+                    "{}: {} is {}.",
+                    to_sentence(&only.describe_step_range()).trim_end_matches('.'),
+                    one.of,
+                    one.describe_duration()
+                )
             }
             several => {
-                let each = several
-                    .iter()
-                    .map(|one| format!("{} ({})", one.steps(), duration(Millis::seconds(one.seconds))));
-                format!("{} is {}: in {}.", one.of, one.length(), join_all(each))
+                let each = several.iter().map(|one| {
+                    format!(
+                        "{} ({})",
+                        one.describe_step_range(),
+                        display_duration(Millis::seconds(one.seconds))
+                    )
+                });
+                format!("{} is {}: in {}.", one.of, one.describe_duration(), join_with_and(each))
             }
         };
         let lines: Vec<String> =
-            self.interruptions.iter().map(of_one).chain(self.not_simulated_line()).collect();
+            self.interruptions.iter().map(describe).chain(self.not_simulated_line()).collect();
         if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
     }
 
@@ -106,24 +116,24 @@ impl PlanV1 {
             } else {
                 ["Steps", "are", "they interrupt"]
             };
-            format!("{noun} {} {verb} not simulated: what {effect} is unknown.", join_all(ids))
+            format!("{noun} {} {verb} not simulated: what {effect} is unknown.", join_with_and(ids))
         })
     }
 }
 
 impl GateV1 {
-    pub(crate) fn texts(&self) -> impl Iterator<Item = &String> {
+    pub(crate) fn reason_texts(&self) -> impl Iterator<Item = &String> {
         self.reasons.iter().map(|reason| &reason.text)
     }
 }
 
 impl PlanInterruptionV1 {
     /// Describes the outage as a phrase, such as "offline for 30 s".
-    pub(crate) fn length(&self) -> String {
+    pub(crate) fn describe_duration(&self) -> String {
         if let Some(last) = self.outages.last().filter(|_| self.for_good) {
             return format!("offline from step {} on", last.from_step);
         }
-        let time = duration(Millis::seconds(self.seconds));
+        let time = display_duration(Millis::seconds(self.seconds));
         let person = if self.waits_for_person { " plus the time of a person" } else { "" };
         match self.outages.len() {
             1 => format!("offline for {time}{person}"),
@@ -133,7 +143,7 @@ impl PlanInterruptionV1 {
 }
 
 impl PlanOutageV1 {
-    fn steps(&self) -> String {
+    fn describe_step_range(&self) -> String {
         match (self.from_step, self.to_step) {
             (first, last) if first == last => format!("step {first}"),
             (first, last) => format!("steps {first} to {last}"),
@@ -141,14 +151,14 @@ impl PlanOutageV1 {
     }
 }
 
-impl WarningV1 {
-    pub(crate) fn line(&self) -> String {
+impl PlanWarningV1 {
+    pub(crate) fn to_line(&self) -> String {
         self.rule.map_or_else(|| self.reason.text.clone(), |rule| format!("{rule}: {}", self.reason.text))
     }
 }
 
 /// Joins items as `a, b and c`. It never shortens the list, because reviewers must see every item.
-fn join_all(items: impl IntoIterator<Item = impl ToString>) -> String {
+fn join_with_and(items: impl IntoIterator<Item = impl ToString>) -> String {
     let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     match items.split_last() {
         Some((last, first @ [_, ..])) => format!("{} and {last}", first.join(", ")),
@@ -156,34 +166,35 @@ fn join_all(items: impl IntoIterator<Item = impl ToString>) -> String {
     }
 }
 
-fn title(plan: &Plan, origin: &OriginV1) -> String {
+fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     if origin.desired.is_none() {
         return "Update the nodes one after the other".to_owned();
     }
-    if let Some(ssis) = procedure::new_ssis(plan) {
+    if let Some(ssis) = procedure::created_ssis_resource(plan) {
         return format!(
             "Make {ssis} a cluster resource in the role {}",
             plan.end.description().role_of(ssis)
         );
     }
     let is_old_name = |role: &str| {
-        changes(plan).any(
+        setting_changes(plan).any(
             |change| matches!(&change.setting, Setting::Name { kind: Kind::Role, old, .. } if old == role),
         )
     };
-    let mut roles: BTreeSet<String> = BTreeSet::from_iter(changes(plan).filter_map(SettingChange::role))
-        .into_iter()
-        .filter(|role| !is_old_name(role))
-        .map(|role| {
-            if role == AVAILABLE_STORAGE {
-                "the available storage".to_owned()
-            } else {
-                format!("the role {role}")
-            }
-        })
-        .collect();
-    roles.extend(changes(plan).filter(|change| change.role().is_none()).map(|change| {
-        match object_of(&change.setting) {
+    let mut roles: BTreeSet<String> =
+        BTreeSet::from_iter(setting_changes(plan).filter_map(SettingChange::role))
+            .into_iter()
+            .filter(|role| !is_old_name(role))
+            .map(|role| {
+                if role == AVAILABLE_STORAGE {
+                    "the available storage".to_owned()
+                } else {
+                    format!("the role {role}")
+                }
+            })
+            .collect();
+    roles.extend(setting_changes(plan).filter(|change| change.role().is_none()).map(|change| {
+        match owning_object(&change.setting) {
             (Kind::Node, node) => format!("the node {node}"),
             (Kind::Quorum, _) => "the witness".to_owned(),
             _ => "the cluster".to_owned(),
@@ -192,35 +203,35 @@ fn title(plan: &Plan, origin: &OriginV1) -> String {
     match &plan.steps[..] {
         [] => "Change nothing".to_owned(),
         [only] => only.step.title.clone(),
-        _ if roles.len() > 4 => format!("Change {}", plural(plan.settings.len(), "setting")),
-        _ => format!("Change {}", join_all(roles)),
+        _ if roles.len() > 4 => format!("Change {}", count_with_noun(plan.settings.len(), "setting")),
+        _ => format!("Change {}", join_with_and(roles)),
     }
 }
 
-fn interruptions(plan: &Plan, steps: &[RehearsedStepV1]) -> Vec<PlanInterruptionV1> {
+fn interruptions_to_json(plan: &Plan, steps: &[RehearsedStepV1]) -> Vec<PlanInterruptionV1> {
     let mut by_name: BTreeMap<&String, Vec<&WorkloadOutage>> = BTreeMap::new();
     for outage in &plan.outages {
         by_name.entry(&outage.name).or_default().push(outage);
     }
     // An outage that begins and ends within one manual step does not depend on how long the person takes.
     let waits = |outage: &&WorkloadOutage| {
-        outage.steps.len() > 1 && outage.steps.keys().any(|id| steps[id - 1].needs_person())
+        outage.time_per_step.len() > 1 && outage.time_per_step.keys().any(|id| steps[id - 1].is_manual())
     };
     let mut all: Vec<PlanInterruptionV1> = by_name
         .into_iter()
         .map(|(name, outages)| PlanInterruptionV1 {
             of: name.clone(),
-            seconds: seconds(Millis(outages.iter().map(|one| one.time().0).sum())),
+            seconds: seconds_rounded_up(Millis(outages.iter().map(|outage| outage.total_time().0).sum())),
             from_step: outages[0].first_step(),
             to_step: outages[outages.len() - 1].last_step(),
-            for_good: outages.iter().any(|one| one.for_good),
+            for_good: outages.iter().any(|outage| outage.is_permanent),
             waits_for_person: outages.iter().any(waits),
             outages: outages
                 .iter()
-                .map(|one| PlanOutageV1 {
-                    from_step: one.first_step(),
-                    to_step: one.last_step(),
-                    seconds: seconds(one.time()),
+                .map(|outage| PlanOutageV1 {
+                    from_step: outage.first_step(),
+                    to_step: outage.last_step(),
+                    seconds: seconds_rounded_up(outage.total_time()),
                 })
                 .collect(),
         })
@@ -231,9 +242,10 @@ fn interruptions(plan: &Plan, steps: &[RehearsedStepV1]) -> Vec<PlanInterruption
     all
 }
 
-fn not_included(plan: &Plan, origin: &OriginV1) -> Vec<String> {
-    let (mut all, described) = (plan.not_included.clone(), plan.end.description());
-    for change in changes(plan).filter(|change| change.lifecycle == Lifecycle::Kept) {
+/// Returns a sentence for each task that the plan leaves to the operator.
+fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
+    let (mut all, described) = (plan.manual_follow_ups.clone(), plan.end.description());
+    for change in setting_changes(plan).filter(|change| change.lifecycle == ObjectLifecycle::Kept) {
         match &change.setting {
             Setting::Dependencies(name)
                 if described.type_of(name) == "Network Name"
@@ -264,7 +276,7 @@ fn not_included(plan: &Plan, origin: &OriginV1) -> Vec<String> {
             .into_iter()
             .filter(|node| plan.start.read(&Setting::Node(node.clone())) == Value::DOWN);
         all.extend(down.map(|node| format!("Update {node} yourself: it is down.")));
-        if commands::lacks_replicas(&plan.start) {
+        if commands::has_unlisted_replicas(&plan.start) {
             all.push(
                 "Before each drain, check that the replicas are synchronized, and fail availability \
                      groups over in SQL Server."

@@ -6,13 +6,13 @@ use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
-use crate::json::plan::{EmbeddedEstateV1, OriginV1};
-use crate::plan::planner::{self, Goal, Plan};
+use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
+use crate::plan::planner::{self, Plan, PlanGoal};
 
 const UTF_16_MARKER: &str = "\u{feff}";
 
 impl EmbeddedEstateV1 {
-    pub(crate) fn of(description: &Description) -> EmbeddedEstateV1 {
+    pub(crate) fn from_description(description: &Description) -> EmbeddedEstateV1 {
         EmbeddedEstateV1(
             description
                 .files()
@@ -33,7 +33,7 @@ impl EmbeddedEstateV1 {
         )
     }
 
-    pub(in crate::plan) fn files(&self) -> MemoryFiles {
+    pub(in crate::plan) fn to_memory_files(&self) -> MemoryFiles {
         let bytes = |text: &str| {
             text.strip_prefix(UTF_16_MARKER)
                 .map_or_else(|| text.into(), |text| encode(text, Encoding::Utf16Le))
@@ -41,8 +41,8 @@ impl EmbeddedEstateV1 {
         MemoryFiles(self.0.iter().map(|(name, text)| (name.clone(), bytes(text))).collect())
     }
 
-    fn description(&self) -> Result<Description, Refusal> {
-        let files = self.files();
+    fn to_description(&self) -> Result<Description, Refusal> {
+        let files = self.to_memory_files();
         check::estate(&files, ESTATE_FILE)
             .estate
             .and_then(|_| Description::read(&files, ESTATE_FILE))
@@ -50,12 +50,15 @@ impl EmbeddedEstateV1 {
     }
 }
 
-impl OriginV1 {
-    pub(crate) fn plan(&self) -> Result<Plan, Refusal> {
+impl PlanInputsV1 {
+    /// Plans and rehearses the change from the estates that are embedded in the plan file.
+    pub(crate) fn rebuild_plan(&self) -> Result<Plan, Refusal> {
         let goal = match &self.desired {
-            Some(desired) => Goal::Estate { desired: desired.description()?, renames: self.renames.clone() },
-            None => Goal::Patch { can_be_removed: self.update.is_some() },
+            Some(desired) => {
+                PlanGoal::Estate { desired: desired.to_description()?, renames: self.renames.clone() }
+            }
+            None => PlanGoal::Patch { can_be_removed: self.update.is_some() },
         };
-        planner::plan(self.current.description()?, &goal)
+        planner::build_plan(self.current.to_description()?, &goal)
     }
 }

@@ -4,13 +4,13 @@
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
 
-use crate::json::plan::{PhaseV1, RehearsedStepV1};
+use crate::json::plan::{ProcedurePhaseV1, RehearsedStepV1};
 use crate::plan::planner::Plan;
-use crate::plan::planner::order::LostEdit;
+use crate::plan::planner::order::OverwrittenEdit;
 use crate::plan::planner::step::SettingChange;
-use crate::text::phrases::{agree, list};
+use crate::text::phrases::{join_list, singular_or_plural};
 
-const PHASES: [(&str, &[&str]); 4] = [
+const SSIS_PROCEDURE_PHASES: [(&str, &[&str]); 4] = [
     ("Install Integration Services on each node", &["A1", "A2", "A3"]),
     ("Configure the cluster resource", &["B1", "B2", "B3", "B4", "B5", "B6", "B7", "B8", "B9", "B10"]),
     ("Configure the service and the package store", &["C1", "C2", "C3", "C4", "C5"]),
@@ -18,12 +18,12 @@ const PHASES: [(&str, &[&str]); 4] = [
 ];
 
 pub(super) fn is_ssis(cluster: &LiveCluster, resource: &str) -> bool {
-    cluster.resource(resource).is_ok_and(|id| cluster.estate().intended(id).is_some())
+    cluster.resource(resource).is_ok_and(|id| cluster.estate().intended_config(id).is_some())
 }
 
 /// Returns the name of the SSIS resource that the plan creates, if any.
-pub(super) fn new_ssis(plan: &Plan) -> Option<&str> {
-    super::changes(plan).find_map(|change| match &change.setting {
+pub(super) fn created_ssis_resource(plan: &Plan) -> Option<&str> {
+    super::setting_changes(plan).find_map(|change| match &change.setting {
         Setting::Resource(name) if change.from == Value::None && is_ssis(&plan.end, name) => {
             Some(name.as_str())
         }
@@ -31,16 +31,18 @@ pub(super) fn new_ssis(plan: &Plan) -> Option<&str> {
     })
 }
 
-fn procedure_steps(change: &SettingChange, ssis: &str) -> &'static [&'static str] {
-    let of_ssis =
+fn procedure_step_numbers(change: &SettingChange, ssis: &str) -> &'static [&'static str] {
+    let is_ssis_service =
         |node, service| change.after.service(node, service).is_ok_and(|id| change.after.estate().is_ssis(id));
     let in_its_role = || change.role() == Some(change.after.description().role_of(ssis));
     match &change.setting {
         _ if change.to == Value::None || change.to == Value::OFFLINE => &[],
-        Setting::StartType { node, service } if change.from == Value::None && of_ssis(node, service) => {
+        Setting::StartType { node, service }
+            if change.from == Value::None && is_ssis_service(node, service) =>
+        {
             &["A3"]
         }
-        Setting::Resource(name) if same_name(name, ssis) => &PHASES[1].1[..8],
+        Setting::Resource(name) if same_name(name, ssis) => &SSIS_PROCEDURE_PHASES[1].1[..8],
         Setting::Checkpoint { resource, .. } if same_name(resource, ssis) => &["B9", "B10"],
         Setting::Folder(Volume::Disk(_), _) if in_its_role() => &["C2"],
         Setting::File(Volume::Disk(_), _) if in_its_role() => &["C1", "C3", "C4"],
@@ -55,25 +57,25 @@ fn procedure_steps(change: &SettingChange, ssis: &str) -> &'static [&'static str
 }
 
 /// Returns the status of each phase of Microsoft's procedure, and sets `phase` and `documented` in the steps.
-pub(super) fn phases(plan: &Plan, steps: &mut [RehearsedStepV1]) -> Vec<PhaseV1> {
-    let Some(ssis) = new_ssis(plan) else { return Vec::new() };
+pub(super) fn assign_phases(plan: &Plan, steps: &mut [RehearsedStepV1]) -> Vec<ProcedurePhaseV1> {
+    let Some(ssis) = created_ssis_resource(plan) else { return Vec::new() };
     for (step, rehearsed) in steps.iter_mut().zip(&plan.steps) {
         step.documented = rehearsed
             .step
             .changes
             .iter()
             .rev()
-            .map(|change| procedure_steps(change, ssis))
+            .map(|change| procedure_step_numbers(change, ssis))
             .find(|found| !found.is_empty())
             .unwrap_or_default()
             .to_vec();
-        step.phase = PHASES
+        step.phase = SSIS_PROCEDURE_PHASES
             .iter()
-            .find(|(_, all)| step.documented.iter().any(|one| all.contains(one)))
+            .find(|(_, all)| step.documented.iter().any(|number| all.contains(number)))
             .map(|(name, _)| *name);
     }
     let (estate, world) = (plan.end.estate(), plan.end.simulation().world());
-    let holds = plan.end.resource(ssis).map_or([false; 4], |id| {
+    let is_satisfied = plan.end.resource(ssis).map_or([false; 4], |id| {
         [
             estate.resources[id].possible_owners.iter().all(|node| estate.service_of(id, node).is_some()),
             true,
@@ -81,30 +83,35 @@ pub(super) fn phases(plan: &Plan, steps: &mut [RehearsedStepV1]) -> Vec<PhaseV1>
             world.serving(estate, id),
         ]
     });
-    PHASES
+    SSIS_PROCEDURE_PHASES
         .into_iter()
-        .zip(holds)
-        .map(|((name, documented), holds)| {
-            let own: Vec<String> = steps
+        .zip(is_satisfied)
+        .map(|((name, documented), is_satisfied)| {
+            let step_numbers: Vec<String> = steps
                 .iter()
                 .filter(|step| step.phase == Some(name))
                 .map(|step| step.id.to_string())
                 .collect();
-            let state = match (own.len(), holds) {
+            let state = match (step_numbers.len(), is_satisfied) {
                 (0, true) => "done before".to_owned(),
                 (0, false) => "missing".to_owned(),
-                (count, _) => format!("{} {}", agree(count, "step", "steps"), list(own, "and")),
+                (count, _) => format!(
+                    "{} {}",
+                    singular_or_plural(count, "step", "steps"),
+                    join_list(step_numbers, "and")
+                ),
             };
-            PhaseV1 { name, documented, state }
+            ProcedurePhaseV1 { name, documented, state }
         })
         .collect()
 }
 
-pub(super) fn other_orders(
+/// Describes what would happen to a registry edit if it and the checkpoint were made in another order.
+pub(super) fn describe_other_orders(
     plan: &Plan,
-    LostEdit { resource, node, restored, lasts_when_online }: &LostEdit,
+    OverwrittenEdit { resource, node, restored_value: restored, lasts_when_online }: &OverwrittenEdit,
 ) -> Vec<String> {
-    let whose = if new_ssis(plan) == Some(resource) { ", as on Microsoft's page" } else { "" };
+    let whose = if created_ssis_resource(plan) == Some(resource) { ", as on Microsoft's page" } else { "" };
     let lost = format!(
         "With the checkpoint before the registry edit{whose}, the edit is lost: when {resource} comes \
          online, {node} has {restored} again."

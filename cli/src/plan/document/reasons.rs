@@ -1,19 +1,21 @@
-//! Turns the gate's typed reasons into sentences.
+//! Turns the results of a plan's safety checks (the gate) into sentences.
 
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::Setting;
 use callboard_validator::finding::{Finding, Severity};
 
-use super::join_all;
-use crate::json::plan::{GateReasonV1, GateV1, WarningV1};
+use super::join_with_and;
+use crate::json::plan::{GateReasonV1, GateV1, PlanWarningV1};
 use crate::plan::commands::by_hand;
 use crate::plan::planner::failures::FailureEvent;
-use crate::plan::planner::gate::Gate;
-use crate::plan::planner::reasons::{Caution, NodeProblem, Objection, Obstacle, Uncertainty};
-use crate::text::phrases::{agree, argument, sentence};
+use crate::plan::planner::gate::SafetyGate;
+use crate::plan::planner::reasons::{
+    HardBlocker, NodeProblem, OverridableBlocker, PlanUncertainty, PlanWarning,
+};
+use crate::text::phrases::{quote_argument, singular_or_plural, to_sentence};
 
-pub(super) fn gate(gate: &Gate, overridden: Option<String>) -> GateV1 {
-    let unread: Vec<GateReasonV1> = gate.unread.iter().map(describe_unread).collect();
+pub(super) fn gate_to_json(gate: &SafetyGate, overridden: Option<String>) -> GateV1 {
+    let unread: Vec<GateReasonV1> = gate.unread_settings.iter().map(describe_unread_setting).collect();
     let obstacles: Vec<GateReasonV1> = gate.obstacles.iter().map(describe_obstacle).collect();
     let objections: Vec<GateReasonV1> = gate.objections.iter().map(describe_objection).collect();
     let texts = |reasons: &[GateReasonV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
@@ -27,24 +29,24 @@ pub(super) fn gate(gate: &Gate, overridden: Option<String>) -> GateV1 {
     }
 }
 
-pub(super) fn warnings(gate: &Gate) -> Vec<WarningV1> {
+pub(super) fn warnings_to_json(gate: &SafetyGate) -> Vec<PlanWarningV1> {
     let cautions = gate
         .uncertainties
         .iter()
         .map(describe_uncertainty)
         .chain(gate.cautions.iter().map(describe_caution))
-        .map(|reason| WarningV1 { rule: None, reason });
-    cautions.chain(gate.warnings.iter().map(warning)).collect()
+        .map(|reason| PlanWarningV1 { rule: None, reason });
+    cautions.chain(gate.warnings.iter().map(finding_to_warning)).collect()
 }
 
-pub(super) fn warning(finding: &Finding) -> WarningV1 {
-    WarningV1 {
+pub(super) fn finding_to_warning(finding: &Finding) -> PlanWarningV1 {
+    PlanWarningV1 {
         rule: Some(finding.code),
-        reason: reason("finding", &[&finding.object], sentence(&finding.message)),
+        reason: plan_reason("finding", &[&finding.object], to_sentence(&finding.message)),
     }
 }
 
-pub(super) fn describe_event(event: &FailureEvent) -> String {
+pub(super) fn describe_failure_event(event: &FailureEvent) -> String {
     match event {
         FailureEvent::CommandFails => "the command fails".to_owned(),
         FailureEvent::KeepsFailing(resource) => format!("{resource} keeps failing"),
@@ -52,42 +54,42 @@ pub(super) fn describe_event(event: &FailureEvent) -> String {
     }
 }
 
-fn reason(kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
+fn plan_reason(kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
     GateReasonV1 { kind, step: None, objects: objects.iter().map(|name| (*name).clone()).collect(), text }
 }
 
 fn step_reason(step: usize, kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
-    GateReasonV1 { step: Some(step), ..reason(kind, objects, text) }
+    GateReasonV1 { step: Some(step), ..plan_reason(kind, objects, text) }
 }
 
-fn release_name(version: WindowsVersion) -> &'static str {
+fn windows_release_name(version: WindowsVersion) -> &'static str {
     WindowsVersion::ALL.iter().find(|(one, _)| *one == version).map_or("", |(_, name)| name)
 }
 
-fn describe_unread(setting: &Setting) -> GateReasonV1 {
+fn describe_unread_setting(setting: &Setting) -> GateReasonV1 {
     let text = format!(
         "{setting}: not read. Put the value into the current estate; this reads it: {}",
-        by_hand::command_to_read(setting)
+        by_hand::console_read_command(setting)
     );
-    reason("unread", &[&setting.to_string()], text)
+    plan_reason("unread", &[&setting.to_string()], text)
 }
 
-fn describe_obstacle(obstacle: &Obstacle) -> GateReasonV1 {
+fn describe_obstacle(obstacle: &HardBlocker) -> GateReasonV1 {
     match obstacle {
-        Obstacle::StepRefused { title, why } => {
-            reason("step-refused", &[], format!("The step \"{title}\" cannot be done: {why}."))
+        HardBlocker::StepRefused { title, why } => {
+            plan_reason("step-refused", &[], format!("The step \"{title}\" cannot be done: {why}."))
         }
-        Obstacle::WitnessPathMissing => reason(
+        HardBlocker::WitnessPathMissing => plan_reason(
             "witness-path",
             &[],
             "The desired estate does not say where the witness is: add `share-path`.".to_owned(),
         ),
-        Obstacle::WitnessPathNotUnc(path) => reason(
+        HardBlocker::WitnessPathNotUnc(path) => plan_reason(
             "witness-path",
             &[path],
             format!(r"The witness needs a path like \\SERVER\share, not {path}."),
         ),
-        Obstacle::PropertyMissing { resource, property } => reason(
+        HardBlocker::PropertyMissing { resource, property } => plan_reason(
             "property-missing",
             &[resource],
             format!(
@@ -95,12 +97,12 @@ fn describe_obstacle(obstacle: &Obstacle) -> GateReasonV1 {
                 property.name, property.key
             ),
         ),
-        Obstacle::NotReached { setting, found, wanted } => reason(
+        HardBlocker::ValueNotReached { setting, found, wanted } => plan_reason(
             "not-reached",
             &[&setting.to_string()],
             format!("{setting} ends as {found}, not as {wanted}."),
         ),
-        Obstacle::AmbiguousPoint { step } => step_reason(
+        HardBlocker::AmbiguousProgress { step } => step_reason(
             *step,
             "ambiguous-point",
             &[],
@@ -109,22 +111,22 @@ fn describe_obstacle(obstacle: &Obstacle) -> GateReasonV1 {
                  place. Make two plans."
             ),
         ),
-        Obstacle::NoCmdlets(version) => reason(
+        HardBlocker::NoClusterCmdlets(version) => plan_reason(
             "no-cmdlets",
             &[],
             format!(
                 "Windows Server {} has no cluster cmdlets, so neither the script nor the commands of the \
                  check list run on it. Do the steps (--show steps) in Failover Cluster Management or with \
                  cluster.exe.",
-                release_name(*version)
+                windows_release_name(*version)
             ),
         ),
     }
 }
 
-fn describe_objection(objection: &Objection) -> GateReasonV1 {
+fn describe_objection(objection: &OverridableBlocker) -> GateReasonV1 {
     match objection {
-        Objection::CannotBeOnline { role, node, resource } => reason(
+        OverridableBlocker::CannotBeOnline { role, node, resource } => plan_reason(
             "cannot-be-online",
             &[role, node, resource],
             format!(
@@ -132,23 +134,23 @@ fn describe_objection(objection: &Objection) -> GateReasonV1 {
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
-        Objection::LeftOffline(names) => reason(
+        OverridableBlocker::LeftOffline(names) => plan_reason(
             "left-offline",
             &Vec::from_iter(names),
             format!(
                 "The plan leaves {} offline, which the desired estate does not ask for.",
-                join_all(names)
+                join_with_and(names)
             ),
         ),
-        Objection::PromiseBroken(promise) => {
-            reason("promise-broken", &[], format!("A promise that holds today is broken: {promise}."))
+        OverridableBlocker::PromiseBroken(promise) => {
+            plan_reason("promise-broken", &[], format!("A promise that holds today is broken: {promise}."))
         }
-        Objection::Finding(finding) => {
+        OverridableBlocker::Finding(finding) => {
             let kind = if finding.severity == Severity::Error { "error" } else { "warning" };
             let text = format!("The plan brings the {kind} {}: {}.", finding.code, finding.message);
-            reason("finding", &[&finding.object], text)
+            plan_reason("finding", &[&finding.object], text)
         }
-        Objection::Collision { step, finding } => step_reason(
+        OverridableBlocker::Collision { step, finding } => step_reason(
             *step,
             "collision",
             &[&finding.object],
@@ -158,7 +160,7 @@ fn describe_objection(objection: &Objection) -> GateReasonV1 {
                 finding.message, finding.code
             ),
         ),
-        Objection::MaskDiffers { resource, mask, of_network } => reason(
+        OverridableBlocker::MaskDiffers { resource, mask, network_mask: of_network } => plan_reason(
             "mask-differs",
             &[resource],
             format!(
@@ -166,7 +168,7 @@ fn describe_objection(objection: &Objection) -> GateReasonV1 {
                  `subnet-mask`."
             ),
         ),
-        Objection::ServiceDisabled { node, service, start_type } => reason(
+        OverridableBlocker::ServiceDisabled { node, service, start_type } => plan_reason(
             "service-disabled",
             &[node, service],
             format!(
@@ -174,53 +176,89 @@ fn describe_objection(objection: &Objection) -> GateReasonV1 {
                  needs it. To take a node out of service, change its `state` or remove it."
             ),
         ),
-        Objection::FlawOnNode { role, node, resource, flaw } => {
+        OverridableBlocker::ProblemOnNode { role, node, resource, problem: flaw } => {
             let (kind, words) = match flaw {
                 NodeProblem::Offline => ("offline-on-node", "does not come online"),
                 NodeProblem::WrongConfiguration => {
                     ("wrong-configuration", "is Online with a wrong configuration")
                 }
             };
-            reason(
+            plan_reason(
                 kind,
                 &[role, node, resource],
                 format!("When the role {role} is on {node}, {resource} {words}."),
             )
         }
-        Objection::WrongConfiguration { step, resource, node } => step_reason(
+        OverridableBlocker::WrongConfiguration { step, resource, node } => step_reason(
             *step,
             "wrong-configuration",
             &[resource, node],
             format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
         ),
-        Objection::QuorumLost { step } => {
+        OverridableBlocker::QuorumLost { step } => {
             step_reason(*step, "quorum-lost", &[], format!("In step {step} the cluster loses quorum."))
         }
-        Objection::NoRecovery { step, event, offline } => step_reason(
+        OverridableBlocker::NoRecovery { step, event, offline } => step_reason(
             *step,
             "no-recovery",
             &Vec::from_iter(offline),
             format!(
                 "If {} in step {step}, no way on or back brings {} online.",
-                describe_event(event),
-                join_all(offline)
+                describe_failure_event(event),
+                join_with_and(offline)
             ),
         ),
     }
 }
 
-fn describe_caution(caution: &Caution) -> GateReasonV1 {
-    match caution {
-        Caution::PromiseNotKept(promise) => {
-            reason("promise-not-kept", &[], format!("A promise is not kept, before or after: {promise}."))
+/// Describes when a risk exists: while some nodes are unavailable, or else from a step on.
+fn describe_period(step: usize, unavailable_nodes: &[String]) -> String {
+    match unavailable_nodes.len() {
+        0 => format!("From step {step} on"),
+        count => {
+            format!(
+                "While {} {} paused or down",
+                join_with_and(unavailable_nodes),
+                singular_or_plural(count, "is", "are")
+            )
         }
-        Caution::ClientRefused(refusal) => reason("client-refused", &[], format!("Afterwards {refusal}.")),
-        Caution::Fragile { node, offline } => reason(
+    }
+}
+
+/// Lists the parts of the cluster that must not fail while its redundancy is reduced.
+fn describe_critical_parts(nodes: &[String], needs_witness: bool) -> String {
+    let mut parts: Vec<&str> =
+        nodes.iter().map(String::as_str).chain(needs_witness.then_some("the witness")).collect();
+    if parts.is_empty() {
+        parts.push("the networks and resources");
+    }
+    join_with_and(parts)
+}
+
+fn describe_failure_cost(stops_cluster: bool, roles: &[String]) -> String {
+    if stops_cluster {
+        "the whole cluster could stop".to_owned()
+    } else {
+        format!("{} could stop working", join_with_and(roles))
+    }
+}
+
+fn describe_caution(caution: &PlanWarning) -> GateReasonV1 {
+    match caution {
+        PlanWarning::PromiseNotKept(promise) => plan_reason(
+            "promise-not-kept",
+            &[],
+            format!("A promise is not kept, before or after: {promise}."),
+        ),
+        PlanWarning::ClientRefused(refusal) => {
+            plan_reason("client-refused", &[], format!("Afterwards {refusal}."))
+        }
+        PlanWarning::NewSinglePointOfFailure { node, offline } => plan_reason(
             "fragile",
             &[node],
-            format!("Afterwards the loss of {node} leaves {} offline.", join_all(offline)),
+            format!("Afterwards the loss of {node} leaves {} offline.", join_with_and(offline)),
         ),
-        Caution::Overload { step, node, unit, load, capacity, lasts } => step_reason(
+        PlanWarning::Overload { step, node, unit, load, capacity, is_permanent: lasts } => step_reason(
             *step,
             "overload",
             &[node],
@@ -230,45 +268,41 @@ fn describe_caution(caution: &Caution) -> GateReasonV1 {
                 if *lasts { "for good" } else { "for a while" }
             ),
         ),
-        Caution::DiskTakenAsNew { old, new } => reason(
+        PlanWarning::PossiblyRenamedDisk { old, new } => plan_reason(
             "disk-taken-as-new",
             &[old, new],
             format!(
                 "{new} is taken as a new disk that replaces {old}. If it is only a new name, plan with \
                  --rename {}.",
-                argument(&format!("{old}={new}"))
+                quote_argument(&format!("{old}={new}"))
             ),
         ),
-        Caution::MustNotFail { step, away, nodes, witness, stops_cluster, roles, can_lose_data } => {
-            let when = match away.len() {
-                0 => format!("From step {step} on"),
-                count => format!("While {} {} paused or down", join_all(away), agree(count, "is", "are")),
-            };
-            let mut parts: Vec<&str> =
-                nodes.iter().map(String::as_str).chain(witness.then_some("the witness")).collect();
-            if parts.is_empty() {
-                parts.push("the networks and resources");
-            }
-            let cost = if *stops_cluster {
-                "the whole cluster could stop".to_owned()
-            } else {
-                format!("{} could stop working", join_all(roles))
-            };
+        PlanWarning::ReducedRedundancy {
+            step,
+            unavailable_nodes: away,
+            nodes,
+            needs_witness: witness,
+            stops_cluster,
+            roles,
+            can_lose_data,
+        } => {
+            let (when, parts) = (describe_period(*step, away), describe_critical_parts(nodes, *witness));
+            let cost = describe_failure_cost(*stops_cluster, roles);
             let loss = if *can_lose_data { ", and going on could lose data" } else { "" };
             step_reason(
                 *step,
                 "must-not-fail",
                 &Vec::from_iter(nodes),
-                format!("{when}, {} must not fail: {cost}{loss}.", join_all(parts)),
+                format!("{when}, {parts} must not fail: {cost}{loss}."),
             )
         }
-        Caution::PossibleOverload { step, node } => step_reason(
+        PlanWarning::PossibleOverload { step, node } => step_reason(
             *step,
             "overload",
             &[node],
             format!("In step {step}, {node} is overloaded if Windows picks it for the roles that move."),
         ),
-        Caution::FailedStart { step, resource, node } => step_reason(
+        PlanWarning::FailedStart { step, resource, node } => step_reason(
             *step,
             "failed-start",
             &[resource, node],
@@ -276,7 +310,7 @@ fn describe_caution(caution: &Caution) -> GateReasonV1 {
                 "In step {step}, {resource} fails on {node} before its role comes online on another node."
             ),
         ),
-        Caution::NewAddress(name) => reason(
+        PlanWarning::NewAddress(name) => plan_reason(
             "new-address",
             &[name],
             format!(
@@ -284,18 +318,18 @@ fn describe_caution(caution: &Caution) -> GateReasonV1 {
                  and MultiSubnetFailover=True."
             ),
         ),
-        Caution::Failback(role) => reason(
+        PlanWarning::PendingFailback(role) => plan_reason(
             "failback",
             &[role],
             format!("In the next failback window the cluster moves {role} back, with another outage."),
         ),
-        Caution::AccessLost { step, client } => step_reason(
+        PlanWarning::AccessLost { step, client } => step_reason(
             *step,
             "client-refused",
             &[client],
             format!("After step {step}, {client} is refused what it can do today."),
         ),
-        Caution::CatalogInGroup(group) => reason(
+        PlanWarning::SsisdbInAvailabilityGroup(group) => plan_reason(
             "ssisdb-in-group",
             &[group],
             format!(
@@ -304,27 +338,27 @@ fn describe_caution(caution: &Caution) -> GateReasonV1 {
                  Windows alone do not need that."
             ),
         ),
-        Caution::NoAutomaticFailover { step, until, group } => step_reason(
+        PlanWarning::NoAutomaticFailover { step, until, group } => step_reason(
             *step,
             "no-automatic-failover",
             &[group],
             format!("From step {step} to step {until}, {group} does not fail over by itself."),
         ),
-        Caution::CheckpointCmdlets(version) => reason(
+        PlanWarning::NoCheckpointCmdlets(version) => plan_reason(
             "no-cmdlets",
             &[],
             format!(
                 "Windows Server {} may lack Add-ClusterCheckpoint. Then set the checkpoint by hand, with \
                  cluster.exe.",
-                release_name(*version)
+                windows_release_name(*version)
             ),
         ),
     }
 }
 
-fn describe_uncertainty(doubt: &Uncertainty) -> GateReasonV1 {
-    match doubt {
-        Uncertainty::CoinToss { step } => step_reason(
+fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
+    match uncertainty {
+        PlanUncertainty::RandomTieBreaker { step } => step_reason(
             *step,
             "random-choice",
             &[],
@@ -333,34 +367,34 @@ fn describe_uncertainty(doubt: &Uncertainty) -> GateReasonV1 {
                  Give it a witness first."
             ),
         ),
-        Uncertainty::Placement { step, roles } => step_reason(
+        PlanUncertainty::RandomPlacement { step, roles } => step_reason(
             *step,
             "random-choice",
             &Vec::from_iter(roles),
             format!(
                 "In step {step} Windows picks a node at random, and {} may not work there. Move the roles \
                  yourself first, or correct their possible owners.",
-                if roles.is_empty() { "a role".to_owned() } else { join_all(roles) }
+                if roles.is_empty() { "a role".to_owned() } else { join_with_and(roles) }
             ),
         ),
-        Uncertainty::Configuration(service) => reason(
+        PlanUncertainty::UnknownConfiguration(service) => plan_reason(
             "missing-fact",
             &[service],
             format!("The estate does not show which configuration {service} reads on its next node."),
         ),
-        Uncertainty::Resources(role) => reason(
+        PlanUncertainty::UnknownResources(role) => plan_reason(
             "missing-fact",
             &[role],
             format!(
                 "The role {role} must start again. Its resources were not read, so its outage is unknown."
             ),
         ),
-        Uncertainty::Registration(name) => reason(
+        PlanUncertainty::UnregisteredAddress(name) => plan_reason(
             "dns-registration",
             &[name],
             format!("The new address of {name} is not registered in DNS, so clients may not find it."),
         ),
-        Uncertainty::Suspect { role, node } => reason(
+        PlanUncertainty::SuspectRole { role, node } => plan_reason(
             "suspect",
             &[role, node],
             format!(
@@ -368,7 +402,7 @@ fn describe_uncertainty(doubt: &Uncertainty) -> GateReasonV1 {
                  validate` says why."
             ),
         ),
-        Uncertainty::Replicas(group) => reason(
+        PlanUncertainty::UnknownReplicas(group) => plan_reason(
             "replicas-not-read",
             &[group],
             format!(
@@ -376,7 +410,7 @@ fn describe_uncertainty(doubt: &Uncertainty) -> GateReasonV1 {
                  prints the query that tells."
             ),
         ),
-        Uncertainty::Incomplete { step } => step_reason(
+        PlanUncertainty::IncompleteSimulation { step } => step_reason(
             *step,
             "not-simulated",
             &[],

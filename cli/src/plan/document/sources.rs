@@ -3,7 +3,7 @@
 use callboard_sim::model::availability_group::ModeChange;
 use callboard_validator::change::{Key, Kind, ReplicaOperation, Setting, Value};
 
-use crate::json::plan::SourceV1;
+use crate::json::plan::DocumentationLinkV1;
 use crate::plan::planner::step::SettingChange;
 
 const SETUP_PAGE: (&str, &str) = (
@@ -61,7 +61,8 @@ const ROLLING_UPGRADE_PAGE: (&str, &str) = (
 const ALTER_GROUP_PAGE: (&str, &str) =
     ("ALTER AVAILABILITY GROUP", "sql/t-sql/statements/alter-availability-group-transact-sql");
 
-pub(super) fn of(change: &SettingChange) -> Vec<SourceV1> {
+/// Returns the pages of Microsoft's documentation that describe how to make a change.
+pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLinkV1> {
     let pages: &[(&str, &str)] = match (&change.setting, change.setting.key()) {
         (Setting::Instance { .. }, _) => &[SETUP_PAGE],
         (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE_PAGE],
@@ -73,7 +74,7 @@ pub(super) fn of(change: &SettingChange) -> Vec<SourceV1> {
             ReplicaOperation::Synchronize(_) => &[PLANNED_FAILOVER_PAGE],
             _ => &[ALTER_GROUP_PAGE],
         },
-        (Setting::Owner(role), _) if change.before.availability_group_in(role).is_some() => {
+        (Setting::Owner(role), _) if change.before.availability_group_in_role(role).is_some() => {
             &[PLANNED_FAILOVER_PAGE]
         }
         (Setting::Update(_), _) if !change.before.estate().availability_groups.is_empty() => {
@@ -93,6 +94,9 @@ pub(super) fn of(change: &SettingChange) -> Vec<SourceV1> {
     };
     pages
         .iter()
-        .map(|(title, path)| SourceV1 { title, url: format!("https://learn.microsoft.com/{path}") })
+        .map(|(title, path)| DocumentationLinkV1 {
+            title,
+            url: format!("https://learn.microsoft.com/{path}"),
+        })
         .collect()
 }

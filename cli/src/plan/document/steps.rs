@@ -6,17 +6,20 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, ReplicaOperation, Setting, Value};
 use callboard_validator::finding::Severity;
 
-use super::{facts, join_all, reasons, seconds, sources};
-use crate::json::plan::{ByHandV1, Call, OriginV1, PlanChangeV1, RehearsedStepV1, SideEffectV1};
-use crate::plan::commands::{self, Transition, by_hand};
+use super::{facts, join_with_and, reasons, seconds_rounded_up, sources};
+use crate::json::plan::{
+    ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, RehearsedStepV1, SideEffectV1,
+};
+use crate::plan::commands::{self, SettingTransition, by_hand};
+use crate::plan::planner::checks::StateChecks;
 use crate::plan::planner::conditions::Condition;
-use crate::plan::planner::failures::{FailureResult, Recovery};
-use crate::plan::planner::step::{Lifecycle, SettingChange, object_of, time_between};
+use crate::plan::planner::failures::{FailureResult, RecoveryMethod};
+use crate::plan::planner::step::{ObjectLifecycle, SettingChange, owning_object, time_between};
 use crate::plan::planner::{Plan, RehearsedStep};
-use crate::text::phrases::{agree, duration};
+use crate::text::phrases::{display_duration, singular_or_plural};
 
 impl PlanChangeV1 {
-    pub(crate) fn line(&self) -> String {
+    pub(crate) fn to_line(&self) -> String {
         match (&self.from, &self.to) {
             _ if self.sensitive => format!("{}: not shown", self.what),
             (Some(from), Some(to)) => format!("{}: {from} -> {to}", self.what),
@@ -26,17 +29,17 @@ impl PlanChangeV1 {
     }
 }
 
-pub(super) fn of(plan: &Plan, origin: &OriginV1) -> Vec<RehearsedStepV1> {
+pub(super) fn steps_to_json(plan: &Plan, origin: &PlanInputsV1) -> Vec<RehearsedStepV1> {
     (1..).zip(&plan.steps).map(|(id, rehearsed)| step_to_json(id, rehearsed, plan, origin)).collect()
 }
 
-fn forward_transition(change: &SettingChange) -> Transition<'_> {
-    Transition {
+fn forward_transition(change: &SettingChange) -> SettingTransition<'_> {
+    SettingTransition {
         setting: &change.setting,
         from: &change.from,
         to: &change.to,
         before: &change.before,
-        then: &change.after,
+        after: &change.after,
         is_undo: false,
     }
 }
@@ -45,45 +48,53 @@ fn step_to_json(
     id: usize,
     RehearsedStep { step, checks, failures, conditions }: &RehearsedStep,
     plan: &Plan,
-    origin: &OriginV1,
+    origin: &PlanInputsV1,
 ) -> RehearsedStepV1 {
     let changes: Vec<PlanChangeV1> =
-        step.changes.iter().map(|one| change_to_json(one, step.is_simulated, plan, origin)).collect();
-    let by_person = |call: fn(&PlanChangeV1) -> &Option<Call>| {
-        changes.iter().flat_map(call).any(|call| call.task().is_some())
+        step.changes.iter().map(|change| change_to_json(change, step.is_simulated, plan, origin)).collect();
+    let needs_person = |call: fn(&PlanChangeV1) -> &Option<PowerShellCall>| {
+        changes.iter().flat_map(call).any(|call| call.manual_instruction().is_some())
     };
-    let main = step.changes.iter().rfind(|change| change.lifecycle == Lifecycle::Kept).unwrap_or(step.last());
-    let during = || plan.outages.iter().filter_map(|outage| Some((outage, *outage.steps.get(&id)?)));
+    let main = step
+        .changes
+        .iter()
+        .rfind(|change| change.lifecycle == ObjectLifecycle::Kept)
+        .unwrap_or(step.last_change());
+    let step_outages =
+        || plan.outages.iter().filter_map(|outage| Some((outage, *outage.time_per_step.get(&id)?)));
     let interrupted: BTreeMap<String, Millis> =
-        during().map(|(outage, time)| (outage.name.clone(), time)).collect();
-    let mut sources: Vec<_> =
-        step.changes.iter().filter(|one| one.lifecycle == Lifecycle::Kept).flat_map(sources::of).collect();
+        step_outages().map(|(outage, time)| (outage.name.clone(), time)).collect();
+    let mut sources: Vec<_> = step
+        .changes
+        .iter()
+        .filter(|change| change.lifecycle == ObjectLifecycle::Kept)
+        .flat_map(sources::documentation_links)
+        .collect();
     sources.dedup();
-    let no_way_back = match step.changes.iter().any(|change| is_unread(change, plan)) {
+    let no_way_back = match step.changes.iter().any(|change| is_old_value_unknown(change, plan)) {
         true => Some("the old value was not read".to_owned()),
         false => failures.undo.as_ref().err().map(ToString::to_string),
     };
-    let undone = failures
-        .undo
-        .iter()
-        .filter(|_| no_way_back.is_none())
-        .map(|interrupted| format!("The undo leads back, and interrupts {}.", list_outages(interrupted)));
-    let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
-    let facts = |all: &[Condition]| all.iter().map(|one| facts::of(one, plan, origin)).collect();
+    let undone =
+        failures.undo.iter().filter(|_| no_way_back.is_none()).map(|interrupted| {
+            format!("The undo leads back, and interrupts {}.", describe_outages(interrupted))
+        });
+    let facts =
+        |all: &[Condition]| all.iter().map(|one| facts::condition_to_json(one, plan, origin)).collect();
     RehearsedStepV1 {
         id,
         title: step.title.clone(),
         phase: None,
         documented: Vec::new(),
-        who: if by_person(|change| &change.make) { "person" } else { "script" },
+        who: if needs_person(|change| &change.make) { "person" } else { "script" },
         simulated: step.is_simulated,
         sources,
-        run_on: run_on(main),
-        seconds: seconds(time_between(step.before(), step.after())),
+        run_on: execution_location(main),
+        seconds: seconds_rounded_up(time_between(step.cluster_before(), step.cluster_after())),
         interruption: match (step.is_simulated, interrupted.is_empty()) {
-            (true, _) => list_outages(&interrupted),
+            (true, _) => describe_outages(&interrupted),
             (false, true) => "not simulated".to_owned(),
-            (false, false) => format!("{}; the rest is not simulated", list_outages(&interrupted)),
+            (false, false) => format!("{}; the rest is not simulated", describe_outages(&interrupted)),
         },
         interrupts: interrupted.into_keys().collect(),
         undo: if no_way_back.is_some() {
@@ -92,23 +103,19 @@ fn step_to_json(
             format!(
                 "{}{}",
                 undo_summary(main, step.changes.len()),
-                if by_person(|change| &change.undo) { ", by hand" } else { "" }
+                if needs_person(|change| &change.undo) { ", by hand" } else { "" }
             )
         },
-        now: describe_state(id, plan),
+        now: describe_state_after_step(id, plan),
         risk: by_hand::usual_failure_cause(&forward_transition(
             step.changes
                 .iter()
                 .rfind(|change| matches!(change.setting, Setting::Rights { .. }))
                 .unwrap_or(main),
         )),
-        checks: errors
-            .map(|finding| format!("Error {}: {}.", finding.code, finding.message))
-            .chain(checks.broken_promises.iter().map(|promise| format!("A promise is not kept: {promise}.")))
-            .chain(checks.refusals.iter().map(|refusal| format!("{refusal}.")))
-            .collect(),
+        checks: describe_problems(checks),
         failures: match step.is_simulated {
-            true => failures.each.iter().map(describe_failure).chain(undone).collect(),
+            true => failures.results.iter().map(describe_failure).chain(undone).collect(),
             false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
         },
         no_way_back,
@@ -119,9 +126,19 @@ fn step_to_json(
     }
 }
 
-/// Returns the `run_on` value of a step whose main change is `main`.
-fn run_on(main: &SettingChange) -> String {
-    match (&main.setting, object_of(&main.setting), main.role()) {
+/// Returns a sentence for each validation error, broken promise and refused client request after a step.
+fn describe_problems(checks: &StateChecks) -> Vec<String> {
+    let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
+    errors
+        .map(|finding| format!("Error {}: {}.", finding.code, finding.message))
+        .chain(checks.broken_promises.iter().map(|promise| format!("A promise is not kept: {promise}.")))
+        .chain(checks.client_refusals.iter().map(|refusal| format!("{refusal}.")))
+        .collect()
+}
+
+/// Returns where a step must be run, judged by its main change: `any-node`, `node:NAME` or `owner-of:ROLE`.
+fn execution_location(main: &SettingChange) -> String {
+    match (&main.setting, owning_object(&main.setting), main.role()) {
         (Setting::Node(_) | Setting::Property(..) | Setting::Name { .. }, ..) => "any-node".to_owned(),
         (_, (Kind::Node, node), _) => format!("node:{node}"),
         (
@@ -136,11 +153,11 @@ fn run_on(main: &SettingChange) -> String {
 }
 
 /// Describes the cluster after step `id`: offline workloads, paused nodes and quorum votes.
-fn describe_state(id: usize, plan: &Plan) -> String {
+fn describe_state_after_step(id: usize, plan: &Plan) -> String {
     let RehearsedStep { step, checks, .. } = &plan.steps[id - 1];
-    let mut offline = plan.workloads.offline(step.after());
+    let mut offline = plan.workloads.offline_main_workloads(step.cluster_after());
     if offline.is_empty() {
-        offline = plan.workloads.all_offline(step.after());
+        offline = plan.workloads.offline_workloads(step.cluster_after());
     }
     let is_all_simulated = plan.steps[..id].iter().all(|earlier| earlier.step.is_simulated);
     let [held, votes, needed] = checks.votes;
@@ -151,57 +168,63 @@ fn describe_state(id: usize, plan: &Plan) -> String {
         } else if offline.is_empty() {
             "Nothing is interrupted.".to_owned()
         } else {
-            format!("{} {} offline.", join_all(offline.iter().cloned()), agree(offline.len(), "is", "are"))
+            format!(
+                "{} {} offline.",
+                join_with_and(offline.iter().cloned()),
+                singular_or_plural(offline.len(), "is", "are")
+            )
         },
-        step.after()
+        step.cluster_after()
             .description()
             .names(Kind::Node)
             .into_iter()
-            .filter(|node| step.after().read(&Setting::Node(node.clone())) == Value::PAUSED)
+            .filter(|node| step.cluster_after().read(&Setting::Node(node.clone())) == Value::PAUSED)
             .flat_map(|node| [" ".to_owned(), node, " is paused.".to_owned()])
             .collect::<String>()
     )
 }
 
-fn is_unread(change: &SettingChange, plan: &Plan) -> bool {
-    plan.gate.unread.iter().any(|unread| unread.identity() == change.setting.identity())
+fn is_old_value_unknown(change: &SettingChange, plan: &Plan) -> bool {
+    plan.gate.unread_settings.iter().any(|unread| unread.identity() == change.setting.identity())
 }
 
-fn list_outages(interrupted: &BTreeMap<String, Millis>) -> String {
+fn describe_outages(interrupted: &BTreeMap<String, Millis>) -> String {
     if interrupted.is_empty() {
         return "nothing".to_owned();
     }
-    join_all(interrupted.iter().map(|(name, time)| format!("{name} ({})", duration(*time))))
+    join_with_and(interrupted.iter().map(|(name, time)| format!("{name} ({})", display_duration(*time))))
 }
 
 fn describe_failure(failure: &FailureResult) -> String {
     let mut results = Vec::new();
     if !failure.interrupted.is_empty() {
-        results.push(format!("it interrupts {}", list_outages(&failure.interrupted)));
+        results.push(format!("it interrupts {}", describe_outages(&failure.interrupted)));
     }
-    if !failure.offline_anyway.is_empty() {
+    if !failure.offline_without_plan.is_empty() {
         results.push(format!(
             "it leaves {} offline, as it would today",
-            join_all(failure.offline_anyway.iter().cloned())
+            join_with_and(failure.offline_without_plan.iter().cloned())
         ));
     }
     if !failure.offline.is_empty() {
         results.push(format!(
             "it leaves {} offline{}",
-            join_all(failure.offline.iter().cloned()),
+            join_with_and(failure.offline.iter().cloned()),
             match failure.recovery {
-                Some(Recovery::BringOnline) => " until you bring it online, if need be on another node",
-                Some(Recovery::Continue) => " until you do the remaining steps that can be done",
-                Some(Recovery::Undo) => " until you undo the steps that can be undone, and bring it online",
-                Some(Recovery::Failover) => " until you fail it over in SQL Server",
-                Some(Recovery::ForcedFailover) => " until the node is back; a forced failover can lose data",
+                Some(RecoveryMethod::BringOnline) => " until you bring it online, if need be on another node",
+                Some(RecoveryMethod::Continue) => " until you do the remaining steps that can be done",
+                Some(RecoveryMethod::Undo) =>
+                    " until you undo the steps that can be undone, and bring it online",
+                Some(RecoveryMethod::Failover) => " until you fail it over in SQL Server",
+                Some(RecoveryMethod::ForcedFailover) =>
+                    " until the node is back; a forced failover can lose data",
                 None => ", and no way on or back helps",
             }
         ));
     }
     format!(
         "If {}, {}.",
-        reasons::describe_event(&failure.event),
+        reasons::describe_failure_event(&failure.event),
         if results.is_empty() { "nothing is interrupted".to_owned() } else { results.join("; ") }
     )
 }
@@ -239,48 +262,50 @@ fn change_to_json(
     change: &SettingChange,
     is_simulated: bool,
     plan: &Plan,
-    origin: &OriginV1,
+    origin: &PlanInputsV1,
 ) -> PlanChangeV1 {
     let setting = &change.setting;
-    let is_read = |setting: &Setting| !commands::needs_confirmation(setting, plan);
-    let (from, to) = match is_read(setting) {
-        true if is_unread(change, plan) => (&Value::Unknown, &change.to),
+    let is_readable = |setting: &Setting| !commands::needs_confirmation(setting, plan);
+    let (from, to) = match is_readable(setting) {
+        true if is_old_value_unknown(change, plan) => (&Value::Unknown, &change.to),
         true => (&change.from, &change.to),
         false => (&Value::None, &Value::DONE),
     };
-    let commands = |transition: Transition<'_>| {
-        let mut call = commands::command_to_write(&transition, plan, origin);
-        let command = call.task().is_none().then(|| by_hand::command_to_write(&transition, &call));
+    let commands = |transition: SettingTransition<'_>| {
+        let mut call = commands::write_call(&transition, plan, origin);
+        let command =
+            call.manual_instruction().is_none().then(|| by_hand::console_write_command(&transition, &call));
         if !is_simulated && command.is_some() {
-            let Transition { from, to, .. } = transition;
-            call = commands::manual_task(&format!(
+            let SettingTransition { from, to, .. } = transition;
+            call = commands::manual_task_call(&format!(
                 "Find out what this interrupts, then do it: {setting}, from {from} to {to}."
             ));
         }
-        let task = call.task().map(str::to_owned);
-        (call, ByHandV1 { menu: by_hand::menu_path(&transition), command, task })
+        let task = call.manual_instruction().map(str::to_owned);
+        (call, ManualInstructionsV1 { menu: by_hand::menu_path(&transition), command, task })
     };
-    let back = Transition {
+    let undo_transition = SettingTransition {
         setting,
         from: &change.to,
         to: &change.from,
         before: &change.after,
-        then: &change.before,
+        after: &change.before,
         is_undo: true,
     };
     let (make, by_hand) =
-        (change.lifecycle != Lifecycle::Removed).then(|| commands(forward_transition(change))).unzip();
-    let (undo, undo_by_hand) =
-        (change.lifecycle != Lifecycle::Created && *from != Value::Unknown).then(|| commands(back)).unzip();
+        (change.lifecycle != ObjectLifecycle::Removed).then(|| commands(forward_transition(change))).unzip();
+    let (undo, undo_by_hand) = (change.lifecycle != ObjectLifecycle::Created && *from != Value::Unknown)
+        .then(|| commands(undo_transition))
+        .unzip();
     PlanChangeV1 {
         what: setting.to_string(),
-        from: (change.lifecycle != Lifecycle::Created).then(|| from.to_string()),
-        to: (change.lifecycle != Lifecycle::Removed).then(|| to.to_string()),
-        read: commands::command_to_read(setting, plan, origin),
+        from: (change.lifecycle != ObjectLifecycle::Created).then(|| from.to_string()),
+        to: (change.lifecycle != ObjectLifecycle::Removed).then(|| to.to_string()),
+        read: commands::read_call(setting, plan, origin),
         also: change
             .side_effects
             .iter()
-            .filter(|(other, ..)| is_read(other))
+            .filter(|(other, ..)| is_readable(other))
             .map(|(other, from, to)| SideEffectV1 {
                 what: other.to_string(),
                 from: from.to_string(),

@@ -12,7 +12,7 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
 use callboard_sim::sweep::{Exploration, Settings, explore_promises, vocabulary};
-use callboard_sim::verdict::SweepEvidence;
+use callboard_sim::verdict::SweepUncertainty;
 use callboard_validator::change::{LiveCluster, Setting};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::words::names::same_name;
@@ -20,19 +20,20 @@ use callboard_validator::words::names::same_name;
 use super::step::Step;
 use crate::analysis::findings::suspect_roles;
 
-/// How thoroughly promises are tested.
+/// How thoroughly the planner tests an estate's promises (its declared availability guarantees).
 #[derive(Clone, Copy)]
 pub(super) enum PromiseDepth<'a> {
     /// Tests each single fault with typical times. With a role name, tests only that role's promises, and
     /// skips resource faults in unrelated roles.
-    Single(Option<&'a str>),
-    /// Tests sequences of up to two faults, if a promise covers them.
-    Full,
-    /// Tests no promises.
+    SingleFaults(Option<&'a str>),
+    /// Tests the availability promises against sequences of up to two faults, if a promise covers that many.
+    FaultSequences,
+    /// Skips the test of the estate's availability promises.
     Skipped,
 }
 
-/// The results of checking one state of a cluster.
+/// The validation findings, promise results, client access and quorum votes of a cluster at one point of a
+/// plan.
 #[derive(Default)]
 pub(crate) struct StateChecks {
     /// The errors and warnings of validation.
@@ -41,19 +42,19 @@ pub(crate) struct StateChecks {
     pub(crate) broken_promises: BTreeSet<String>,
     /// Promises that are not fully tested, because they cover longer fault sequences or depend on missing
     /// facts.
-    pub(crate) open_promises: BTreeSet<String>,
+    pub(crate) unproven_promises: BTreeSet<String>,
     /// A sentence for each client request that is refused.
-    pub(crate) refusals: BTreeSet<String>,
+    pub(crate) client_refusals: BTreeSet<String>,
     /// The quorum votes: held, total, and needed for a majority.
     pub(crate) votes: [u32; 3],
 }
 
 impl StateChecks {
     pub(super) fn without_promises(cluster: &LiveCluster) -> StateChecks {
-        StateChecks::of(cluster, PromiseDepth::Skipped)
+        StateChecks::run(cluster, PromiseDepth::Skipped)
     }
 
-    pub(super) fn of(cluster: &LiveCluster, depth: PromiseDepth<'_>) -> StateChecks {
+    pub(super) fn run(cluster: &LiveCluster, depth: PromiseDepth<'_>) -> StateChecks {
         let (estate, world) = (cluster.estate(), cluster.simulation().world());
         let report = cluster.snapshot().report();
         let members = world.working_members();
@@ -81,7 +82,9 @@ impl StateChecks {
                 .verdict
                 .is_refusal()
                 {
-                    checks.refusals.insert(format!("{} cannot list the packages in {place}", client.name));
+                    checks
+                        .client_refusals
+                        .insert(format!("{} cannot list the packages in {place}", client.name));
                 }
             }
         }
@@ -93,7 +96,7 @@ impl StateChecks {
     }
 
     fn test_promises(&mut self, mut estate: Estate, depth: PromiseDepth<'_>, suspects: &[GroupId]) {
-        if let PromiseDepth::Single(Some(role)) = depth {
+        if let PromiseDepth::SingleFaults(Some(role)) = depth {
             let is_about = |promise: &&Promise| {
                 promised_roles(&estate, promise).iter().any(|id| same_name(&estate.groups[*id].name, role))
             };
@@ -103,33 +106,33 @@ impl StateChecks {
             return;
         }
         let (sweeps, open) = run_sweeps(&estate, depth, suspects);
-        let tried = sweeps.iter().take_while(|found| found.is_complete()).count();
+        let tested_depth = sweeps.iter().take_while(|found| found.is_complete()).count();
         for (at, promise) in estate.promises.iter().enumerate() {
             if sweeps.iter().any(|found| found.breach_of(at).is_some()) {
                 self.broken_promises.insert(promise.text.clone());
                 continue;
             }
             self.kept_promises.insert(promise.text.clone());
-            if promise.after.most.is_none_or(|most| most > tried) || open.contains(&at) {
-                self.open_promises.insert(promise.text.clone());
+            if promise.after.most.is_none_or(|most| most > tested_depth) || open.contains(&at) {
+                self.unproven_promises.insert(promise.text.clone());
             }
         }
     }
 
     /// Returns, for each step, the problems that exist after it but did not exist before the plan.
-    pub(super) fn for_each_step(steps: &[Step]) -> Vec<StateChecks> {
+    pub(super) fn run_after_each_step(steps: &[Step]) -> Vec<StateChecks> {
         let Some(first) = steps.first() else { return Vec::new() };
-        let before = StateChecks::of(first.before(), PromiseDepth::Single(None));
+        let before = StateChecks::run(first.cluster_before(), PromiseDepth::SingleFaults(None));
         let mut broken = BTreeSet::new();
         steps
             .iter()
             .map(|step| {
-                let changes_role = matches!(step.last().setting, Setting::Resource(_));
-                let mut checks = StateChecks::of(
-                    step.after(),
-                    PromiseDepth::Single(step.last().role().filter(|_| !changes_role)),
+                let changes_role = matches!(step.last_change().setting, Setting::Resource(_));
+                let mut checks = StateChecks::run(
+                    step.cluster_after(),
+                    PromiseDepth::SingleFaults(step.last_change().role().filter(|_| !changes_role)),
                 )
-                .new_since(&before);
+                .without_problems_of(&before);
                 // A promise that was not tested again keeps its previous result.
                 broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
                 checks.broken_promises.clone_from(&broken);
@@ -138,22 +141,22 @@ impl StateChecks {
             .collect()
     }
 
-    /// Removes the problems that `before` already had.
-    pub(super) fn new_since(mut self, before: &StateChecks) -> StateChecks {
+    /// Removes the findings, broken promises and client refusals that the earlier state `before` already had.
+    pub(super) fn without_problems_of(mut self, before: &StateChecks) -> StateChecks {
         // A message can change when it contains a name. So findings are matched by identical message first,
         // and then by object.
         let mut earlier: Vec<&Finding> = before.findings.iter().collect();
-        for reads_the_same in [true, false] {
+        for by_message in [true, false] {
             self.findings.retain(|new| {
                 let is_same = |old: &&Finding| {
                     (old.code, old.severity) == (new.code, new.severity)
-                        && if reads_the_same { old.message == new.message } else { old.object == new.object }
+                        && if by_message { old.message == new.message } else { old.object == new.object }
                 };
                 earlier.iter().position(is_same).map(|at| earlier.swap_remove(at)).is_none()
             });
         }
         self.broken_promises = &self.broken_promises - &before.broken_promises;
-        self.refusals = &self.refusals - &before.refusals;
+        self.client_refusals = &self.client_refusals - &before.client_refusals;
         self
     }
 }
@@ -162,8 +165,8 @@ impl StateChecks {
 /// seconds; `sweep` searches further.
 const MAX_SWEEP_WORK: usize = 4_000_000;
 
-/// Sweeps with one fault and, if needed, with two. Also returns the indexes of the promises that depend on
-/// missing facts.
+/// Tests the estate's promises against every single fault and, if needed, every pair of faults. Also returns
+/// the indexes of the promises whose result depends on facts that the estate lacks.
 fn run_sweeps(
     estate: &Estate,
     depth: PromiseDepth<'_>,
@@ -172,14 +175,14 @@ fn run_sweeps(
     let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
         &[FaultClass::Nodes]
     } else {
-        &FaultClass::WITH_SITES
+        &FaultClass::ALL_WITH_SITES
     };
     let faults = if estate.promises.iter().all(|promise| promise.after.most == Some(1)) { 1 } else { 2 };
-    let Ok((mut scenario, _)) = vocabulary::for_sequences(estate, classes, faults) else {
+    let Ok((mut scenario, _)) = vocabulary::scenario_for_sweep(estate, classes, faults) else {
         return Default::default();
     };
     let mut settings = vec![Settings::default()];
-    if let PromiseDepth::Single(_) = depth {
+    if let PromiseDepth::SingleFaults(_) = depth {
         let roles: BTreeSet<GroupId> =
             estate.promises.iter().flat_map(|promise| promised_roles(estate, promise)).collect();
         scenario.script.retain(|line| {
@@ -200,16 +203,22 @@ fn run_sweeps(
     let found: Vec<Exploration> =
         settings.iter().map(|settings| explore_promises(&scenario, settings)).collect();
     let open = match depth {
-        PromiseDepth::Full => {
-            SweepEvidence::of(&scenario, &settings[0], &found[0], suspects, &AtomicBool::new(false))
-                .open_promises
+        PromiseDepth::FaultSequences => {
+            SweepUncertainty::from_sweep(
+                &scenario,
+                &settings[0],
+                &found[0],
+                suspects,
+                &AtomicBool::new(false),
+            )
+            .uncertain_promises
         }
-        PromiseDepth::Single(_) | PromiseDepth::Skipped => BTreeSet::new(),
+        PromiseDepth::SingleFaults(_) | PromiseDepth::Skipped => BTreeSet::new(),
     };
     (found, open)
 }
 
-/// Returns the roles that a promise depends on.
+/// Returns the roles whose state decides whether an availability promise holds.
 fn promised_roles(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
     let mut roles: BTreeSet<GroupId> = estate.core_group().into_iter().collect();
     for condition in &promise.conditions {
@@ -223,7 +232,7 @@ fn promised_roles(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
                 estate
                     .resources
                     .pairs()
-                    .filter(|(id, one)| one.is_database() || estate.intended(*id).is_some())
+                    .filter(|(id, one)| one.is_database() || estate.intended_config(*id).is_some())
                     .map(|(_, one)| one.group),
             ),
         }

@@ -9,13 +9,13 @@ use callboard_validator::change::{
 };
 use callboard_validator::words::names::same_name;
 
-use super::addresses::{mask_of, network_of, nodes_of_network};
+use super::addresses::{network_of_address, nodes_of_network, subnet_mask};
 use super::replicas;
-use super::services::{ServiceClass, is_instance};
-use super::step::object_of;
+use super::services::{ServiceClass, is_sql_instance};
+use super::step::owning_object;
 
 /// The manually changed keys for which omission in the desired estate means "remove", not "keep".
-const NONE_IF_LEFT_OUT: [Key; 7] = [
+const KEYS_CLEARED_BY_OMISSION: [Key; 7] = [
     Key::GroupSets,
     Key::AffinityRules,
     Key::ResourceTypes,
@@ -30,14 +30,14 @@ pub(super) struct Differences<'a> {
     pub(super) current: &'a LiveCluster,
     pub(super) desired: LiveCluster,
     /// The settings to change, with their desired values. The settings of removed objects are not listed.
-    pub(super) wanted: Vec<(Setting, Value)>,
-    /// Manual work that must be done before the first step.
+    pub(super) pending_changes: Vec<(Setting, Value)>,
+    /// The manual work that the operator must do before the first step of the plan.
     pub(super) preparations: Vec<String>,
-    pub(super) not_included: Vec<String>,
+    pub(super) manual_follow_ups: Vec<String>,
 }
 
 /// Returns the union of two clusters' settings, without duplicates.
-pub(super) fn settings_of_both(one: &LiveCluster, other: &LiveCluster) -> Vec<Setting> {
+pub(super) fn union_of_settings(one: &LiveCluster, other: &LiveCluster) -> Vec<Setting> {
     let mut seen = BTreeSet::new();
     one.settings()
         .into_iter()
@@ -54,16 +54,21 @@ pub(super) fn stored_value(cluster: &LiveCluster, setting: &Setting) -> Value {
 /// Returns true if an estate specifies a setting. For some keys, omission means "unspecified" and not
 /// "empty".
 pub(super) fn is_specified(cluster: &LiveCluster, setting: &Setting) -> bool {
-    cluster.knows(setting)
+    cluster.is_known(setting)
         && match setting {
             Setting::Owner(role) => {
-                !same_name(role, AVAILABLE_STORAGE) && cluster.description().states(role, Key::OwnerNode)
+                !same_name(role, AVAILABLE_STORAGE)
+                    && cluster.description().has_explicit_value(role, Key::OwnerNode)
             }
             Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
                 cluster.description().lists_files(volume)
             }
-            Setting::Other { .. } if setting.key().is_none_or(|key| NONE_IF_LEFT_OUT.contains(&key)) => true,
-            Setting::Other { .. } => !cluster.read(setting).means(&Value::None),
+            Setting::Other { .. }
+                if setting.key().is_none_or(|key| KEYS_CLEARED_BY_OMISSION.contains(&key)) =>
+            {
+                true
+            }
+            Setting::Other { .. } => !cluster.read(setting).is_equivalent_to(&Value::None),
             _ => true,
         }
 }
@@ -84,27 +89,35 @@ impl<'a> Differences<'a> {
     pub(super) fn between(current: &'a LiveCluster, mut desired: LiveCluster) -> Result<Self, Refusal> {
         let mut not_included = Vec::new();
         let (old, new) = (current.read(&Setting::Witness), desired.read(&Setting::Witness));
-        if let (true, Value::Witness(_, old), Value::Witness(_, new)) = (old.means(&new), &old, &new)
+        if let (true, Value::Witness(_, old), Value::Witness(_, new)) =
+            (old.is_equivalent_to(&new), &old, &new)
             && !same_name(old, new)
         {
             desired.rename(Kind::Resource, new, old)?;
             not_included.push(format!("Rename the witness {old} to {new}, if you want that name."));
         }
-        let mut all =
-            Differences { current, desired, wanted: Vec::new(), preparations: Vec::new(), not_included };
-        for setting in settings_of_both(&all.desired, current) {
-            if replicas::follows_from_replicas(&setting, [current, &all.desired]) {
+        let mut differences = Differences {
+            current,
+            desired,
+            pending_changes: Vec::new(),
+            preparations: Vec::new(),
+            manual_follow_ups: not_included,
+        };
+        for setting in union_of_settings(&differences.desired, current) {
+            if replicas::is_derived_from_replicas(&setting, [current, &differences.desired]) {
                 continue;
             }
-            if all.needs_change(&setting) {
-                let to = stored_value(&all.desired, &setting);
-                all.wanted.push((setting.clone(), to));
+            if differences.needs_change(&setting) {
+                let to = stored_value(&differences.desired, &setting);
+                differences.pending_changes.push((setting.clone(), to));
             }
-            all.note_manual_work(&setting);
+            differences.note_manual_work(&setting);
         }
-        all.note_untracked_keys();
-        all.not_included.extend(replicas::not_included(current, &all.desired));
-        Ok(all)
+        differences.note_untracked_keys();
+        differences
+            .manual_follow_ups
+            .extend(replicas::unplanned_replica_changes(current, &differences.desired));
+        Ok(differences)
     }
 
     /// Adds notes for the keys that the desired estate changes but no step can set, because Windows derives
@@ -112,16 +125,16 @@ impl<'a> Differences<'a> {
     fn note_untracked_keys(&mut self) {
         let (old, new) = (self.current.description(), self.desired.description());
         for key in [Key::NodeId, Key::DefaultOwner, Key::RolePersistentState, Key::ResourcePersistentState] {
-            let kind = Kind::of(key);
+            let kind = Kind::from_key(key);
             let is_state = matches!(key, Key::RolePersistentState | Key::ResourcePersistentState);
             for name in new.names(kind) {
                 let (from, to) = (old.value(&name, key), new.value(&name, key));
                 let is_default =
                     from.is_null() && (key == Key::NodeId || is_state && (*to == 1 || *to == true));
-                if self.is_in_both(kind, &name) && !to.is_null() && from != to && !is_default {
+                if self.exists_in_both(kind, &name) && !to.is_null() && from != to && !is_default {
                     let hint =
                         if is_state { " To stop or start a resource, change its `state`." } else { "" };
-                    self.not_included
+                    self.manual_follow_ups
                         .push(format!("Check `{key}` of {name} afterwards: no step sets it to {to}.{hint}"));
                 }
             }
@@ -142,8 +155,8 @@ impl<'a> Differences<'a> {
                     })
                     .collect()
             };
-            if self.is_in_both(Kind::Node, &name) && recovery(old) != recovery(new) {
-                self.not_included.push(format!(
+            if self.exists_in_both(Kind::Node, &name) && recovery(old) != recovery(new) {
+                self.manual_follow_ups.push(format!(
                     "Set the recovery of the services on {name} yourself: no step changes \
                      `restart-service-after`."
                 ));
@@ -153,7 +166,7 @@ impl<'a> Differences<'a> {
 
     /// Returns true if an object exists in both estates. A resource whose type changes counts as a different
     /// resource.
-    pub(super) fn is_in_both(&self, kind: Kind, name: &str) -> bool {
+    pub(super) fn exists_in_both(&self, kind: Kind, name: &str) -> bool {
         let (old, new) = (self.current.description(), self.desired.description());
         let types = [old.type_of(name), new.type_of(name)];
         old.has(kind, name)
@@ -162,9 +175,9 @@ impl<'a> Differences<'a> {
     }
 
     /// Returns the desired value of a setting; `None` if it does not change.
-    pub(super) fn target(&self, setting: &Setting) -> Option<&Value> {
+    pub(super) fn desired_value(&self, setting: &Setting) -> Option<&Value> {
         let (kind, identity) = (std::mem::discriminant(setting), setting.identity());
-        self.wanted
+        self.pending_changes
             .iter()
             .find(|(one, _)| std::mem::discriminant(one) == kind && one.identity() == identity)
             .map(|(_, to)| to)
@@ -172,9 +185,9 @@ impl<'a> Differences<'a> {
 
     fn needs_change(&self, setting: &Setting) -> bool {
         let (current, desired) = (self.current, &self.desired);
-        let (kind, name) = object_of(setting);
+        let (kind, name) = owning_object(setting);
         let (from, to) = (stored_value(current, setting), stored_value(desired, setting));
-        let (differs, stays) = (!from.means(&to), self.is_in_both(kind, name));
+        let (differs, is_kept) = (!from.is_equivalent_to(&to), self.exists_in_both(kind, name));
 
         is_specified(desired, setting)
             && match setting {
@@ -185,28 +198,32 @@ impl<'a> Differences<'a> {
                 | Setting::Other { key: "", .. } => differs,
                 _ if !desired.description().has(kind, name) => false,
                 _ if kind == Kind::Role
-                    && !stays
+                    && !is_kept
                     && current.read(&Setting::Role(name.to_owned())) == Value::PRESENT =>
                 {
                     false
                 }
                 // These settings are created together with their object.
-                Setting::Other { .. } if !stays => false,
-                Setting::Property(_, property) if !stays => {
-                    desired.description().states(name, property.id())
+                Setting::Other { .. } if !is_kept => false,
+                Setting::Property(_, property) if !is_kept => {
+                    desired.description().has_explicit_value(name, property.estate_key())
                         || !property.has_default() && to != Value::None
                 }
-                _ if !stays => kind != Kind::Node && !to.means(&Value::None),
-                Setting::Owner(_) if desired.description().is_placed(name) => differs,
+                _ if !is_kept => kind != Kind::Node && !to.is_equivalent_to(&Value::None),
+                Setting::Owner(_) if desired.description().has_assumed_owner(name) => differs,
                 // The role's node determines which of a network name's addresses is online.
-                Setting::State(_) if is_alternative(desired, name) && is_alternative(current, name) => false,
-                Setting::Property(_, property) if property.id() == Key::Network => {
-                    let [old, new] =
-                        [current, desired].map(|one| network_of(one, name).map(|name| name.to_lowercase()));
+                Setting::State(_)
+                    if is_alternative_address(desired, name) && is_alternative_address(current, name) =>
+                {
+                    false
+                }
+                Setting::Property(_, property) if property.estate_key() == Key::Network => {
+                    let [old, new] = [current, desired]
+                        .map(|one| network_of_address(one, name).map(|name| name.to_lowercase()));
                     old != new
                 }
                 Setting::Property(..) if setting.key() == Some(Key::SubnetMask) => {
-                    mask_of(current, name) != mask_of(desired, name)
+                    subnet_mask(current, name) != subnet_mask(desired, name)
                 }
                 // An import infers the release from the services that it finds, so it may be missing.
                 Setting::Other { .. } if setting.key() == Some(Key::SqlServerRelease) => {
@@ -221,7 +238,7 @@ impl<'a> Differences<'a> {
                 Setting::StartType { service, .. } | Setting::Service { service, .. }
                     if matches!(
                         self.service_class(service),
-                        ServiceClass::Cluster | ServiceClass::Instance
+                        ServiceClass::Cluster | ServiceClass::ClusteredInstance
                     ) =>
                 {
                     differs
@@ -233,7 +250,9 @@ impl<'a> Differences<'a> {
                 {
                     false
                 }
-                Setting::PossibleOwners(_) => self.owners_differ(name, differs) || !current.knows(setting),
+                Setting::PossibleOwners(_) => {
+                    self.possible_owners_differ(name, differs) || !current.is_known(setting)
+                }
                 Setting::Other { .. } if setting.key() == Some(Key::NetworkNodes) => {
                     self.shared_network_nodes(current, name) != self.shared_network_nodes(desired, name)
                 }
@@ -259,47 +278,48 @@ impl<'a> Differences<'a> {
                 {
                     false
                 }
-                _ => differs || !current.knows(setting),
+                _ => differs || !current.is_known(setting),
             }
     }
 
     /// Returns true if the disk is the current witness but not the desired one, so that it leaves the core
     /// role.
     fn is_former_witness(&self, disk: &str) -> bool {
-        let is_it = |cluster: &LiveCluster| {
+        let is_witness = |cluster: &LiveCluster| {
             matches!(
                 cluster.read(&Setting::Witness),
                 Value::Witness(Witness::Disk | Witness::DiskOnly, name)
                     if same_name(&name, disk)
             )
         };
-        is_it(self.current) && !is_it(&self.desired)
+        is_witness(self.current) && !is_witness(&self.desired)
     }
 
     /// Returns true if the possible owners must be set. A resource without a stated list automatically allows
     /// every node.
-    fn owners_differ(&self, resource: &str, lists_differ: bool) -> bool {
-        let is_open = !self.current.description().states(resource, Key::PossibleOwners);
+    fn possible_owners_differ(&self, resource: &str, lists_differ: bool) -> bool {
+        let allows_all_nodes = !self.current.description().has_explicit_value(resource, Key::PossibleOwners);
         let wanted = self.desired.read(&Setting::PossibleOwners(resource.to_owned())).names();
-        if is_open { wanted.len() < self.desired.estate().cluster.nodes.len() } else { lists_differ }
+        if allows_all_nodes { wanted.len() < self.desired.estate().cluster.nodes.len() } else { lists_differ }
     }
 
     /// Returns the nodes of a network, limited to those that exist in both estates.
-    fn shared_network_nodes(&self, of: &LiveCluster, network: &str) -> BTreeSet<String> {
-        let nodes =
-            nodes_of_network(of, network).into_iter().filter(|node| self.is_in_both(Kind::Node, node));
+    fn shared_network_nodes(&self, cluster: &LiveCluster, network: &str) -> BTreeSet<String> {
+        let nodes = nodes_of_network(cluster, network)
+            .into_iter()
+            .filter(|node| self.exists_in_both(Kind::Node, node));
         nodes.map(|node| node.to_lowercase()).collect()
     }
 
     fn note_manual_work(&mut self, setting: &Setting) {
         let (old, new) = (self.current.description(), self.desired.description());
-        let is_left = |volume: &Volume| {
-            self.is_in_both(volume.kind(), volume.name())
+        let is_left_behind = |volume: &Volume| {
+            self.exists_in_both(volume.kind(), volume.name())
                 && new.content(setting).is_none()
-                && self.target(setting).is_none()
+                && self.desired_value(setting).is_none()
         };
         let note = match setting {
-            Setting::Folder(volume, path) | Setting::File(volume, path) if is_left(volume) => {
+            Setting::Folder(volume, path) | Setting::File(volume, path) if is_left_behind(volume) => {
                 format!("Delete {path} on {} when nobody needs it.", volume.name())
             }
             Setting::Folder(volume, path)
@@ -315,19 +335,22 @@ impl<'a> Differences<'a> {
             }
             Setting::Node(node) if !new.has(Kind::Node, node) => return self.note_departing_node(node),
             Setting::Witness
-                if matches!(self.target(setting), Some(Value::Witness(Witness::Share(Some(_)), _))) =>
+                if matches!(
+                    self.desired_value(setting),
+                    Some(Value::Witness(Witness::Share(Some(_)), _))
+                ) =>
             {
                 return self.preparations.push(format!(
                     "Before you start, give the computer account of the cluster Change and Read on {}.",
                     self.desired.read(setting)
                 ));
             }
-            Setting::PossibleOwners(name) if self.target(setting).is_some() => {
+            Setting::PossibleOwners(name) if self.desired_value(setting).is_some() => {
                 return self.note_new_owners(name);
             }
             Setting::Other { .. }
-                if self.target(setting).is_none()
-                    && !self.current.read(setting).means(&self.desired.read(setting)) =>
+                if self.desired_value(setting).is_none()
+                    && !self.current.read(setting).is_equivalent_to(&self.desired.read(setting)) =>
             {
                 match setting.key() {
                     Some(Key::SqlServerRelease) if is_specified(&self.desired, setting) => {
@@ -356,7 +379,7 @@ impl<'a> Differences<'a> {
             }
             _ => return,
         };
-        self.not_included.push(note);
+        self.manual_follow_ups.push(note);
     }
 
     fn note_departing_node(&mut self, node: &str) {
@@ -365,7 +388,7 @@ impl<'a> Differences<'a> {
         let may_own = estate
             .resources
             .iter()
-            .filter(|one| self.current.node(node).is_ok_and(|id| one.possible_owners.contains(id)));
+            .filter(|resource| self.current.node(node).is_ok_and(|id| resource.possible_owners.contains(id)));
         for resource in may_own {
             if resource.is_availability_group() && self.current.availability_group(&resource.name).is_none() {
                 self.preparations.push(format!(
@@ -373,8 +396,8 @@ impl<'a> Differences<'a> {
                      AVAILABILITY GROUP ... REMOVE REPLICA.",
                     resource.name
                 ));
-            } else if is_instance(resource) && is_down {
-                self.not_included.push(format!(
+            } else if is_sql_instance(resource) && is_down {
+                self.manual_follow_ups.push(format!(
                     "SQL Server Setup cannot remove {} from {node}, which is down. If it comes back, run \
                      Clear-ClusterNode and uninstall SQL Server there.",
                     resource.name
@@ -384,11 +407,15 @@ impl<'a> Differences<'a> {
     }
 
     fn note_new_owners(&mut self, resource: &str) {
-        if self.current.resource(resource).is_ok_and(|id| is_instance(&self.current.estate().resources[id])) {
+        if self
+            .current
+            .resource(resource)
+            .is_ok_and(|id| is_sql_instance(&self.current.estate().resources[id]))
+        {
             let [old, mut new] = [self.current, &self.desired]
                 .map(|one| one.read(&Setting::PossibleOwners(resource.to_owned())).names());
             new.retain(|node| {
-                self.is_in_both(Kind::Node, node) && !old.iter().any(|one| same_name(one, node))
+                self.exists_in_both(Kind::Node, node) && !old.iter().any(|one| same_name(one, node))
             });
             self.preparations.extend(new.iter().map(|node| {
                 format!("Before you start, check that SQL Server Setup has added {node} to {resource}.")
@@ -397,7 +424,7 @@ impl<'a> Differences<'a> {
     }
 }
 
-fn is_alternative(cluster: &LiveCluster, resource: &str) -> bool {
+fn is_alternative_address(cluster: &LiveCluster, resource: &str) -> bool {
     let estate = cluster.estate();
     cluster.resource(resource).is_ok_and(|id| {
         estate.is_alternative(id) && matches!(estate.resources[id].kind, ResourceKind::IpAddress { .. })

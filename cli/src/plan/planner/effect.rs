@@ -1,18 +1,18 @@
 //! Decides whether the simulation covers the effect of a change. The match is exhaustive, so each new kind of
 //! setting must be classified.
 
-use callboard_validator::change::{Effect, Key, ReplicaOperation, Setting, Value};
+use callboard_validator::change::{Key, ReplicaOperation, Setting, SettingEffect, Value};
 
 use super::differences::Differences;
 use super::services::ServiceClass;
-use super::step::{Lifecycle, SettingChange};
+use super::step::{ObjectLifecycle, SettingChange};
 
-pub(super) fn is_simulated(change: &SettingChange, all: &Differences<'_>) -> bool {
-    let is_known = |service| all.service_class(service) != ServiceClass::Foreign;
+pub(super) fn is_effect_simulated(change: &SettingChange, differences: &Differences<'_>) -> bool {
+    let is_known = |service| differences.service_class(service) != ServiceClass::NotSimulated;
     let SettingChange { setting, from, to, .. } = change;
     match setting {
         // The settings of an object that is being created or removed cannot interrupt anything.
-        _ if change.lifecycle != Lifecycle::Kept => true,
+        _ if change.lifecycle != ObjectLifecycle::Kept => true,
         Setting::Service { service, .. } => *to == Value::RUNNING || is_known(service),
         Setting::StartType { service, .. } => {
             *from == Value::None || ![Value::None, Value::DISABLED].contains(to) || is_known(service)
@@ -22,9 +22,9 @@ pub(super) fn is_simulated(change: &SettingChange, all: &Differences<'_>) -> boo
         Setting::Other { key: "", .. } => *to == Value::PRESENT,
         // If the disk's drive letters are known, `tasks/disks.rs` stops the resources that use it.
         Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
-            !from.means(&Value::None) || all.current.resource(name).is_err()
+            !from.is_equivalent_to(&Value::None) || differences.current.resource(name).is_err()
         }
-        Setting::Property(..) | Setting::Other { .. } => setting.effect() != Effect::NotSimulated,
+        Setting::Property(..) | Setting::Other { .. } => setting.effect() != SettingEffect::NotSimulated,
         Setting::Replica(work) => {
             matches!(work.operation, ReplicaOperation::SetMode { .. } | ReplicaOperation::Synchronize(_))
         }

@@ -36,9 +36,9 @@ use self::checks::{PromiseDepth, StateChecks};
 use self::conditions::StepConditions;
 use self::differences::Differences;
 use self::failures::StepFailures;
-use self::gate::Gate;
+use self::gate::SafetyGate;
 use self::moves::AssessedMove;
-use self::order::LostEdit;
+use self::order::OverwrittenEdit;
 use self::step::Step;
 use self::workloads::{WorkloadOutage, Workloads};
 
@@ -46,15 +46,15 @@ use self::workloads::{WorkloadOutage, Workloads};
 /// quadratically.
 const MAX_CHANGES: usize = 1_000;
 
-/// The change that a plan should make.
-pub(crate) enum Goal {
+/// The purpose of a change plan: to reach a desired estate, or to patch every node.
+pub(crate) enum PlanGoal {
     /// Make the cluster match `desired`. `renames` has the pairs of old and new name from `--rename`.
     Estate { desired: Description, renames: Vec<[String; 2]> },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
     Patch { can_be_removed: bool },
 }
 
-/// A step together with the results of simulating it.
+/// A step of a change plan, together with the results of simulating it.
 pub(crate) struct RehearsedStep {
     pub(crate) step: Step,
     pub(crate) checks: StateChecks,
@@ -62,7 +62,7 @@ pub(crate) struct RehearsedStep {
     pub(crate) conditions: StepConditions,
 }
 
-/// A change plan with all results of its rehearsal.
+/// A change plan: its ordered steps, their simulated effects, and the results of its safety checks.
 pub(crate) struct Plan {
     pub(crate) start: LiveCluster,
     pub(crate) end: LiveCluster,
@@ -70,75 +70,78 @@ pub(crate) struct Plan {
     /// Every setting that a step changes, without duplicates.
     pub(crate) settings: Vec<Setting>,
     pub(crate) workloads: Workloads,
-    pub(crate) moves: Vec<AssessedMove>,
+    pub(crate) assessed_moves: Vec<AssessedMove>,
     pub(crate) outages: Vec<WorkloadOutage>,
-    pub(crate) lost_edits: Vec<LostEdit>,
-    /// Manual work that must be done before the first step.
+    pub(crate) overwritten_edits: Vec<OverwrittenEdit>,
+    /// The manual work that the operator must do before the first step of the plan.
     pub(crate) preparations: Vec<String>,
-    /// Descriptions of the differences that no step removes.
-    pub(crate) not_included: Vec<String>,
-    pub(crate) gate: Gate,
+    /// A sentence for each difference between the estates that the plan leaves to the operator.
+    pub(crate) manual_follow_ups: Vec<String>,
+    pub(crate) gate: SafetyGate,
 }
 
-pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
+/// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
+pub(crate) fn build_plan(current: Description, goal: &PlanGoal) -> Result<Plan, Refusal> {
     let desired = match goal {
-        Goal::Estate { desired, .. } => desired.clone(),
-        Goal::Patch { .. } => current.clone(),
+        PlanGoal::Estate { desired, .. } => desired.clone(),
+        PlanGoal::Patch { .. } => current.clone(),
     };
     let start = LiveCluster::new(current, desired.clone())?;
     let desired = LiveCluster::new(desired, Description::default())?;
     let renames = match goal {
-        Goal::Estate { renames, .. } => renames::steps(&start, &desired, renames)?,
-        Goal::Patch { .. } => Vec::new(),
+        PlanGoal::Estate { renames, .. } => renames::rename_steps(&start, &desired, renames)?,
+        PlanGoal::Patch { .. } => Vec::new(),
     };
-    let (renamed, first) = (renames.last().map_or(&start, Step::after).clone(), renames.len());
-    let differences = Differences::between(&renamed, desired.placed_like(&renamed)?)?;
-    if differences.wanted.len() > MAX_CHANGES {
+    let (renamed, first) = (renames.last().map_or(&start, Step::cluster_after).clone(), renames.len());
+    let differences = Differences::between(&renamed, desired.with_owner_nodes_from(&renamed)?)?;
+    if differences.pending_changes.len() > MAX_CHANGES {
         return Err(Refusal(format!(
             "the estates differ in {} settings, and the limit is {MAX_CHANGES}; make several plans",
-            differences.wanted.len()
+            differences.pending_changes.len()
         )));
     }
     let tasks = match goal {
-        Goal::Estate { .. } => tasks::of(&differences),
-        Goal::Patch { .. } => tasks::patch_tasks(&start),
+        PlanGoal::Estate { .. } => tasks::build_tasks(&differences),
+        PlanGoal::Patch { .. } => tasks::patch_tasks(&start),
     };
-    let workloads = Workloads::of(&differences, &tasks, &renames);
-    let mut order = order::find(&renamed, tasks, &workloads);
+    let workloads = Workloads::from_start_state(&differences, &tasks, &renames);
+    let mut order = order::order_tasks(&renamed, tasks, &workloads);
     for step in &mut order.steps {
         step.add_moved_resources_to_title();
-        step.is_simulated = step.changes.iter().all(|change| effect::is_simulated(change, &differences));
+        step.is_simulated =
+            step.changes.iter().all(|change| effect::is_effect_simulated(change, &differences));
     }
     order.steps.splice(..0, renames);
-    let settings = step::note_side_effects(&mut order.steps);
-    let mut end = order.steps.last().map_or(&start, Step::after).clone();
-    end.annotate_like(differences.desired.description())?;
+    let settings = step::record_side_effects(&mut order.steps);
+    let mut end = order.steps.last().map_or(&start, Step::cluster_after).clone();
+    end.copy_annotations_from(differences.desired.description())?;
 
     let (checks, failures, ends, moves) = thread::scope(|scope| {
-        let ends = [&renamed, &end]
-            .map(|cluster| in_background(scope, move || StateChecks::of(cluster, PromiseDepth::Full)));
-        let checks = in_background(scope, || {
+        let ends = [&renamed, &end].map(|cluster| {
+            spawn_or_defer(scope, move || StateChecks::run(cluster, PromiseDepth::FaultSequences))
+        });
+        let checks = spawn_or_defer(scope, || {
             // Rename steps are not checked, because every existing finding would look new under the new name.
             let (renames, others) = order.steps.split_at(first);
             let unchanged = |step: &Step| StateChecks {
-                votes: StateChecks::without_promises(step.after()).votes,
+                votes: StateChecks::without_promises(step.cluster_after()).votes,
                 ..StateChecks::default()
             };
-            renames.iter().map(unchanged).chain(StateChecks::for_each_step(others)).collect::<Vec<_>>()
+            renames.iter().map(unchanged).chain(StateChecks::run_after_each_step(others)).collect::<Vec<_>>()
         });
-        let moves = in_background(scope, || moves::of(&order.steps));
-        let mut failures = failures::for_each_step(&order.steps, &settings, &workloads);
-        if matches!(goal, Goal::Patch { can_be_removed: false }) {
+        let moves = spawn_or_defer(scope, || moves::assess_moves(&order.steps));
+        let mut failures = failures::simulate_step_failures(&order.steps, &settings, &workloads);
+        if matches!(goal, PlanGoal::Patch { can_be_removed: false }) {
             failures::mark_irreversible(&order.steps, &mut failures);
         }
         (checks(), failures, ends.map(|checks| checks()), moves())
     });
-    let mut gate = Gate::of(&differences, &order, (&checks, &failures), &end, &workloads, ends)?;
+    let mut gate = SafetyGate::evaluate(&differences, &order, (&checks, &failures), &end, &workloads, ends)?;
 
-    gate.add_moves(&moves);
+    gate.add_move_warnings(&moves);
     gate.check_replicas(&renamed, &differences.desired, &order.steps);
     let outages = workloads.outages(&order.steps);
-    let conditions = conditions::for_each_step(&order.steps, &workloads);
+    let conditions = conditions::conditions_per_step(&order.steps, &workloads);
     let steps = order
         .steps
         .into_iter()
@@ -147,25 +150,25 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
         .zip(conditions)
         .map(|(((step, checks), failures), conditions)| RehearsedStep { step, checks, failures, conditions })
         .collect();
-    let Differences { preparations, not_included, .. } = differences;
+    let Differences { preparations, manual_follow_ups: not_included, .. } = differences;
     Ok(Plan {
         start,
         end,
         steps,
         settings,
         workloads,
-        moves,
+        assessed_moves: moves,
         outages,
-        lost_edits: order.lost_edits,
+        overwritten_edits: order.overwritten_edits,
         preparations,
-        not_included,
+        manual_follow_ups: not_included,
         gate,
     })
 }
 
 /// Runs `work` on a new thread, and returns a closure that waits for the result. If no thread can be spawned,
 /// the closure does the work itself.
-fn in_background<'scope, T: Send + 'scope>(
+fn spawn_or_defer<'scope, T: Send + 'scope>(
     scope: &'scope thread::Scope<'scope, '_>,
     work: impl FnOnce() -> T + Copy + Send + 'scope,
 ) -> impl FnOnce() -> T {
@@ -177,8 +180,11 @@ fn in_background<'scope, T: Send + 'scope>(
 }
 
 /// Returns the two cluster names or ids if the estates describe different clusters.
-pub(crate) fn other_cluster<'a>(one: &'a Description, other: &'a Description) -> Option<(&'a str, &'a str)> {
-    let both = |key| one.text("", key).zip(other.text("", key));
+pub(crate) fn cluster_identity_mismatch<'a>(
+    one: &'a Description,
+    other: &'a Description,
+) -> Option<(&'a str, &'a str)> {
+    let both = |key| one.text_value("", key).zip(other.text_value("", key));
     [Key::ClusterName, Key::ClusterId]
         .into_iter()
         .filter_map(both)

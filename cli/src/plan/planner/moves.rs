@@ -12,38 +12,39 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use callboard_sim::model::scenario::{Action, ResumeFailback, Scenario, ScriptStep, StopKind};
 use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::verdict::{Assessment, MissingEvidence, Options};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, MissingEvidence};
 use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use super::reasons::{Caution, Uncertainty};
-use super::step::{Lifecycle, Step, failover};
+use super::reasons::{PlanUncertainty, PlanWarning};
+use super::step::{ObjectLifecycle, Step, planned_failover};
 use crate::analysis::findings::suspect_roles;
 
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The assessment of consecutive role moves, or of the period in which one node is drained.
 pub(crate) struct AssessedMove {
-    /// The number of the first step that it covers.
-    pub(crate) step: usize,
-    /// The estate before that step, which the ids in the assessment refer to.
+    /// The number of the first plan step that the assessment covers.
+    pub(crate) first_step: usize,
+    /// The cluster model before the first assessed step. The ids in the assessment refer to it.
     pub(crate) estate: Estate,
     pub(crate) assessment: Assessment,
 }
 
-pub(super) fn of(steps: &[Step]) -> Vec<AssessedMove> {
-    let (mut all, mut number) = (Vec::new(), 1);
-    for stretch in steps.chunk_by(belong_together) {
-        all.extend(assess(number, stretch));
-        number += stretch.len();
+pub(super) fn assess_moves(steps: &[Step]) -> Vec<AssessedMove> {
+    let (mut moves, mut number) = (Vec::new(), 1);
+    for related_steps in steps.chunk_by(are_assessed_together) {
+        moves.extend(assess_steps(number, related_steps));
+        number += related_steps.len();
     }
-    all
+    moves
 }
 
-fn belong_together(one: &Step, next: &Step) -> bool {
-    match (&one.last().setting, &next.last().setting) {
+fn are_assessed_together(one: &Step, next: &Step) -> bool {
+    match (&one.last_change().setting, &next.last_change().setting) {
         (Setting::Owner(_), Setting::Owner(_)) => {
-            one.last().lifecycle == Lifecycle::Kept && next.last().lifecycle == Lifecycle::Kept
+            one.last_change().lifecycle == ObjectLifecycle::Kept
+                && next.last_change().lifecycle == ObjectLifecycle::Kept
         }
         (Setting::Node(node), Setting::Update(other)) | (Setting::Update(node), Setting::Node(other)) => {
             same_name(node, other)
@@ -54,12 +55,12 @@ fn belong_together(one: &Step, next: &Step) -> bool {
 
 /// Converts a step to a simulator action; `None` if the step cannot move a role.
 fn to_action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
-    let change = step.last();
-    if let Some(failover) = failover(cluster, &change.setting, &change.to) {
+    let change = step.last_change();
+    if let Some(failover) = planned_failover(cluster, &change.setting, &change.to) {
         return Some(failover);
     }
     Some(match &change.setting {
-        Setting::Owner(role) if change.lifecycle == Lifecycle::Kept => Action::Move {
+        Setting::Owner(role) if change.lifecycle == ObjectLifecycle::Kept => Action::Move {
             group: cluster.role(role).ok()?,
             to: Some(cluster.node(&change.to.to_string()).ok()?),
         },
@@ -76,14 +77,17 @@ fn to_action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
     })
 }
 
-fn assess(step: usize, stretch: &[Step]) -> Option<AssessedMove> {
-    let before = stretch[0].before();
-    let actions: Vec<Action> = stretch.iter().map(|step| to_action(before, step)).collect::<Option<_>>()?;
+fn assess_steps(step: usize, steps: &[Step]) -> Option<AssessedMove> {
+    let before = steps[0].cluster_before();
+    let actions: Vec<Action> = steps.iter().map(|step| to_action(before, step)).collect::<Option<_>>()?;
     let report = before.snapshot().report();
     let estate = *report.estate?;
     // A move can only worsen the loss of a node, which the gate already tests at the end.
     let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
-    let options = Options { suspects: &suspect_roles(&estate, &report.findings), skips_risks };
+    let options = AssessmentOptions {
+        suspect_roles: &suspect_roles(&estate, &report.findings),
+        skips_further_failures: skips_risks,
+    };
     let mut chain = Chain {
         turns: (0..=u16::MAX)
             .take(actions.len())
@@ -92,62 +96,67 @@ fn assess(step: usize, stretch: &[Step]) -> Option<AssessedMove> {
         scenario: Scenario {
             script: actions.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect(),
             horizon: SimTime::START + SETTLE_TIMEOUT,
-            ..Scenario::of_nothing(estate)
+            ..Scenario::without_script(estate)
         },
         ends: Ends::AtRest,
     };
     let (_, assessment) = Assessment::simulate(&mut chain, options).ok()?;
-    Some(AssessedMove { step, estate: chain.scenario.estate, assessment })
+    Some(AssessedMove { first_step: step, estate: chain.scenario.estate, assessment })
 }
 
 impl AssessedMove {
-    fn node(&self, id: NodeId) -> String {
+    fn node_name(&self, id: NodeId) -> String {
         self.estate.cluster.nodes[id].name.clone()
     }
 
-    fn role(&self, id: GroupId) -> String {
+    fn role_name(&self, id: GroupId) -> String {
         self.estate.groups[id].name.clone()
     }
 
-    fn resource(&self, id: ResourceId) -> String {
+    fn resource_name(&self, id: ResourceId) -> String {
         self.estate.resources[id].name.clone()
     }
 
-    /// Returns the warnings that the step-by-step rehearsal does not find.
-    pub(super) fn cautions(&self) -> Vec<Caution> {
-        let (step, effects) = (self.step, &self.assessment.effects);
-        let mut all = Vec::from_iter(self.risk(&effects.aftermath.risks));
+    /// Returns the warnings about these role moves that simulating a single outcome of each step does not
+    /// reveal.
+    pub(super) fn cautions(&self) -> Vec<PlanWarning> {
+        let (step, effects) = (self.first_step, &self.assessment.effects);
+        let mut all = Vec::from_iter(self.further_failure_caution(&effects.aftermath.risks));
         all.extend(
             self.assessment
                 .possible_overloads
                 .iter()
-                .map(|one| Caution::PossibleOverload { step, node: self.node(one.node) }),
+                .map(|overload| PlanWarning::PossibleOverload { step, node: self.node_name(overload.node) }),
         );
-        all.extend(effects.failed_attempts.iter().map(|failure| Caution::FailedStart {
+        all.extend(effects.failed_starts.iter().map(|failure| PlanWarning::FailedStart {
             step,
-            resource: self.resource(failure.resource),
-            node: self.node(failure.node),
+            resource: self.resource_name(failure.resource),
+            node: self.node_name(failure.node),
         }));
-        all.extend(effects.readdressed.iter().map(|name| Caution::NewAddress(self.resource(*name))));
-        all.extend(effects.pending_failbacks.iter().map(|role| Caution::Failback(self.role(*role))));
         all.extend(
-            effects.lost_access.iter().map(|one| Caution::AccessLost {
-                step,
-                client: self.estate.clients[one.client].name.clone(),
-            }),
+            effects.readdressed_names.iter().map(|name| PlanWarning::NewAddress(self.resource_name(*name))),
         );
+        all.extend(
+            effects.pending_failbacks.iter().map(|role| PlanWarning::PendingFailback(self.role_name(*role))),
+        );
+        all.extend(effects.lost_access.iter().map(|access| PlanWarning::AccessLost {
+            step,
+            client: self.estate.clients[access.client].name.clone(),
+        }));
         let clients: BTreeSet<&String> =
             effects.broken_chains().map(|change| &change.route.client.name).collect();
-        all.extend(clients.into_iter().map(|client| Caution::AccessLost { step, client: client.clone() }));
+        all.extend(
+            clients.into_iter().map(|client| PlanWarning::AccessLost { step, client: client.clone() }),
+        );
         all
     }
 
-    fn risk(&self, risks: &[Risk]) -> Option<Caution> {
+    fn further_failure_caution(&self, risks: &[Risk]) -> Option<PlanWarning> {
         let lost = risks
             .iter()
             .filter_map(|risk| if let Action::NodePowerOff(node) = risk.fault { Some(node) } else { None });
-        let names = |nodes: NodeSet| nodes.iter().map(|node| self.node(node)).collect::<Vec<_>>();
-        let harmed: BTreeSet<GroupId> = risks
+        let names = |nodes: NodeSet| nodes.iter().map(|node| self.node_name(node)).collect::<Vec<_>>();
+        let affected_roles: BTreeSet<GroupId> = risks
             .iter()
             .flat_map(|risk| {
                 risk.offline
@@ -157,36 +166,40 @@ impl AssessedMove {
                     .chain(risk.wrong.iter().map(|one| self.estate.resources[*one].group))
             })
             .collect();
-        (!risks.is_empty()).then(|| Caution::MustNotFail {
-            step: self.step,
-            away: names(risks.iter().flat_map(|risk| risk.away.iter()).collect()),
+        (!risks.is_empty()).then(|| PlanWarning::ReducedRedundancy {
+            step: self.first_step,
+            unavailable_nodes: names(risks.iter().flat_map(|risk| risk.away.iter()).collect()),
             nodes: names(lost.collect()),
-            witness: risks.iter().any(|risk| risk.fault == Action::WitnessLoss),
+            needs_witness: risks.iter().any(|risk| risk.fault == Action::WitnessLoss),
             stops_cluster: risks.iter().any(|risk| risk.stops_cluster),
             can_lose_data: risks.iter().any(|risk| !risk.data_loss.is_empty()),
-            roles: harmed.into_iter().map(|role| self.role(role)).collect(),
+            roles: affected_roles.into_iter().map(|role| self.role_name(role)).collect(),
         })
     }
 
     /// Returns the reasons, other than missing facts, why the real result may be worse than the rehearsal.
-    pub(super) fn uncertainties(&self) -> Vec<Uncertainty> {
-        let step = self.step;
-        let chance = self.assessment.chance.iter().map(|chance| match chance.site {
-            ChoicePoint::TieBreakerVote => Uncertainty::CoinToss { step },
-            _ => Uncertainty::Placement {
+    pub(super) fn uncertainties(&self) -> Vec<PlanUncertainty> {
+        let step = self.first_step;
+        let chance = self.assessment.deciding_choice.iter().map(|chance| match chance.choice_point {
+            ChoicePoint::TieBreakerVote => PlanUncertainty::RandomTieBreaker { step },
+            _ => PlanUncertainty::RandomPlacement {
                 step,
-                roles: chance.roles.iter().map(|role| self.role(*role)).collect(),
+                roles: chance.roles.iter().map(|role| self.role_name(*role)).collect(),
             },
         });
         let missing = self.assessment.effects.missing_evidence.iter().map(|missing| match *missing {
-            MissingEvidence::Configuration(service, _) => Uncertainty::Configuration(self.resource(service)),
-            MissingEvidence::Resources(role) => Uncertainty::Resources(self.role(role)),
-            MissingEvidence::Replicas(group) => Uncertainty::Replicas(self.resource(group)),
-            MissingEvidence::Registration(name) => Uncertainty::Registration(self.resource(name)),
-            MissingEvidence::Suspect(role, node) => {
-                Uncertainty::Suspect { role: self.role(role), node: self.node(node) }
+            MissingEvidence::Configuration(service, _) => {
+                PlanUncertainty::UnknownConfiguration(self.resource_name(service))
             }
-            _ => Uncertainty::Incomplete { step },
+            MissingEvidence::Resources(role) => PlanUncertainty::UnknownResources(self.role_name(role)),
+            MissingEvidence::Replicas(group) => PlanUncertainty::UnknownReplicas(self.resource_name(group)),
+            MissingEvidence::Registration(name) => {
+                PlanUncertainty::UnregisteredAddress(self.resource_name(name))
+            }
+            MissingEvidence::Suspect(role, node) => {
+                PlanUncertainty::SuspectRole { role: self.role_name(role), node: self.node_name(node) }
+            }
+            _ => PlanUncertainty::IncompleteSimulation { step },
         });
         chance.chain(missing).collect()
     }

@@ -12,29 +12,30 @@ use callboard_sim::model::scenario::Action;
 use callboard_validator::change::{LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::folded;
 
-use super::step::{Lifecycle, SettingChange, Step, settle};
+use super::step::{ObjectLifecycle, SettingChange, Step, run_until_stable};
 use super::tasks::{Milestone, Task};
 use super::workloads::Workloads;
 
-/// The simulated steps in their final order.
+/// The simulated steps of a change plan, in their final order.
 pub(super) struct OrderedSteps {
     pub(super) steps: Vec<Step>,
-    /// The title of the task that could not be done, and the reason.
-    pub(super) stuck: Option<(String, Refusal)>,
-    pub(super) lost_edits: Vec<LostEdit>,
+    /// The title of the plan task that the simulated cluster refused, and the reason; `None` if all tasks
+    /// were done.
+    pub(super) blocked_task: Option<(String, Refusal)>,
+    pub(super) overwritten_edits: Vec<OverwrittenEdit>,
 }
 
 /// A registry edit that would be overwritten if the checkpoint were added before it.
-pub(crate) struct LostEdit {
+pub(crate) struct OverwrittenEdit {
     pub(crate) resource: String,
     pub(crate) node: String,
-    /// The old value that the checkpoint restores.
-    pub(crate) restored: Value,
-    /// Whether the edit survives if it is made while the resource is online.
+    /// The old registry value that the resource's checkpoint restores.
+    pub(crate) restored_value: Value,
+    /// Whether the registry edit survives a restart if it is made while the resource is online.
     pub(crate) lasts_when_online: bool,
 }
 
-pub(super) fn find(start: &LiveCluster, mut tasks: Vec<Task>, workloads: &Workloads) -> OrderedSteps {
+pub(super) fn order_tasks(start: &LiveCluster, mut tasks: Vec<Task>, workloads: &Workloads) -> OrderedSteps {
     let mut lost_edits = Vec::new();
     loop {
         let (steps, stuck) = simulate_tasks(start, &tasks, workloads);
@@ -44,32 +45,33 @@ pub(super) fn find(start: &LiveCluster, mut tasks: Vec<Task>, workloads: &Worklo
             let edited = (Milestone::RegistryEdited, folded(resource));
             if *to == Value::PRESENT
                 && !task.requires.contains(&edited)
-                && let Some(lost) = lost_edit(&steps, resource, key)
+                && let Some(lost) = find_overwritten_edit(&steps, resource, key)
             {
                 lost_edits.push(lost);
                 task.requires.push(edited);
             }
         }
         if lost_edits.len() == known {
-            return OrderedSteps { steps, stuck, lost_edits };
+            return OrderedSteps { steps, blocked_task: stuck, overwritten_edits: lost_edits };
         }
     }
 }
 
 /// Restarts the resource after the last step, and returns the first edit below the checkpoint key `root` that
 /// this reverts.
-fn lost_edit(steps: &[Step], resource: &str, root: &str) -> Option<LostEdit> {
+fn find_overwritten_edit(steps: &[Step], resource: &str, root: &str) -> Option<OverwrittenEdit> {
     let restart = |cluster: &mut LiveCluster| {
         cluster.order(&Action::Restart(cluster.resource(resource).ok()?)).ok()?;
-        settle(cluster);
+        run_until_stable(cluster);
         Some(())
     };
-    let mut cluster = steps.last()?.after().clone();
+    let mut cluster = steps.last()?.cluster_after().clone();
     restart(&mut cluster)?;
     let (node, edit) =
         steps.iter().flat_map(|step| &step.changes).find_map(|change| match &change.setting {
             Setting::RegistryValue { node, key, .. }
-                if is_at_or_below(key, root) && !cluster.read(&change.setting).means(&change.to) =>
+                if is_at_or_below(key, root)
+                    && !cluster.read(&change.setting).is_equivalent_to(&change.to) =>
             {
                 Some((node, change))
             }
@@ -78,8 +80,13 @@ fn lost_edit(steps: &[Step], resource: &str, root: &str) -> Option<LostEdit> {
     let restored = cluster.read(&edit.setting);
     let lasts_when_online = edit.redo(&mut cluster).is_ok()
         && restart(&mut cluster).is_some()
-        && cluster.read(&edit.setting).means(&edit.to);
-    Some(LostEdit { resource: resource.to_owned(), node: node.clone(), restored, lasts_when_online })
+        && cluster.read(&edit.setting).is_equivalent_to(&edit.to);
+    Some(OverwrittenEdit {
+        resource: resource.to_owned(),
+        node: node.clone(),
+        restored_value: restored,
+        lasts_when_online,
+    })
 }
 
 struct PendingTask<'a> {
@@ -96,7 +103,12 @@ fn simulate_tasks(
         tasks.iter().map(|task| PendingTask { task, was_postponed: false }).collect();
     let mut steps: Vec<Step> = Vec::new();
     while !pending.is_empty() {
-        match next_task(start, steps.last().map_or(start, Step::after), &mut pending, workloads) {
+        match choose_next_task(
+            start,
+            steps.last().map_or(start, Step::cluster_after),
+            &mut pending,
+            workloads,
+        ) {
             Ok((at, changes)) => {
                 let title = pending.remove(at).task.title.clone();
                 steps.extend((!changes.is_empty()).then_some(Step { title, changes, is_simulated: false }));
@@ -107,19 +119,20 @@ fn simulate_tasks(
     (steps, None)
 }
 
-fn next_task(
+fn choose_next_task(
     start: &LiveCluster,
     cluster: &LiveCluster,
     pending: &mut [PendingTask<'_>],
     workloads: &Workloads,
 ) -> Result<(usize, Vec<SettingChange>), (String, Refusal)> {
-    let to_come: BTreeSet<_> = pending.iter().flat_map(|one| &one.task.provides).collect();
+    let unreached: BTreeSet<_> =
+        pending.iter().flat_map(|pending_task| &pending_task.task.provides).collect();
     let mut ready: Vec<usize> = (0..pending.len())
-        .filter(|at| !pending[*at].task.requires.iter().any(|milestone| to_come.contains(milestone)))
+        .filter(|at| !pending[*at].task.requires.iter().any(|milestone| unreached.contains(milestone)))
         .collect();
     ready.sort_by_key(|at| pending[*at].was_postponed);
     let offline = workloads.main_interruptions(cluster, cluster);
-    let (mut costly, mut refused) = (Vec::new(), None);
+    let (mut disruptive, mut refused) = (Vec::new(), None);
     for at in ready {
         let changes = match simulate_task(start, cluster, pending[at].task) {
             Ok(changes) => changes,
@@ -135,15 +148,17 @@ fn next_task(
         }
         let roles =
             interrupted.keys().map(|name| cluster.description().role_of(name)).collect::<BTreeSet<_>>().len();
-        costly.push((roles, at, changes));
+        disruptive.push((roles, at, changes));
         // All remaining tasks were postponed for interrupting something, and none can interrupt fewer than
         // one role.
         if std::mem::replace(&mut pending[at].was_postponed, true) && roles == 1 {
             break;
         }
     }
-    let cheapest =
-        costly.into_iter().min_by_key(|(roles, at, _)| (*roles, *at)).map(|(_, at, changes)| (at, changes));
+    let cheapest = disruptive
+        .into_iter()
+        .min_by_key(|(roles, at, _)| (*roles, *at))
+        .map(|(_, at, changes)| (at, changes));
     cheapest.ok_or_else(|| {
         refused.unwrap_or_else(|| {
             (
@@ -154,26 +169,26 @@ fn next_task(
     })
 }
 
-/// Simulates a task, and returns its changes without the no-ops.
+/// Simulates a plan task, and returns its setting changes, omitting those that change nothing.
 fn simulate_task(
     start: &LiveCluster,
     cluster: &LiveCluster,
     task: &Task,
 ) -> Result<Vec<SettingChange>, Refusal> {
-    if task.unless.as_ref().is_some_and(|(setting, value)| cluster.read(setting).means(value)) {
+    if task.skip_if.as_ref().is_some_and(|(setting, value)| cluster.read(setting).is_equivalent_to(value)) {
         return Ok(Vec::new());
     }
     // A write is never skipped if its old value is a guess: the owner of a new role, or a missing fact.
     let is_certain = |setting: &Setting, lifecycle| {
-        if lifecycle == Lifecycle::Kept {
-            start.knows(setting)
+        if lifecycle == ObjectLifecycle::Kept {
+            start.is_known(setting)
         } else {
             !matches!(setting, Setting::Owner(_))
         }
     };
     let (mut cluster, mut changes) = (cluster.clone(), Vec::new());
     for (at, (setting, to, lifecycle)) in task.writes.iter().enumerate() {
-        if cluster.read(setting).means(to) && is_certain(setting, *lifecycle) {
+        if cluster.read(setting).is_equivalent_to(to) && is_certain(setting, *lifecycle) {
             continue;
         }
         let change = SettingChange::simulate(
@@ -181,22 +196,22 @@ fn simulate_task(
             setting,
             to,
             *lifecycle,
-            task.implied.get(&at).map_or(&[], Vec::as_slice),
+            task.implied_writes.get(&at).map_or(&[], Vec::as_slice),
         )?;
         cluster = change.after.clone();
         changes.push(change);
     }
     // The undo need not restore the values that a re-created object has by default.
-    if changes.iter().any(|change| change.lifecycle == Lifecycle::Removed)
+    if changes.iter().any(|change| change.lifecycle == ObjectLifecycle::Removed)
         && changes
             .iter()
-            .find(|change| change.lifecycle == Lifecycle::Kept)
+            .find(|change| change.lifecycle == ObjectLifecycle::Kept)
             .is_some_and(|removal| removal.undo(&mut cluster).is_ok())
     {
         changes.retain(|change| {
-            change.lifecycle != Lifecycle::Removed
+            change.lifecycle != ObjectLifecycle::Removed
                 || !is_certain(&change.setting, change.lifecycle)
-                || !cluster.read(&change.setting).means(&change.from)
+                || !cluster.read(&change.setting).is_equivalent_to(&change.from)
         });
     }
     Ok(changes)

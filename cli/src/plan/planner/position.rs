@@ -7,10 +7,10 @@ use callboard_validator::words::names::same_name;
 
 use super::Plan;
 use super::addresses::nodes_of_network;
-use super::conditions::{Condition, roles_on};
-use super::differences::{is_specified, resource_types, settings_of_both};
+use super::conditions::{Condition, roles_owned_by};
+use super::differences::{is_specified, resource_types, union_of_settings};
 use super::replicas;
-use super::step::object_of;
+use super::step::owning_object;
 
 /// A setting whose value in an export is not the one that the plan expects.
 pub(crate) struct SettingMismatch {
@@ -20,7 +20,7 @@ pub(crate) struct SettingMismatch {
 }
 
 /// Returns the number of completed steps, or the differences from the closest state of the plan.
-pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
+pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
     let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
         rehearsed.step.changes.iter().map(move |change| (done, &change.before))
     });
@@ -45,12 +45,12 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Setting
         .map(|setting| match setting {
             Setting::Property(_, property)
                 if !property.has_default()
-                    && !export.description().is_unread(object_of(setting).1, property.id()) =>
+                    && !export.description().is_unread(owning_object(setting).1, property.estate_key()) =>
             {
                 export.read(setting)
             }
             Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } => export.read(setting),
-            _ if export.knows(setting) => export.read(setting),
+            _ if export.is_known(setting) => export.read(setting),
             _ => Value::Unknown,
         })
         .collect();
@@ -59,8 +59,8 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Setting
             .iter()
             .zip(&found)
             .filter(|(setting, _)| is_exported(export, setting))
-            .filter_map(|(setting, found)| mismatch(point, setting, found.clone()));
-        (done, point, all.chain(replicas::drift(point, export)).collect::<Vec<_>>())
+            .filter_map(|(setting, found)| find_mismatch(point, setting, found.clone()));
+        (done, point, all.chain(replicas::find_replica_drift(point, export)).collect::<Vec<_>>())
     });
     let compared: Vec<_> = compared.collect();
     let fewest = compared.iter().map(|(.., differences)| differences.len()).min();
@@ -68,8 +68,8 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Setting
     // settings tell them apart.
     let mut nearest = compared.into_iter().filter(|(.., differences)| Some(differences.len()) == fewest).map(
         |(done, point, mut differences)| {
-            differences.extend(drift(plan, point, export));
-            for misplaced in misplaced_roles(plan, done, point, export) {
+            differences.extend(find_drift(plan, point, export));
+            for misplaced in find_misplaced_roles(plan, done, point, export) {
                 if differences.iter().all(|known| known.setting.identity() != misplaced.setting.identity()) {
                     differences.push(misplaced);
                 }
@@ -82,18 +82,22 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Setting
 }
 
 /// Returns a node with a pending restart that a remaining step relies on, unless an earlier step restarts it.
-pub(crate) fn blocking_restart<'a>(plan: &'a Plan, done: usize, pending: &[String]) -> Option<&'a String> {
+pub(crate) fn find_blocking_restart<'a>(
+    plan: &'a Plan,
+    done: usize,
+    pending: &[String],
+) -> Option<&'a String> {
     let mut restarted = BTreeSet::new();
     for one in &plan.steps[done..] {
         for condition in &one.conditions.before {
             if let Condition::NoPendingRestart(node) = condition
                 && !restarted.contains(node)
-                && pending.iter().any(|one| same_name(one, node))
+                && pending.iter().any(|pending_task| same_name(pending_task, node))
             {
                 return Some(node);
             }
         }
-        if let Setting::Update(node) = &one.step.last().setting {
+        if let Setting::Update(node) = &one.step.last_change().setting {
             restarted.insert(node);
         }
     }
@@ -102,23 +106,24 @@ pub(crate) fn blocking_restart<'a>(plan: &'a Plan, done: usize, pending: &[Strin
 
 /// Finds roles that have moved to a node that a remaining step drains or stops. The script would refuse that
 /// step.
-fn misplaced_roles(
+fn find_misplaced_roles(
     plan: &Plan,
     done: usize,
-    point: &LiveCluster,
+    planned_state: &LiveCluster,
     export: &LiveCluster,
 ) -> Vec<SettingMismatch> {
-    let (mut seen, mut all) = (BTreeSet::new(), Vec::new());
+    let (mut seen, mut mismatches) = (BTreeSet::new(), Vec::new());
     for condition in plan.steps[done..].iter().flat_map(|step| &step.conditions.before) {
-        let Condition::OnlyRoles { node, roles } = condition else { continue };
+        let Condition::OwnsOnlyRoles { node, roles } = condition else { continue };
         if seen.insert(node) {
-            let further = roles_on(export, node).into_iter();
-            let further = further.filter(|role| !roles.iter().any(|known| same_name(known, role)));
-            let owners = further.map(Setting::Owner).filter(|owner| is_specified(export, owner));
-            all.extend(owners.filter_map(|owner| mismatch(point, &owner, export.read(&owner))));
+            let unexpected = roles_owned_by(export, node).into_iter();
+            let unexpected = unexpected.filter(|role| !roles.iter().any(|known| same_name(known, role)));
+            let owners = unexpected.map(Setting::Owner).filter(|owner| is_specified(export, owner));
+            mismatches
+                .extend(owners.filter_map(|owner| find_mismatch(planned_state, &owner, export.read(&owner))));
         }
     }
-    all
+    mismatches
 }
 
 /// Returns true if the export is reliable for this setting. It lists only the files that SSIS uses, so a
@@ -128,16 +133,16 @@ fn is_exported(export: &LiveCluster, setting: &Setting) -> bool {
         Setting::Folder(..) => export.read(setting) != Value::None,
         Setting::File(..) | Setting::Rights { .. } => is_specified(export, setting),
         // An export contains only some of the manually changed keys.
-        Setting::Other { .. } => is_specified(export, setting) || !export.knows(setting),
+        Setting::Other { .. } => is_specified(export, setting) || !export.is_known(setting),
         _ => true,
     }
 }
 
-fn mismatch(point: &LiveCluster, setting: &Setting, found: Value) -> Option<SettingMismatch> {
-    let expected = point.read(setting);
+fn find_mismatch(planned_state: &LiveCluster, setting: &Setting, found: Value) -> Option<SettingMismatch> {
+    let expected = planned_state.read(setting);
     // A new disk may have any free letter while files are copied to it.
-    let is_open = setting.key() == Some(Key::Volumes) && expected.means(&Value::None);
-    (!is_open && !expected.means(&found)).then(|| SettingMismatch {
+    let allows_any = setting.key() == Some(Key::Volumes) && expected.is_equivalent_to(&Value::None);
+    (!allows_any && !expected.is_equivalent_to(&found)).then(|| SettingMismatch {
         setting: setting.clone(),
         expected,
         found,
@@ -145,25 +150,25 @@ fn mismatch(point: &LiveCluster, setting: &Setting, found: Value) -> Option<Sett
 }
 
 /// Finds the unplanned settings that have changed since the rehearsal, among those that both estates specify.
-fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
+fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
     let planned: BTreeSet<String> = plan.settings.iter().map(Setting::identity).collect();
     let touched: BTreeSet<String> = plan
         .steps
         .iter()
-        .flat_map(|one| &one.step.changes)
+        .flat_map(|step| &step.step.changes)
         .filter_map(|change| change.role())
         .map(str::to_lowercase)
         .collect();
-    let counts = |setting: &Setting| {
-        let (kind, name) = object_of(setting);
+    let is_compared = |setting: &Setting| {
+        let (kind, name) = owning_object(setting);
         !planned.contains(&setting.identity())
-            && !replicas::follows_from_replicas(setting, [point, export])
-            && is_specified(point, setting)
+            && !replicas::is_derived_from_replicas(setting, [planned_state, export])
+            && is_specified(planned_state, setting)
             && is_specified(export, setting)
             && match setting {
                 Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) => true,
                 // Objects that the plan adds have Windows defaults, which the estate does not predict.
-                _ if [&plan.start, point, export]
+                _ if [&plan.start, planned_state, export]
                     .iter()
                     .any(|cluster| !cluster.description().has(kind, name)) =>
                 {
@@ -177,12 +182,12 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<SettingM
                             .all(|all| !cluster.description().is_unread("", *all))
                     };
                     let [planned, found] =
-                        [point, export].map(|cluster| Value::Set(nodes_of_network(cluster, name)));
-                    [point, export].iter().all(is_listed) && !planned.means(&found)
+                        [planned_state, export].map(|cluster| Value::Set(nodes_of_network(cluster, name)));
+                    [planned_state, export].iter().all(is_listed) && !planned.is_equivalent_to(&found)
                 }
                 // An import lists a resource type only if a resource of that type exists.
                 Setting::Other { .. } if setting.key() == Some(Key::ResourceTypes) => {
-                    let [planned, found] = [point, export].map(resource_types);
+                    let [planned, found] = [planned_state, export].map(resource_types);
                     let is_used = |name: &&String| {
                         [&plan.start, export].iter().all(|one| {
                             one.estate().resources.iter().any(|its| same_name(&its.type_name, name))
@@ -195,26 +200,28 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<SettingM
                         .any(|name| planned.get(name) != found.get(name))
                 }
                 // A share whose path is unknown matches any share.
-                Setting::Witness => match [point, export].map(|cluster| cluster.read(setting)) {
+                Setting::Witness => match [planned_state, export].map(|cluster| cluster.read(setting)) {
                     [Value::Witness(Witness::Share(one), _), Value::Witness(Witness::Share(other), _)] => {
                         one.is_some() && other.is_some()
                     }
                     _ => true,
                 },
                 // Few exports include this property, and it affects only virtual machine roles.
-                Setting::Property(_, property) if property.id() == Key::ResiliencyPeriod => {
-                    point.role(name).is_ok_and(|id| point.estate().groups[id].virtual_machine)
+                Setting::Property(_, property) if property.estate_key() == Key::ResiliencyPeriod => {
+                    planned_state.role(name).is_ok_and(|id| planned_state.estate().groups[id].virtual_machine)
                 }
                 Setting::Owner(role) => touched.contains(&role.to_lowercase()),
-                Setting::State(_) => point.resource(name).is_ok_and(|id| !point.estate().is_alternative(id)),
+                Setting::State(_) => {
+                    planned_state.resource(name).is_ok_and(|id| !planned_state.estate().is_alternative(id))
+                }
                 Setting::Service { .. } | Setting::Folder(..) => false,
                 Setting::Other { .. } => !matches!(setting.key(), Some(Key::Shares | Key::Directory)),
                 _ => true,
             }
     };
-    settings_of_both(point, export)
+    union_of_settings(planned_state, export)
         .iter()
-        .filter(|setting| counts(setting))
-        .filter_map(|setting| mismatch(point, setting, export.read(setting)))
+        .filter(|setting| is_compared(setting))
+        .filter_map(|setting| find_mismatch(planned_state, setting, export.read(setting)))
         .collect()
 }

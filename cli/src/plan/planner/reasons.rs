@@ -1,4 +1,5 @@
-//! The typed reasons why the gate closes or warns. `document/reasons.rs` turns them into sentences.
+//! The typed reasons why a plan's safety checks block it or warn about it. `document/reasons.rs` turns them
+//! into sentences.
 
 use std::collections::BTreeSet;
 
@@ -8,8 +9,9 @@ use callboard_validator::finding::Finding;
 
 use super::failures::FailureEvent;
 
-/// A reason why the script would not reach the desired estate. An override cannot accept it.
-pub(crate) enum Obstacle {
+/// A reason why the change script would not reach the desired estate. It blocks the plan, even with
+/// `--override`.
+pub(crate) enum HardBlocker {
     StepRefused {
         title: String,
         why: Refusal,
@@ -20,20 +22,20 @@ pub(crate) enum Obstacle {
         resource: String,
         property: &'static Property,
     },
-    NotReached {
+    ValueNotReached {
         setting: Setting,
         found: Value,
         wanted: Value,
     },
     /// The cluster's state after this step equals an earlier one, so the script could not tell its progress.
-    AmbiguousPoint {
+    AmbiguousProgress {
         step: usize,
     },
-    NoCmdlets(WindowsVersion),
+    NoClusterCmdlets(WindowsVersion),
 }
 
-/// A harmful effect that closes the gate, unless `--override` accepts it.
-pub(crate) enum Objection {
+/// A harmful effect that blocks a change plan, unless `--override` accepts it.
+pub(crate) enum OverridableBlocker {
     CannotBeOnline {
         role: String,
         node: String,
@@ -41,7 +43,7 @@ pub(crate) enum Objection {
     },
     LeftOffline(BTreeSet<String>),
     PromiseBroken(String),
-    /// A blocking validation finding in the final state.
+    /// The plan introduces a validation finding that is serious enough to block it.
     Finding(Finding),
     /// Two resources share an address, name or drive letter between two steps.
     Collision {
@@ -51,7 +53,7 @@ pub(crate) enum Objection {
     MaskDiffers {
         resource: String,
         mask: String,
-        of_network: String,
+        network_mask: String,
     },
     /// The Cluster service, or a service of a clustered instance, could not start again.
     ServiceDisabled {
@@ -59,11 +61,11 @@ pub(crate) enum Objection {
         service: String,
         start_type: Value,
     },
-    FlawOnNode {
+    ProblemOnNode {
         role: String,
         node: String,
         resource: String,
-        flaw: NodeProblem,
+        problem: NodeProblem,
     },
     WrongConfiguration {
         step: usize,
@@ -87,13 +89,13 @@ pub(crate) enum NodeProblem {
     WrongConfiguration,
 }
 
-/// A risk that does not close the gate.
+/// A risk that is reported, but does not block the change plan.
 #[derive(PartialEq)]
-pub(crate) enum Caution {
+pub(crate) enum PlanWarning {
     PromiseNotKept(String),
     ClientRefused(String),
     /// After the plan, the loss of this node leaves workloads offline that survive it today.
-    Fragile {
+    NewSinglePointOfFailure {
         node: String,
         offline: Vec<String>,
     },
@@ -103,28 +105,29 @@ pub(crate) enum Caution {
         unit: &'static str,
         load: u64,
         capacity: u64,
-        lasts: bool,
+        is_permanent: bool,
     },
-    /// A disk is treated as new, but may be the old one under another name.
-    DiskTakenAsNew {
+    /// The plan treats a disk as a replacement, but it may be the old disk under another name.
+    PossiblyRenamedDisk {
         old: String,
         new: String,
     },
-    CheckpointCmdlets(WindowsVersion),
+    NoCheckpointCmdlets(WindowsVersion),
     /// SSISDB is in this availability group while nodes are updated.
-    CatalogInGroup(String),
+    SsisdbInAvailabilityGroup(String),
     /// An availability group has no automatic failover partner from `step` to `until`.
     NoAutomaticFailover {
         step: usize,
         until: usize,
         group: String,
     },
-    /// The failures that the cluster survives today, but not while the `away` nodes are paused or down.
-    MustNotFail {
+    /// Some nodes or the witness must not fail during the plan, although the cluster would survive that
+    /// today.
+    ReducedRedundancy {
         step: usize,
-        away: Vec<String>,
+        unavailable_nodes: Vec<String>,
         nodes: Vec<String>,
-        witness: bool,
+        needs_witness: bool,
         stops_cluster: bool,
         roles: Vec<String>,
         /// Whether an availability group could fail over only with a possible loss of data.
@@ -143,40 +146,40 @@ pub(crate) enum Caution {
     /// A network name gets an address in another subnet.
     NewAddress(String),
     /// A role moves again in its next failback window.
-    Failback(String),
+    PendingFailback(String),
     AccessLost {
         step: usize,
         client: String,
     },
 }
 
-/// A reason why the real result may be worse than the rehearsal. The gate stays open, and the verdict is
-/// unknown.
+/// A reason why the real result of a plan may be worse than the simulated one. It does not block the plan,
+/// but makes the verdict unknown.
 #[derive(PartialEq)]
-pub(crate) enum Uncertainty {
-    CoinToss {
+pub(crate) enum PlanUncertainty {
+    RandomTieBreaker {
         step: usize,
     },
-    /// Whether these roles work depends on the node that Windows picks.
-    Placement {
+    /// Windows picks a node at random for these roles, and they may not work on it.
+    RandomPlacement {
         step: usize,
         roles: Vec<String>,
     },
     /// The estate does not show which configuration this SSIS service reads.
-    Configuration(String),
+    UnknownConfiguration(String),
     /// The resources of this role are missing from the estate.
-    Resources(String),
+    UnknownResources(String),
     /// This availability group moves to another node, and its replicas are missing from the estate.
-    Replicas(String),
+    UnknownReplicas(String),
     /// The new address of this network name is not registered in DNS.
-    Registration(String),
+    UnregisteredAddress(String),
     /// A validation rule says that the role may not work on the node, although it comes online in the
     /// simulation.
-    Suspect {
+    SuspectRole {
         role: String,
         node: String,
     },
-    Incomplete {
+    IncompleteSimulation {
         step: usize,
     },
 }

@@ -11,46 +11,50 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Ref
 use callboard_validator::survey::ONLY_NETWORK;
 use callboard_validator::words::names::{folded, same_name};
 
-use super::addresses::{network_of, nodes_of_network, property, text};
-use super::step::{Lifecycle, SettingChange, Step};
+use super::addresses::{network_of_address, nodes_of_network, non_empty_text, property_setting};
+use super::step::{ObjectLifecycle, SettingChange, Step};
 
 /// Maximum number of unmatched names. If both estates have more, they have little in common and no renames
 /// are detected.
-const MAX_CANDIDATES: usize = 200;
+const MAX_RENAME_CANDIDATES: usize = 200;
 
-type Matcher = fn(&LiveCluster, &str, &LiveCluster, &str) -> bool;
+type RenameMatcher = fn(&LiveCluster, &str, &LiveCluster, &str) -> bool;
 
 /// Returns the rename steps. `stated` has the pairs of old and new name from `--rename`.
-pub(super) fn steps(
+pub(super) fn rename_steps(
     start: &LiveCluster,
     desired: &LiveCluster,
     stated: &[[String; 2]],
 ) -> Result<Vec<Step>, Refusal> {
     let mut steps: Vec<Step> = Vec::new();
     for [old, new] in stated {
-        let current = steps.last().map_or(start, Step::after);
-        let has = |names: Vec<String>, name| names.iter().any(|one| same_name(one, name));
-        let fits = |kind: &Kind| {
-            has(only_in(current, desired, *kind), old) && has(only_in(desired, current, *kind), new)
+        let current = steps.last().map_or(start, Step::cluster_after);
+        let has = |names: Vec<String>, name| names.iter().any(|candidate| same_name(candidate, name));
+        let is_match = |kind: &Kind| {
+            has(names_only_in(current, desired, *kind), old)
+                && has(names_only_in(desired, current, *kind), new)
         };
-        let kind = [Kind::Resource, Kind::Role, Kind::Network].into_iter().find(fits).ok_or_else(|| {
-            Refusal(format!(
-                "{old} cannot be renamed to {new}: only the current estate must have the first name, and \
+        let kind =
+            [Kind::Resource, Kind::Role, Kind::Network].into_iter().find(is_match).ok_or_else(|| {
+                Refusal(format!(
+                    "{old} cannot be renamed to {new}: only the current estate must have the first name, and \
                  only the desired estate the second"
-            ))
-        })?;
+                ))
+            })?;
         steps.push(rename_step(current, kind, old, new)?);
     }
     // Matched resources identify the roles, and matched roles then identify more resources.
-    let phases: [(Kind, Matcher); 4] = [
+    let phases: [(Kind, RenameMatcher); 4] = [
         (Kind::Resource, is_same_resource),
         (Kind::Role, is_same_role),
         (Kind::Resource, is_same_resource),
         (Kind::Network, is_same_network),
     ];
-    for (kind, fits) in phases {
-        for (old, new) in unique_matches(steps.last().map_or(start, Step::after), desired, kind, fits) {
-            steps.push(rename_step(steps.last().map_or(start, Step::after), kind, &old, &new)?);
+    for (kind, is_match) in phases {
+        for (old, new) in
+            unique_matches(steps.last().map_or(start, Step::cluster_after), desired, kind, is_match)
+        {
+            steps.push(rename_step(steps.last().map_or(start, Step::cluster_after), kind, &old, &new)?);
         }
     }
     Ok(steps)
@@ -59,12 +63,12 @@ pub(super) fn steps(
 fn rename_step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<Step, Refusal> {
     let setting = Setting::Name { kind, old: old.to_owned(), new: new.to_owned() };
     let change =
-        SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), Lifecycle::Kept, &[])?;
+        SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), ObjectLifecycle::Kept, &[])?;
     let title = format!("Rename the {} {old} to {new}", kind.word());
     Ok(Step { title, changes: vec![change], is_simulated: true })
 }
 
-fn only_in(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {
+fn names_only_in(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {
     let mut names = one.description().names(kind);
     names.retain(|name| !other.description().has(kind, name));
     names
@@ -74,30 +78,30 @@ fn unique_matches(
     current: &LiveCluster,
     desired: &LiveCluster,
     kind: Kind,
-    fits: Matcher,
+    is_match: RenameMatcher,
 ) -> Vec<(String, String)> {
-    let (gone, new) = (only_in(current, desired, kind), only_in(desired, current, kind));
-    if gone.len().min(new.len()) > MAX_CANDIDATES {
+    let (removed, new) = (names_only_in(current, desired, kind), names_only_in(desired, current, kind));
+    if removed.len().min(new.len()) > MAX_RENAME_CANDIDATES {
         return Vec::new();
     }
-    let all = gone.iter().flat_map(|old| new.iter().map(move |new| (old, new)));
-    let fitting: Vec<_> = all.filter(|(old, new)| fits(current, old, desired, new)).collect();
+    let all = removed.iter().flat_map(|old| new.iter().map(move |new| (old, new)));
+    let candidates: Vec<_> = all.filter(|(old, new)| is_match(current, old, desired, new)).collect();
     let is_unique = |(old, new): &&(&String, &String)| {
-        fitting.iter().filter(|(one, other)| one == old || other == new).count() == 1
+        candidates.iter().filter(|(one, other)| one == old || other == new).count() == 1
     };
-    fitting.iter().filter(is_unique).map(|(old, new)| ((*old).clone(), (*new).clone())).collect()
+    candidates.iter().filter(is_unique).map(|(old, new)| ((*old).clone(), (*new).clone())).collect()
 }
 
 /// Returns the address, DNS name, service name, command line or instance name that identifies a resource.
-fn identifier(cluster: &LiveCluster, name: &str) -> Option<String> {
+fn resource_identifier(cluster: &LiveCluster, name: &str) -> Option<String> {
     let instance =
         Setting::Other { kind: Kind::Resource, name: name.to_owned(), key: Key::InstanceName.name() };
-    let properties =
-        [Key::Address, Key::DnsName, Key::ServiceName, Key::CommandLine].map(|key| property(name, key));
+    let properties = [Key::Address, Key::DnsName, Key::ServiceName, Key::CommandLine]
+        .map(|key| property_setting(name, key));
     properties
         .iter()
         .chain([&instance])
-        .find_map(|setting| text(cluster.read(setting)))
+        .find_map(|setting| non_empty_text(cluster.read(setting)))
         .map(|value| folded(&value))
 }
 
@@ -116,7 +120,7 @@ fn is_same_resource(current: &LiveCluster, old: &str, desired: &LiveCluster, new
     }
     let (old_role, new_role) = (before.role_of(old), after.role_of(new));
     let may_be_renamed = !after.has(Kind::Role, old_role) && !before.has(Kind::Role, new_role);
-    match (identifier(current, old), identifier(desired, new)) {
+    match (resource_identifier(current, old), resource_identifier(desired, new)) {
         (one, other) if one != other => false,
         (one, _) => same_name(old_role, new_role) || may_be_renamed && one.is_some(),
     }
@@ -139,7 +143,7 @@ fn is_same_role(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &s
 /// Matches two networks by subnet. If a subnet is not stated, matches them by their nodes and IP addresses.
 fn is_same_network(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &str) -> bool {
     let subnet = |cluster: &LiveCluster, name: &str| {
-        text(cluster.read(&Setting::Other {
+        non_empty_text(cluster.read(&Setting::Other {
             kind: Kind::Network,
             name: name.to_owned(),
             key: Key::NetworkAddress.name(),
@@ -151,9 +155,11 @@ fn is_same_network(current: &LiveCluster, old: &str, desired: &LiveCluster, new:
         let addresses = estate
             .resources
             .iter()
-            .filter(|one| matches!(one.kind, ResourceKind::IpAddress { .. }))
-            .filter(|one| network_of(cluster, &one.name).is_some_and(|network| same_name(&network, name)))
-            .filter_map(|one| identifier(cluster, &one.name));
+            .filter(|resource| matches!(resource.kind, ResourceKind::IpAddress { .. }))
+            .filter(|resource| {
+                network_of_address(cluster, &resource.name).is_some_and(|network| same_name(&network, name))
+            })
+            .filter_map(|resource| resource_identifier(cluster, &resource.name));
         nodes.chain(addresses).collect::<BTreeSet<String>>()
     };
     match (subnet(current, old), subnet(desired, new)) {

@@ -1,47 +1,51 @@
 //! Compares the availability group replicas of two estates, and adds the gate's checks for them.
 
-use callboard_sim::decisions::availability::{GroupView, catalog};
+use callboard_sim::decisions::availability::{AvailabilityGroupView, catalog};
 use callboard_sim::model::availability_group::{Replica, SynchronizationState};
 use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::words::accounts::same_account;
 
-use super::gate::Gate;
+use super::gate::SafetyGate;
 use super::position::SettingMismatch;
-use super::reasons::Caution;
+use super::reasons::PlanWarning;
 use super::step::Step;
 
-pub(super) fn groups(cluster: &LiveCluster) -> impl Iterator<Item = GroupView<'_>> {
-    GroupView::all(cluster.estate(), cluster.simulation().world())
+pub(super) fn availability_groups(cluster: &LiveCluster) -> impl Iterator<Item = AvailabilityGroupView<'_>> {
+    AvailabilityGroupView::all(cluster.estate(), cluster.simulation().world())
 }
 
-pub(super) fn name_of(group: GroupView<'_>) -> &str {
+pub(super) fn group_name(group: AvailabilityGroupView<'_>) -> &str {
     &group.estate.resources[group.group.resource].name
 }
 
-pub(super) fn role_of(group: GroupView<'_>) -> &str {
+pub(super) fn group_role_name(group: AvailabilityGroupView<'_>) -> &str {
     &group.estate.groups[group.estate.resources[group.group.resource].group].name
 }
 
 /// Finds the replica in `other` that has the same group name and server name.
-pub(super) fn counterpart(
-    group: GroupView<'_>,
+pub(super) fn matching_replica(
+    group: AvailabilityGroupView<'_>,
     replica: ReplicaId,
     other: &LiveCluster,
 ) -> Option<ReplicaId> {
-    other.replica(name_of(group), &group.estate.replicas[replica].server_name).ok().map(|(_, id)| id)
+    other.find_replica(group_name(group), &group.estate.replicas[replica].server_name).ok().map(|(_, id)| id)
 }
 
 /// Returns true if a setting is the replica list or is derived from it. Such settings are not compared
 /// directly.
-pub(super) fn follows_from_replicas(setting: &Setting, both: [&LiveCluster; 2]) -> bool {
+pub(super) fn is_derived_from_replicas(setting: &Setting, both: [&LiveCluster; 2]) -> bool {
     match setting {
         Setting::PossibleOwners(name) => both.iter().any(|one| one.availability_group(name).is_some()),
-        Setting::PreferredOwners(role) => both.iter().any(|one| one.availability_group_in(role).is_some()),
+        Setting::PreferredOwners(role) => {
+            both.iter().any(|one| one.availability_group_in_role(role).is_some())
+        }
         // A listener has a different default than other network names.
-        Setting::Property(name, property) if property.id() == Key::RegisterAllProvidersIp => {
-            both.iter().all(|one| !one.description().states(name, property.id()))
-                && both.iter().any(|one| one.availability_group_in(one.description().role_of(name)).is_some())
+        Setting::Property(name, property) if property.estate_key() == Key::RegisterAllProvidersIp => {
+            both.iter().all(|one| !one.description().has_explicit_value(name, property.estate_key()))
+                && both
+                    .iter()
+                    .any(|one| one.availability_group_in_role(one.description().role_of(name)).is_some())
         }
         Setting::Other { .. } => setting.key() == Some(Key::Replicas),
         _ => false,
@@ -69,7 +73,7 @@ pub(super) fn keys_to_change(old: &Replica, new: &Replica) -> Vec<Key> {
 }
 
 /// Returns the differing keys of a replica that are measurements, which no command can set.
-fn other_measurements(old: &Replica, new: &Replica) -> Vec<Key> {
+fn differing_measurements(old: &Replica, new: &Replica) -> Vec<Key> {
     let has_other_state = old.modes.availability == new.modes.availability
         && !is_suspended(old)
         && !is_suspended(new)
@@ -83,14 +87,14 @@ fn other_measurements(old: &Replica, new: &Replica) -> Vec<Key> {
 }
 
 /// Returns a sentence for each difference between availability groups that no step removes.
-pub(super) fn not_included(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
-    let mut all = Vec::new();
-    for old in groups(current).filter(|old| desired.resource(name_of(*old)).is_ok()) {
-        let group = name_of(old);
-        for (name, key) in [(group, Key::PossibleOwners), (role_of(old), Key::PreferredOwners)] {
+pub(super) fn unplanned_replica_changes(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
+    let mut notes = Vec::new();
+    for old in availability_groups(current).filter(|old| desired.resource(group_name(*old)).is_ok()) {
+        let group = group_name(old);
+        for (name, key) in [(group, Key::PossibleOwners), (group_role_name(old), Key::PreferredOwners)] {
             let [from, to] = [current, desired].map(|one| one.description().value(name, key));
             if !to.is_null() && from != to {
-                all.push(format!(
+                notes.push(format!(
                     "No step sets `{}` of {name}: SQL Server derives them from the failover modes of the \
                      replicas.",
                     key.name()
@@ -98,14 +102,14 @@ pub(super) fn not_included(current: &LiveCluster, desired: &LiveCluster) -> Vec<
             }
         }
         let Some(new) = desired.availability_group(group) else {
-            all.push(format!("The desired estate lists no replicas of {group}, so they stay as they are."));
+            notes.push(format!("The desired estate lists no replicas of {group}, so they stay as they are."));
             continue;
         };
         let pairs: Vec<(Option<ReplicaId>, ReplicaId)> =
-            new.group.replicas.iter().map(|id| (counterpart(new, *id, current), *id)).collect();
+            new.group.replicas.iter().map(|id| (matching_replica(new, *id, current), *id)).collect();
         for (from, to) in pairs.iter().filter_map(|(from, to)| Some(((*from)?, *to))) {
             let (from, to) = (&old.estate.replicas[from], &new.estate.replicas[to]);
-            all.extend(other_measurements(from, to).into_iter().map(|key| {
+            notes.extend(differing_measurements(from, to).into_iter().map(|key| {
                 format!(
                     "No step changes `{}` of the replica {} of {group}: it is measured, not set.",
                     key.name(),
@@ -115,60 +119,68 @@ pub(super) fn not_included(current: &LiveCluster, desired: &LiveCluster) -> Vec<
         }
         // SQL Server appends new replicas, so they must come last.
         if !pairs.is_sorted_by_key(|(from, _)| (from.is_none(), *from)) {
-            all.push(format!(
+            notes.push(format!(
                 "No step changes the order of the replicas of {group}: it is the order in which they were \
                  added."
             ));
         }
     }
-    all
+    notes
 }
 
 /// Finds the replicas that were added, removed or given other modes, in the groups whose replicas both
 /// clusters list.
-pub(super) fn drift(point: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
-    let describe = |group: GroupView<'_>, replica: Option<ReplicaId>| {
+pub(super) fn find_replica_drift(planned_state: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
+    let describe = |group: AvailabilityGroupView<'_>, replica: Option<ReplicaId>| {
         replica.map_or(Value::None, |replica| {
             let (name, modes) =
                 (&group.estate.replicas[replica].server_name, group.world.replica(replica).modes);
             let (availability, failover) = (modes.availability.name(), modes.failover.name());
-            Value::Text(format!("{name} of {} with {availability} and {failover}", name_of(group)))
+            Value::Text(format!("{name} of {} with {availability} and {failover}", group_name(group)))
         })
     };
-    let mut all = Vec::new();
-    for planned in groups(point) {
-        let Some(exported) = export.availability_group(name_of(planned)) else { continue };
-        let known = planned.group.replicas.iter().map(|id| (Some(*id), counterpart(planned, *id, export)));
-        let further =
-            exported.group.replicas.iter().filter(|id| counterpart(exported, **id, point).is_none());
-        for (one, other) in known.chain(further.map(|id| (None, Some(*id)))) {
+    let mut mismatches = Vec::new();
+    for planned in availability_groups(planned_state) {
+        let Some(exported) = export.availability_group(group_name(planned)) else { continue };
+        let known =
+            planned.group.replicas.iter().map(|id| (Some(*id), matching_replica(planned, *id, export)));
+        let added = exported
+            .group
+            .replicas
+            .iter()
+            .filter(|id| matching_replica(exported, **id, planned_state).is_none());
+        for (one, other) in known.chain(added.map(|id| (None, Some(*id)))) {
             let (expected, found) = (describe(planned, one), describe(exported, other));
-            if !expected.means(&found) {
-                all.push(SettingMismatch { setting: Setting::of_key("", Key::Replicas), expected, found });
+            if !expected.is_equivalent_to(&found) {
+                mismatches.push(SettingMismatch {
+                    setting: Setting::from_key("", Key::Replicas),
+                    expected,
+                    found,
+                });
             }
         }
     }
-    all
+    mismatches
 }
 
-fn has_automatic_partner(group: GroupView<'_>) -> bool {
+fn has_automatic_partner(group: AvailabilityGroupView<'_>) -> bool {
     group.secondaries().any(|replica| group.is_automatic_partner(replica))
 }
 
-impl Gate {
+impl SafetyGate {
     pub(super) fn check_replicas(&mut self, current: &LiveCluster, desired: &LiveCluster, steps: &[Step]) {
         let is_unread = |name| current.resource(name).is_ok() && current.availability_group(name).is_none();
-        if groups(desired).map(name_of).any(is_unread) {
-            self.unread.push(Setting::of_key("", Key::Replicas));
+        if availability_groups(desired).map(group_name).any(is_unread) {
+            self.unread_settings.push(Setting::from_key("", Key::Replicas));
         }
-        let updates = steps.iter().any(|step| matches!(step.last().setting, Setting::Update(_)));
-        for group in groups(current) {
-            let name = name_of(group);
-            if updates && catalog::at_update(group.group).is_some() {
-                self.cautions.push(Caution::CatalogInGroup(name.to_owned()));
+        let updates = steps.iter().any(|step| matches!(step.last_change().setting, Setting::Update(_)));
+        for group in availability_groups(current) {
+            let name = group_name(group);
+            if updates && catalog::task_before_update(group.group).is_some() {
+                self.cautions.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
             }
             let is_manual = |step: &Step| {
-                step.after().availability_group(name).is_none_or(|then| !has_automatic_partner(then))
+                step.cluster_after().availability_group(name).is_none_or(|then| !has_automatic_partner(then))
             };
             // If the group ends without an automatic partner, the check of the final state warns instead.
             if let Some((first, last)) =
@@ -177,7 +189,7 @@ impl Gate {
                 && last + 1 < steps.len()
             {
                 let (step, until) = (first + 1, last + 2);
-                self.cautions.push(Caution::NoAutomaticFailover { step, until, group: name.to_owned() });
+                self.cautions.push(PlanWarning::NoAutomaticFailover { step, until, group: name.to_owned() });
             }
         }
     }

@@ -5,7 +5,7 @@ use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting};
 use callboard_validator::words::names::same_name;
 
-use super::addresses::text;
+use super::addresses::non_empty_text;
 use super::differences::Differences;
 
 const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
@@ -15,23 +15,23 @@ pub(super) enum ServiceClass {
     /// The Cluster service (ClusSvc), whose state is that of the node.
     Cluster,
     /// The engine or agent of a failover cluster instance, whose state is that of its resource.
-    Instance,
-    /// SSIS, or the service of a Generic Service resource.
+    ClusteredInstance,
+    /// A service that the simulation models: SSIS, or the service of a Generic Service resource.
     Simulated,
-    /// Any other service. The simulation does not know what depends on it.
-    Foreign,
+    /// A Windows service that the simulation does not model, so that its dependents are unknown.
+    NotSimulated,
 }
 
 impl Differences<'_> {
     pub(super) fn service_class(&self, service: &str) -> ServiceClass {
         let resources =
             [self.current, &self.desired].into_iter().flat_map(|one| resources_running(one, service));
-        match resources.map(|one| matches!(one.kind, ResourceKind::GenericService { .. })).min() {
+        match resources.map(|resource| matches!(resource.kind, ResourceKind::GenericService { .. })).min() {
             _ if same_name(service, "ClusSvc") => ServiceClass::Cluster,
-            Some(false) => ServiceClass::Instance,
+            Some(false) => ServiceClass::ClusteredInstance,
             Some(true) => ServiceClass::Simulated,
             None if ssis_versions_of_service(service).next().is_some() => ServiceClass::Simulated,
-            None => ServiceClass::Foreign,
+            None => ServiceClass::NotSimulated,
         }
     }
 }
@@ -44,36 +44,36 @@ pub(super) fn resources_of_service(cluster: &LiveCluster, service: &str) -> Vec<
 fn resources_running<'a>(cluster: &'a LiveCluster, service: &'a str) -> impl Iterator<Item = &'a Resource> {
     let estate = cluster.estate();
     let instance =
-        |one: &Resource| instance_of(cluster, &one.name).unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
+        |one: &Resource| sql_instance_name(cluster, &one.name).unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
     estate.resources.iter().filter(move |one| match &one.kind {
         ResourceKind::GenericService { service_name, .. } => same_name(service_name, service),
-        ResourceKind::SqlServer { .. } => same_name(&engine_service(&instance(one)), service),
+        ResourceKind::SqlServer { .. } => same_name(&engine_service_name(&instance(one)), service),
         ResourceKind::SqlServerAgent => {
             let role = estate.groups[one.group].resources.iter().map(|id| &estate.resources[*id]);
-            role.filter(|other| is_instance(other))
-                .any(|sql| same_name(&agent_service(&instance(sql)), service))
+            role.filter(|other| is_sql_instance(other))
+                .any(|sql| same_name(&agent_service_name(&instance(sql)), service))
         }
         _ => false,
     })
 }
 
-/// Whether a resource is a failover cluster instance of SQL Server.
-pub(super) fn is_instance(resource: &Resource) -> bool {
+/// Returns true if a resource is a failover cluster instance of SQL Server.
+pub(super) fn is_sql_instance(resource: &Resource) -> bool {
     matches!(resource.kind, ResourceKind::SqlServer { .. })
 }
 
 /// Returns a SQL Server resource's instance name, from the estate or from a default name like
 /// `SQL Server (NAME)`.
-pub(crate) fn instance_of(cluster: &LiveCluster, resource: &str) -> Option<String> {
+pub(crate) fn sql_instance_name(cluster: &LiveCluster, resource: &str) -> Option<String> {
     let stated =
         Setting::Other { kind: Kind::Resource, name: resource.to_owned(), key: Key::InstanceName.name() };
-    text(cluster.read(&stated)).or_else(|| match resource.strip_prefix("SQL Server")? {
+    non_empty_text(cluster.read(&stated)).or_else(|| match resource.strip_prefix("SQL Server")? {
         "" => Some(DEFAULT_INSTANCE.to_owned()),
         rest => Some(rest.strip_prefix(" (")?.strip_suffix(')')?.to_owned()),
     })
 }
 
-pub(crate) fn engine_service(instance: &str) -> String {
+pub(crate) fn engine_service_name(instance: &str) -> String {
     if same_name(instance, DEFAULT_INSTANCE) {
         DEFAULT_INSTANCE.to_owned()
     } else {
@@ -81,7 +81,7 @@ pub(crate) fn engine_service(instance: &str) -> String {
     }
 }
 
-fn agent_service(instance: &str) -> String {
+fn agent_service_name(instance: &str) -> String {
     if same_name(instance, DEFAULT_INSTANCE) {
         "SQLSERVERAGENT".to_owned()
     } else {

@@ -8,15 +8,15 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-/// The assumed duration of one command.
+/// The assumed duration of one command of the change script.
 pub(crate) const COMMAND_TIME: Millis = Millis::seconds(1);
 /// The assumed time to start or stop a service outside the cluster.
 pub(crate) const SERVICE_TIME: Millis = Millis::seconds(5);
 
 /// Whether the object whose setting changes is kept, created or removed by the step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Lifecycle {
-    /// The object exists before and after the step.
+pub(crate) enum ObjectLifecycle {
+    /// The object that owns the setting exists both before and after the plan step.
     Kept,
     /// The step has just created the object. The old value is a Windows default, so there is nothing to undo.
     Created,
@@ -24,31 +24,31 @@ pub(crate) enum Lifecycle {
     Removed,
 }
 
-/// The simulated change of one setting.
+/// The simulated change of one cluster setting, with the cluster's state before and after it.
 pub(crate) struct SettingChange {
     pub(crate) setting: Setting,
     pub(crate) from: Value,
     pub(crate) to: Value,
-    pub(crate) lifecycle: Lifecycle,
+    pub(crate) lifecycle: ObjectLifecycle,
     /// The settings that the same command also changes, with old and new value. They have no command of their
     /// own.
-    pub(crate) implied: Vec<(Setting, Value, Value)>,
+    pub(crate) implied_changes: Vec<(Setting, Value, Value)>,
     /// The other planned settings that change as a side effect, with old and new value.
     pub(crate) side_effects: Vec<(Setting, Value, Value)>,
     pub(crate) before: LiveCluster,
     pub(crate) after: LiveCluster,
 }
 
-/// One or more changes that must be made together.
+/// One step of a change plan: one or more setting changes that must be made together.
 pub(crate) struct Step {
     pub(crate) title: String,
     pub(crate) changes: Vec<SettingChange>,
-    /// Whether the effect of every change is simulated. If not, a person does the step.
+    /// Whether the simulation covers the effect of every change in the step. If not, a person does the step.
     pub(crate) is_simulated: bool,
 }
 
 /// Returns the kind and name of the object that a setting belongs to.
-pub(crate) fn object_of(setting: &Setting) -> (Kind, &str) {
+pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
     match setting {
         Setting::Node(node)
         | Setting::Update(node)
@@ -68,31 +68,31 @@ pub(crate) fn object_of(setting: &Setting) -> (Kind, &str) {
         Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
             (volume.kind(), volume.name())
         }
-        Setting::Replica(work) => (Kind::Resource, &work.group),
+        Setting::Replica(work) => (Kind::Resource, &work.availability_group),
         Setting::Property(name, property) => (property.of, name),
         Setting::Witness => (Kind::Quorum, ""),
         Setting::Other { kind, name, .. } | Setting::Name { kind, new: name, .. } => (*kind, name),
     }
 }
 
-pub(super) fn settle(cluster: &mut LiveCluster) {
+pub(super) fn run_until_stable(cluster: &mut LiveCluster) {
     cluster.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
 }
 
 /// Returns the planned failover if the change moves an availability group's role. A plan never moves such a
 /// role through the cluster.
-pub(super) fn failover(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Option<Action> {
+pub(super) fn planned_failover(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Option<Action> {
     let Setting::Owner(role) = setting else { return None };
     Some(Action::Failover {
-        availability_group: cluster.availability_group_in(role)?.group.resource,
+        availability_group: cluster.availability_group_in_role(role)?.group.resource,
         to: Some(cluster.node(&to.to_string()).ok()?),
         allow_data_loss: false,
     })
 }
 
 /// Starts a change in the simulated cluster, without waiting for it to finish.
-pub(super) fn begin(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
-    match failover(cluster, setting, to) {
+pub(super) fn begin_change(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
+    match planned_failover(cluster, setting, to) {
         Some(failover) => cluster.order(&failover),
         None => cluster.write(setting, to),
     }
@@ -105,38 +105,45 @@ fn apply_and_verify(
     to: &Value,
     implied: &[(Setting, Value)],
 ) -> Result<(), Refusal> {
-    if cluster.read(setting).means(to) {
+    if cluster.read(setting).is_equivalent_to(to) {
         return Ok(());
     }
     // The wait comes before a start and after a stop, because a service is unusable during both.
     let wait = |cluster: &mut LiveCluster, time| cluster.simulate(|simulation| simulation.wait(time));
     wait(cluster, if *to == Value::RUNNING { SERVICE_TIME } else { COMMAND_TIME });
-    write(cluster, setting, to, implied)?;
+    write_with_implied(cluster, setting, to, implied)?;
     if *to == Value::STOPPED {
         wait(cluster, SERVICE_TIME);
     }
-    settle(cluster);
+    run_until_stable(cluster);
     let found = cluster.read(setting);
-    if found.means(to) { Ok(()) } else { Err(Refusal(format!("{setting} should be {to}, but is {found}"))) }
+    if found.is_equivalent_to(to) {
+        Ok(())
+    } else {
+        Err(Refusal(format!("{setting} should be {to}, but is {found}")))
+    }
 }
 
 /// Writes a setting and those that it implies. Implied settings go first if the cluster accepts that, but a
 /// network is removed only after its last node.
-fn write(
+fn write_with_implied(
     cluster: &mut LiveCluster,
     setting: &Setting,
     to: &Value,
     implied: &[(Setting, Value)],
 ) -> Result<(), Refusal> {
-    let write_once =
-        |cluster: &mut LiveCluster, (setting, to): &(Setting, Value)| match cluster.read(setting).means(to) {
-            true => Ok(()),
-            false => cluster.write(setting, to),
-        };
-    for one in implied.iter().filter(|one| !matches!(one, (Setting::Other { key: "", .. }, Value::None))) {
+    let write_once = |cluster: &mut LiveCluster, (setting, to): &(Setting, Value)| match cluster
+        .read(setting)
+        .is_equivalent_to(to)
+    {
+        true => Ok(()),
+        false => cluster.write(setting, to),
+    };
+    for one in implied.iter().filter(|write| !matches!(write, (Setting::Other { key: "", .. }, Value::None)))
+    {
         let _ = write_once(cluster, one);
     }
-    begin(cluster, setting, to)?;
+    begin_change(cluster, setting, to)?;
     implied.iter().try_for_each(|one| write_once(cluster, one))
 }
 
@@ -146,11 +153,11 @@ impl SettingChange {
         before: &LiveCluster,
         setting: &Setting,
         to: &Value,
-        lifecycle: Lifecycle,
+        lifecycle: ObjectLifecycle,
         implied: &[(Setting, Value)],
     ) -> Result<SettingChange, Refusal> {
         let mut after = before.clone();
-        if lifecycle != Lifecycle::Removed {
+        if lifecycle != ObjectLifecycle::Removed {
             apply_and_verify(&mut after, setting, to, implied)?;
         }
         Ok(SettingChange {
@@ -158,7 +165,7 @@ impl SettingChange {
             from: before.read(setting),
             to: to.clone(),
             lifecycle,
-            implied: implied
+            implied_changes: implied
                 .iter()
                 .map(|(setting, to)| (setting.clone(), before.read(setting), to.clone()))
                 .collect(),
@@ -170,8 +177,8 @@ impl SettingChange {
 
     pub(super) fn redo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
         let implied: Vec<_> =
-            self.implied.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
-        if self.lifecycle == Lifecycle::Removed {
+            self.implied_changes.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
+        if self.lifecycle == ObjectLifecycle::Removed {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.to, &implied)
@@ -179,18 +186,22 @@ impl SettingChange {
     }
 
     pub(super) fn undo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
-        let implied: Vec<_> =
-            self.implied.iter().rev().map(|(setting, from, _)| (setting.clone(), from.clone())).collect();
-        if self.lifecycle == Lifecycle::Created {
+        let implied: Vec<_> = self
+            .implied_changes
+            .iter()
+            .rev()
+            .map(|(setting, from, _)| (setting.clone(), from.clone()))
+            .collect();
+        if self.lifecycle == ObjectLifecycle::Created {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.from, &implied)
         }
     }
 
-    /// Returns the role that the change affects, if any.
+    /// Returns the cluster role that a setting change affects, if any.
     pub(crate) fn role(&self) -> Option<&str> {
-        match object_of(&self.setting) {
+        match owning_object(&self.setting) {
             (Kind::Role, role) => Some(role),
             (Kind::Resource, name) => [&self.after, &self.before]
                 .into_iter()
@@ -206,23 +217,23 @@ pub(crate) fn time_between(before: &LiveCluster, after: &LiveCluster) -> Millis 
 }
 
 impl Step {
-    pub(crate) fn before(&self) -> &LiveCluster {
+    pub(crate) fn cluster_before(&self) -> &LiveCluster {
         &self.changes[0].before
     }
 
-    pub(crate) fn last(&self) -> &SettingChange {
+    pub(crate) fn last_change(&self) -> &SettingChange {
         &self.changes[self.changes.len() - 1]
     }
 
-    pub(crate) fn after(&self) -> &LiveCluster {
-        &self.last().after
+    pub(crate) fn cluster_after(&self) -> &LiveCluster {
+        &self.last_change().after
     }
 
     /// Appends to the title the resources that move to another role along with this one, because of
     /// dependencies.
     pub(super) fn add_moved_resources_to_title(&mut self) {
-        let Setting::Resource(moved) = &self.last().setting else { return };
-        let (before, after) = (self.before().description(), self.after().description());
+        let Setting::Resource(moved) = &self.last_change().setting else { return };
+        let (before, after) = (self.cluster_before().description(), self.cluster_after().description());
         let mut others = before.names(Kind::Resource);
         others.retain(|name| {
             !same_name(name, moved)
@@ -236,24 +247,27 @@ impl Step {
 }
 
 /// Records each change's side effects on the other planned settings, which the script reads to infer its
-/// progress. Returns all planned settings, and gives each one spelling.
-pub(super) fn note_side_effects(steps: &mut [Step]) -> Vec<Setting> {
+/// progress. Returns all planned settings. Names that differ only in case are given the same spelling.
+pub(super) fn record_side_effects(steps: &mut [Step]) -> Vec<Setting> {
     let mut settings = BTreeMap::new();
     for change in steps.iter_mut().flat_map(|step| &mut step.changes) {
         change.setting =
             settings.entry(change.setting.identity()).or_insert_with(|| change.setting.clone()).clone();
     }
     for step in steps {
-        let tied: Vec<String> = step
+        let created_or_removed: Vec<String> = step
             .changes
             .iter()
-            .filter(|change| change.lifecycle != Lifecycle::Kept)
+            .filter(|change| change.lifecycle != ObjectLifecycle::Kept)
             .map(|change| change.setting.identity())
             .collect();
         for change in &mut step.changes {
             for (identity, setting) in &settings {
                 let (from, to) = (change.before.read(setting), change.after.read(setting));
-                if !from.means(&to) && *identity != change.setting.identity() && !tied.contains(identity) {
+                if !from.is_equivalent_to(&to)
+                    && *identity != change.setting.identity()
+                    && !created_or_removed.contains(identity)
+                {
                     change.side_effects.push((setting.clone(), from, to));
                 }
             }

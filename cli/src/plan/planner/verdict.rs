@@ -1,31 +1,34 @@
-//! Derives a plan's verdict from its gate and the assessments of its role moves.
+//! Derives a plan's verdict from its safety checks and the assessments of its role moves.
 
 use callboard_sim::model::unknown::UnknownFact;
-use callboard_sim::verdict::{Influence, Unread, Verdict};
+use callboard_sim::verdict::{SettingInfluence, UnreadSetting, Verdict};
 use callboard_validator::change::{Key, Kind, Setting};
 
 use super::Plan;
-use super::step::object_of;
+use super::step::owning_object;
 
 impl Plan {
     /// Returns the plan's verdict. `has_manual_steps` says whether the script stops for a person.
     pub(crate) fn verdict(&self, is_overridden: bool, has_manual_steps: bool) -> Verdict {
         let gate = &self.gate;
         if !gate.is_open(is_overridden) {
-            return if gate.unread.is_empty() { Verdict::No } else { Verdict::Unknown };
+            return if gate.unread_settings.is_empty() { Verdict::No } else { Verdict::Unknown };
         }
         // Every move succeeded in the rehearsal, so a worse assessment means that the result is uncertain.
-        let has_uncertain_move = self.moves.iter().any(|one| one.assessment.verdict >= Verdict::Unknown);
+        let has_uncertain_move = self
+            .assessed_moves
+            .iter()
+            .any(|assessed_move| assessed_move.assessment.verdict >= Verdict::Unknown);
         let is_unknown = !self.steps.is_empty()
-            && (self.steps.iter().any(|one| !one.step.is_simulated)
+            && (self.steps.iter().any(|step| !step.step.is_simulated)
                 || !gate.uncertainties.is_empty()
-                || !gate.open_promises.is_empty()
-                || !self.unread_facts().is_empty()
+                || !gate.unproven_promises.is_empty()
+                || !self.relevant_missing_facts().is_empty()
                 || gate.objections.is_empty() && has_uncertain_move);
         let has_conditions = has_manual_steps
             || !self.preparations.is_empty()
-            || !self.not_included.is_empty()
-            || self.outages.iter().any(|outage| outage.for_good)
+            || !self.manual_follow_ups.is_empty()
+            || self.outages.iter().any(|outage| outage.is_permanent)
             || !gate.objections.is_empty()
             || !gate.cautions.is_empty();
         match (is_unknown, has_conditions) {
@@ -37,18 +40,19 @@ impl Plan {
 
     /// Returns the missing facts that affect the verdict: owners and dependencies in the affected roles, and
     /// quorum votes if the plan changes them.
-    pub(crate) fn unread_facts(&self) -> Vec<Unread> {
+    pub(crate) fn relevant_missing_facts(&self) -> Vec<UnreadSetting> {
         let (start, estate) = (&self.start, self.start.estate());
-        let changed = self.steps.iter().flat_map(|one| &one.step.changes).filter_map(|change| change.role());
+        let changed =
+            self.steps.iter().flat_map(|step| &step.step.changes).filter_map(|change| change.role());
         let roles: Vec<_> = changed
             .chain(self.outages.iter().map(|outage| start.description().role_of(&outage.name)))
             .filter_map(|role| start.role(role).ok())
             .collect();
         let touches_votes = self.settings.iter().any(|setting| {
             matches!(setting, Setting::Node(_) | Setting::Witness | Setting::Property(..))
-                && object_of(setting).0 < Kind::Role
+                && owning_object(setting).0 < Kind::Role
         });
-        let decides = |fact: &&UnknownFact| match fact.role(estate) {
+        let is_relevant = |fact: &&UnknownFact| match fact.role(estate) {
             Some(role) => {
                 roles.contains(&role)
                     && [Key::PossibleOwners.name(), Key::DependsOn.name()].contains(&fact.key)
@@ -58,8 +62,8 @@ impl Plan {
         estate
             .unknown
             .iter()
-            .filter(decides)
-            .map(|fact| Unread { fact: *fact, influence: Influence::Verdict })
+            .filter(is_relevant)
+            .map(|fact| UnreadSetting { fact: *fact, influence: SettingInfluence::Verdict })
             .collect()
     }
 }

@@ -19,54 +19,60 @@ pub(crate) struct Workloads {
     roles: BTreeMap<String, String>,
     /// SQL Server Agents and network names, which are reported only if no main service of their role is
     /// interrupted.
-    auxiliary: BTreeSet<String>,
+    auxiliary_names: BTreeSet<String>,
 }
 
-/// A continuous period in which one workload is offline.
+/// A continuous period of a plan in which one workload (a resource or service that clients use) is offline.
 pub(crate) struct WorkloadOutage {
     pub(crate) name: String,
-    /// The offline time during each step, keyed by step number.
-    pub(crate) steps: BTreeMap<usize, Millis>,
+    /// The workload's offline time during each plan step, keyed by step number.
+    pub(crate) time_per_step: BTreeMap<usize, Millis>,
     /// Whether the workload is still offline at the end of the plan.
-    pub(crate) for_good: bool,
+    pub(crate) is_permanent: bool,
 }
 
 impl WorkloadOutage {
-    pub(crate) fn time(&self) -> Millis {
-        Millis(self.steps.values().map(|time| time.0).sum())
+    pub(crate) fn total_time(&self) -> Millis {
+        Millis(self.time_per_step.values().map(|time| time.0).sum())
     }
 
     pub(crate) fn first_step(&self) -> usize {
-        self.steps.keys().copied().next().unwrap_or_default()
+        self.time_per_step.keys().copied().next().unwrap_or_default()
     }
 
     pub(crate) fn last_step(&self) -> usize {
-        self.steps.keys().copied().next_back().unwrap_or_default()
+        self.time_per_step.keys().copied().next_back().unwrap_or_default()
     }
 }
 
 impl Workloads {
     /// Collects the workloads that are online at the start. A service that moves into or out of the cluster
     /// counts as one workload.
-    pub(super) fn of(differences: &Differences<'_>, tasks: &[Task], renames: &[Step]) -> Workloads {
+    pub(super) fn from_start_state(
+        differences: &Differences<'_>,
+        tasks: &[Task],
+        renames: &[Step],
+    ) -> Workloads {
         let start = differences.current;
         let online: BTreeSet<&Workload> = start.simulation().availability().online().collect();
-        let mut all =
-            Workloads { names: BTreeMap::new(), roles: BTreeMap::new(), auxiliary: BTreeSet::new() };
+        let mut workloads =
+            Workloads { names: BTreeMap::new(), roles: BTreeMap::new(), auxiliary_names: BTreeSet::new() };
         for workload in &online {
             let (Workload::Resource(name) | Workload::Auxiliary(name)) = workload else { continue };
             let role = start.description().role_of(name);
             if role != AVAILABLE_STORAGE {
-                all.add_resource(name, name);
-                all.roles.insert(name.clone(), role.to_owned());
-                all.auxiliary.extend(matches!(workload, Workload::Auxiliary(_)).then(|| name.clone()));
+                workloads.add_resource(name, name);
+                workloads.roles.insert(name.clone(), role.to_owned());
+                workloads
+                    .auxiliary_names
+                    .extend(matches!(workload, Workload::Auxiliary(_)).then(|| name.clone()));
             }
         }
         for rename in renames {
-            if let Setting::Name { kind: Kind::Resource, old, new } = &rename.last().setting
-                && all.roles.contains_key(new)
+            if let Setting::Name { kind: Kind::Resource, old, new } = &rename.last_change().setting
+                && workloads.roles.contains_key(new)
             {
-                all.add_resource(old, new);
+                workloads.add_resource(old, new);
             }
         }
         for (setting, ..) in tasks.iter().flat_map(|task| &task.writes) {
@@ -75,14 +81,16 @@ impl Workloads {
                 (resources_of_service(start, service), resources_of_service(&differences.desired, service));
             // If the service is clustered both before and after, its resource is the workload.
             if before.is_empty() || after.is_empty() {
-                all.names.retain(|_, name| !before.contains(name));
+                workloads.names.retain(|_, name| !before.contains(name));
                 let workload = Workload::Service(service.to_lowercase());
                 if online.contains(&workload) {
-                    all.names.insert(workload, before.first().or(after.first()).unwrap_or(service).clone());
+                    workloads
+                        .names
+                        .insert(workload, before.first().or(after.first()).unwrap_or(service).clone());
                 }
             }
         }
-        all
+        workloads
     }
 
     fn add_resource(&mut self, resource: &str, name: &str) {
@@ -91,12 +99,13 @@ impl Workloads {
         }
     }
 
-    /// Returns the workloads that are offline or removed, except auxiliary ones.
-    pub(crate) fn offline(&self, cluster: &LiveCluster) -> BTreeSet<String> {
-        &self.all_offline(cluster) - &self.auxiliary
+    /// Returns the workloads that are offline or removed, except auxiliary ones (SQL Server Agents and
+    /// network names).
+    pub(crate) fn offline_main_workloads(&self, cluster: &LiveCluster) -> BTreeSet<String> {
+        &self.offline_workloads(cluster) - &self.auxiliary_names
     }
 
-    pub(crate) fn all_offline(&self, cluster: &LiveCluster) -> BTreeSet<String> {
+    pub(crate) fn offline_workloads(&self, cluster: &LiveCluster) -> BTreeSet<String> {
         let online = cluster.simulation().availability().online();
         let online: BTreeSet<&String> = online.filter_map(|workload| self.names.get(workload)).collect();
         // A disk is no longer tracked as a workload once a service joins its role, so check its state
@@ -114,75 +123,76 @@ impl Workloads {
         before: &LiveCluster,
         after: &LiveCluster,
     ) -> BTreeMap<String, Millis> {
-        let mut all = self.all_interruptions(before, after);
-        let main = all.keys().filter(|name| !self.auxiliary.contains(*name));
+        let mut times = self.all_interruptions(before, after);
+        let main = times.keys().filter(|name| !self.auxiliary_names.contains(*name));
         let roles: BTreeSet<&String> = main.filter_map(|name| self.roles.get(name)).collect();
-        all.retain(|name, _| !self.auxiliary.contains(name) || !roles.contains(&self.roles[name]));
-        all
+        times.retain(|name, _| !self.auxiliary_names.contains(name) || !roles.contains(&self.roles[name]));
+        times
     }
 
-    /// Like [`Self::interruptions`], but without auxiliary workloads, which do not affect the order of steps.
+    /// Returns each workload's offline time between two states, without SQL Server Agents and network names,
+    /// which do not affect the order of steps.
     pub(super) fn main_interruptions(
         &self,
         before: &LiveCluster,
         after: &LiveCluster,
     ) -> BTreeMap<String, Millis> {
-        let mut all = self.all_interruptions(before, after);
-        all.retain(|name, _| !self.auxiliary.contains(name));
-        all
+        let mut times = self.all_interruptions(before, after);
+        times.retain(|name, _| !self.auxiliary_names.contains(name));
+        times
     }
 
     fn all_interruptions(&self, before: &LiveCluster, after: &LiveCluster) -> BTreeMap<String, Millis> {
         let (earlier, later) = (before.simulation(), after.simulation());
         let past: BTreeMap<_, _> = earlier.availability().downtimes(earlier.world().now).collect();
         let offline: BTreeSet<&Workload> = later.availability().offline().collect();
-        let mut all = BTreeMap::new();
+        let mut times = BTreeMap::new();
         for (workload, total) in later.availability().downtimes(later.world().now) {
-            let more = Millis(total.0.saturating_sub(past.get(workload).map_or(0, |past| past.0)));
+            let added = Millis(total.0.saturating_sub(past.get(workload).map_or(0, |past| past.0)));
             if let Some(name) =
-                self.names.get(workload).filter(|_| more > Millis::ZERO || offline.contains(workload))
+                self.names.get(workload).filter(|_| added > Millis::ZERO || offline.contains(workload))
             {
-                let sum = all.entry(name.clone()).or_insert(Millis::ZERO);
-                *sum = *sum + more;
+                let sum = times.entry(name.clone()).or_insert(Millis::ZERO);
+                *sum = *sum + added;
             }
         }
-        all
+        times
     }
 
     /// Returns the outages of a plan, in the order in which they begin.
     pub(super) fn outages(&self, steps: &[Step]) -> Vec<WorkloadOutage> {
-        let (mut all, mut open) = (Vec::<WorkloadOutage>::new(), BTreeMap::<String, usize>::new());
+        let (mut all, mut ongoing) = (Vec::<WorkloadOutage>::new(), BTreeMap::<String, usize>::new());
         for (number, step) in (1..).zip(steps) {
-            for (name, time) in self.all_interruptions(step.before(), step.after()) {
-                let at = *open.entry(name.clone()).or_insert(all.len());
+            for (name, time) in self.all_interruptions(step.cluster_before(), step.cluster_after()) {
+                let at = *ongoing.entry(name.clone()).or_insert(all.len());
                 if at == all.len() {
-                    all.push(WorkloadOutage { name, steps: BTreeMap::new(), for_good: false });
+                    all.push(WorkloadOutage { name, time_per_step: BTreeMap::new(), is_permanent: false });
                 }
-                all[at].steps.insert(number, time);
+                all[at].time_per_step.insert(number, time);
             }
-            let offline = self.all_offline(step.after());
-            open.retain(|name, _| offline.contains(name));
+            let offline = self.offline_workloads(step.cluster_after());
+            ongoing.retain(|name, _| offline.contains(name));
         }
-        open.values().for_each(|at| all[*at].for_good = true);
+        ongoing.values().for_each(|at| all[*at].is_permanent = true);
 
-        let main = all.iter().filter(|one| !self.auxiliary.contains(&one.name));
+        let main = all.iter().filter(|one| !self.auxiliary_names.contains(&one.name));
         let covered: BTreeSet<(&String, usize, bool)> = main
             .filter_map(|one| Some((self.roles.get(&one.name)?, one)))
-            .flat_map(|(role, one)| one.steps.keys().map(move |step| (role, *step, one.for_good)))
+            .flat_map(|(role, one)| one.time_per_step.keys().map(move |step| (role, *step, one.is_permanent)))
             .collect();
         all.retain(|one| {
             let is_covered = |step: &usize| {
-                [true, one.for_good]
+                [true, one.is_permanent]
                     .iter()
                     .any(|for_good| covered.contains(&(&self.roles[&one.name], *step, *for_good)))
             };
-            !self.auxiliary.contains(&one.name) || !one.steps.keys().any(is_covered)
+            !self.auxiliary_names.contains(&one.name) || !one.time_per_step.keys().any(is_covered)
         });
         all
     }
 
-    /// Returns the names of all workloads except the auxiliary ones.
-    pub(crate) fn names(&self) -> BTreeSet<&String> {
-        self.names.values().filter(|name| !self.auxiliary.contains(*name)).collect()
+    /// Returns the names of all workloads except the auxiliary ones (SQL Server Agents and network names).
+    pub(crate) fn main_workload_names(&self) -> BTreeSet<&String> {
+        self.names.values().filter(|name| !self.auxiliary_names.contains(*name)).collect()
     }
 }

@@ -8,79 +8,82 @@ use std::fmt;
 use callboard_validator::finding::Grade;
 use callboard_validator::rule::Rule;
 
-const IDS: &str = include_str!("ids.txt");
-const PAGES: &str = include_str!("pages.txt");
+/// Table with one row per source id: the id, then the keys of the pages that support it.
+const PAGES_BY_SOURCE_ID: &str = include_str!("ids.txt");
+/// Table with one row per published page: its key, title and web address.
+const PAGE_TABLE: &str = include_str!("pages.txt");
 
 /// A published page, and the places in it that support a statement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Citation<'a> {
-    /// The page's title; empty if only its address is known.
+    /// The title of the cited page; empty if only its address is known.
     pub title: &'a str,
-    /// The web address, if one is known.
+    /// The web address of the cited page, if one is known.
     pub address: Option<&'a str>,
-    /// Places in the page, such as "procedure 2, step 7".
+    /// The cited passages of the page, such as "procedure 2, step 7".
     pub places: Vec<&'a str>,
 }
 
 impl<'a> Citation<'a> {
-    /// Resolves `key` or `key#place`.
+    /// Builds a citation from a reference of the form `PAGE_KEY` or `PAGE_KEY#passage`.
     fn parse(reference: &'static str) -> Option<Self> {
         let mut parts = reference.split('#');
-        let mut page = fields(PAGES, parts.next()?)?;
+        let mut page = find_table_row(PAGE_TABLE, parts.next()?)?;
         Some(Citation { title: page.next()?, address: page.next(), places: parts.collect() })
     }
 
     fn from_address(address: &'a str) -> Self {
-        let page = PAGES.lines().find(|line| line.rsplit(" | ").next() == Some(address));
+        let page = PAGE_TABLE.lines().find(|line| line.rsplit(" | ").next() == Some(address));
         let title = page.and_then(|line| line.split(" | ").nth(1)).unwrap_or_default();
         Citation { title, address: Some(address), places: Vec::new() }
     }
 
-    /// Formats the citation as a Markdown link, followed by its places.
-    pub fn markdown(&self) -> String {
+    /// Formats the citation as a Markdown link, followed by the cited passages.
+    pub fn to_markdown(&self) -> String {
         match self.address {
-            Some(address) => format!("[{}]({address}){}", self.title, self.places_in_parentheses()),
+            Some(address) => format!("[{}]({address}){}", self.title, self.format_places()),
             None => self.to_string(),
         }
     }
 
-    fn places_in_parentheses(&self) -> String {
+    fn format_places(&self) -> String {
         if self.places.is_empty() { String::new() } else { format!(" ({})", self.places.join("; ")) }
     }
 }
 
 impl fmt::Display for Citation<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.title, self.places_in_parentheses())?;
+        write!(f, "{}{}", self.title, self.format_places())?;
         let separator = if self.title.is_empty() { "" } else { ": " };
         self.address.map_or(Ok(()), |address| write!(f, "{separator}{address}"))
     }
 }
 
-/// Returns the remaining fields of the row that begins with `key`.
-fn fields(table: &'static str, key: &str) -> Option<impl Iterator<Item = &'static str> + use<>> {
+/// Finds the table row whose first field is `key`, and returns its other fields.
+fn find_table_row(table: &'static str, key: &str) -> Option<impl Iterator<Item = &'static str> + use<>> {
     table.lines().find_map(|line| {
         let mut fields = line.split(" | ");
         (fields.next() == Some(key)).then_some(fields)
     })
 }
 
-/// Returns the pages behind a source id, the main one first. The list is empty for an assumption.
+/// Returns the published pages behind a source id, the main one first. An assumption has none.
 ///
-/// Returns `None` if the id, or one of its pages, is missing from the tables.
-pub fn of(id: &str) -> Option<Vec<Citation<'static>>> {
+/// Returns `None` if the id, or one of its pages, is missing from the built-in tables.
+pub fn for_source_id(id: &str) -> Option<Vec<Citation<'static>>> {
     // All observations share one row: their own page lists where each was published.
     let row = if id.starts_with("observed:") { "observed" } else { id };
-    fields(IDS, row)?.map(Citation::parse).collect()
+    find_table_row(PAGES_BY_SOURCE_ID, row)?.map(Citation::parse).collect()
 }
 
-/// Returns the pages behind several ids or web addresses. Each page is listed once, with all its places.
-pub(crate) fn merged<'a>(sources: impl IntoIterator<Item = &'a str>) -> Vec<Citation<'a>> {
+/// Returns the published pages behind several source ids or web addresses. Each page is listed once, with all
+/// its cited passages.
+pub(crate) fn for_sources<'a>(sources: impl IntoIterator<Item = &'a str>) -> Vec<Citation<'a>> {
     let resolve = |source: &'a str| -> Vec<Citation<'a>> {
         if source.starts_with("https://") {
             vec![Citation::from_address(source)]
         } else {
-            of(source).unwrap_or_default()
+            for_source_id(source).unwrap_or_default()
         }
     };
     let mut pages: Vec<Citation<'a>> = Vec::new();
@@ -99,13 +102,15 @@ pub(crate) fn merged<'a>(sources: impl IntoIterator<Item = &'a str>) -> Vec<Cita
     pages
 }
 
-/// Removes lists of ids in parentheses, such as ` (seed:041, ssis:S-21)`, from a sentence.
-pub(crate) fn without_ids(sentence: &str) -> String {
+/// Removes parenthesized lists of source ids, such as ` (seed:041, ssis:S-21)`, from a sentence.
+pub(crate) fn strip_source_ids(sentence: &str) -> String {
     let mut parts = sentence.split(" (");
     let mut text = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         match part.split_once(')') {
-            Some((ids, rest)) if ids.split(", ").all(|id| id.contains(':') && of(id).is_some()) => {
+            Some((ids, rest))
+                if ids.split(", ").all(|id| id.contains(':') && for_source_id(id).is_some()) =>
+            {
                 text += rest;
             }
             _ => text.extend([" (", part]),
@@ -115,7 +120,7 @@ pub(crate) fn without_ids(sentence: &str) -> String {
 }
 
 /// Explains an evidence grade in a few words.
-pub(crate) fn meaning(grade: Grade) -> &'static str {
+pub(crate) fn describe_grade(grade: Grade) -> &'static str {
     match grade {
         Grade::Documented => "Microsoft states it",
         Grade::Observed => "somebody saw it on a real system or in a lab",
@@ -125,16 +130,17 @@ pub(crate) fn meaning(grade: Grade) -> &'static str {
     }
 }
 
-/// Returns the last section of a rule's page in Markdown: its grade and its sources.
-pub fn section(rule: &Rule) -> String {
-    let pages = merged(rule.sources.iter().copied());
+/// Formats the last section of a validation rule's Markdown page: its evidence grade and its sources.
+pub fn format_sources_section(rule: &Rule) -> String {
+    let pages = for_sources(rule.sources.iter().copied());
     if rule.sources == ["format"] {
-        return format!("**Sources.** {}.\n", pages.iter().map(Citation::markdown).collect::<String>());
+        return format!("**Sources.** {}.\n", pages.iter().map(Citation::to_markdown).collect::<String>());
     }
-    let mut text = format!("**Sources.** This rule is {}: {}.\n", rule.grade.name(), meaning(rule.grade));
+    let mut text =
+        format!("**Sources.** This rule is {}: {}.\n", rule.grade.name(), describe_grade(rule.grade));
     if !pages.is_empty() {
         text.push('\n');
     }
-    text.extend(pages.iter().map(|page| format!("* {}\n", page.markdown())));
+    text.extend(pages.iter().map(|page| format!("* {}\n", page.to_markdown())));
     text
 }

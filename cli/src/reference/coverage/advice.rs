@@ -1,5 +1,5 @@
-//! Facts from other Microsoft pages (D-) and from practice (F-). A rule or an entry of `explain MESSAGE`
-//! covers each.
+//! Recommendations from other Microsoft pages on SSIS (ids `D-`) and from practice (ids `F-`). A validation
+//! rule or an entry of `callboard explain` covers each.
 
 use super::Advice;
 

@@ -30,23 +30,36 @@ pub use EvidenceIndex as Carriers;
 #[doc(hidden)]
 pub use StatementKind as Kind;
 
-/// The kind of coverage that a statement needs.
+/// Former name of [`PageConflict`].
+#[deprecated(note = "renamed: `PageConflict`")]
+#[doc(hidden)]
+pub use self::PageConflict as Tension;
+/// Former name of [`page_conflicts`].
+#[deprecated(note = "renamed: `page_conflicts`")]
+#[doc(hidden)]
+pub use self::page_conflicts as tensions;
+/// Former name of [`uncovered_statements`].
+#[deprecated(note = "renamed: `uncovered_statements`")]
+#[doc(hidden)]
+pub use self::uncovered_statements as awaited;
+
+/// The way in which callboard must cover a statement of Microsoft's page on clustering SSIS.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StatementKind {
-    /// A validation rule checks it.
+    /// A validation rule checks the statement.
     Rule,
-    /// A simulated scenario shows it.
+    /// A simulated scenario shows the statement.
     Sim,
-    /// A lesson or `compare` demonstrates it.
+    /// A lesson or `callboard compare` demonstrates the statement.
     Demo,
-    /// A step of a change plan carries it out.
+    /// A step of a change plan carries the statement out.
     Plan,
-    /// It is only metadata or wording of the page.
+    /// The statement is only metadata or wording of Microsoft's page.
     Meta,
 }
 
 impl StatementKind {
-    /// Returns the name used in the coverage table.
+    /// Returns the lowercase name of the coverage kind, such as `rule` or `sim`.
     pub fn name(self) -> &'static str {
         match self {
             StatementKind::Rule => "rule",
@@ -63,24 +76,24 @@ impl StatementKind {
 pub struct Statement {
     /// The statement's id, such as `seed:009`.
     pub id: &'static str,
-    /// The kinds of coverage that the statement needs.
+    /// The kinds of coverage that the statement needs, such as a validation rule or a scenario.
     pub kinds: &'static [StatementKind],
-    /// A paraphrase of the statement.
+    /// A paraphrase of the statement on Microsoft's page.
     pub says: &'static str,
 }
 
-/// A point on which Microsoft's page contradicts itself or the behavior of Windows.
+/// A point on which Microsoft's page on clustering SSIS contradicts itself or the behavior of Windows.
 #[derive(Debug)]
-pub struct Tension {
+pub struct PageConflict {
     /// The conflict's id, such as `tension:T4`.
     pub id: &'static str,
-    /// A description of the conflict.
+    /// A description of the contradiction in Microsoft's page.
     pub says: &'static str,
-    /// How callboard resolves the conflict.
+    /// The way in which callboard resolves the contradiction in Microsoft's page.
     pub decided: &'static str,
 }
 
-/// A recommendation from another Microsoft page, or from practice.
+/// A recommendation about clustered SSIS from another Microsoft page, or from practice.
 #[derive(Debug)]
 pub struct Advice {
     /// The recommendation's id, such as `ssis:D-09`.
@@ -89,7 +102,7 @@ pub struct Advice {
     pub says: &'static str,
 }
 
-/// A part of callboard that covers a statement.
+/// A validation rule, scenario, test, message or lesson that covers a documented statement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Evidence {
     /// A validation rule, by its code. The examples on its page are its tests.
@@ -102,12 +115,12 @@ pub enum Evidence {
     Message(&'static str),
     /// A built-in lesson, by its path.
     Lesson(String),
-    /// No coverage yet; names the command that is planned to provide it.
+    /// A placeholder for missing coverage, with the name of the command that is planned to provide it.
     Awaited(&'static str),
 }
 
 impl Evidence {
-    /// Returns true if this evidence provides the given kind of coverage.
+    /// Returns true if this evidence provides the given kind of coverage for a statement.
     fn covers(&self, kind: StatementKind) -> bool {
         match self {
             Evidence::Rule(_) => kind == StatementKind::Rule,
@@ -119,44 +132,44 @@ impl Evidence {
     }
 }
 
-/// Returns every statement, in the order of Microsoft's page.
+/// Returns every statement of Microsoft's page on clustering SSIS, in page order.
 pub fn statements() -> &'static [Statement] {
     statements::STATEMENTS
 }
 
-/// Returns every known conflict in Microsoft's page.
-pub fn tensions() -> &'static [Tension] {
-    tensions::TENSIONS
+/// Returns every known contradiction in Microsoft's page on clustering SSIS.
+pub fn page_conflicts() -> &'static [PageConflict] {
+    tensions::PAGE_CONFLICTS
 }
 
-/// Returns every recommendation from other pages and from practice.
+/// Returns every recommendation about clustered SSIS from other Microsoft pages and from practice.
 pub fn advice() -> &'static [Advice] {
     advice::ADVICE
 }
 
-/// Returns the statements that are not covered yet. The list is now empty.
-pub fn awaited() -> &'static [(&'static str, StatementKind, &'static str)] {
+/// Returns the documented statements that callboard does not cover. The list is empty.
+pub fn uncovered_statements() -> &'static [(&'static str, StatementKind, &'static str)] {
     &[]
 }
 
 /// The names of the tests in `tests/tests/suites/manual/seed.rs`, one per line.
-const TESTS: &str = include_str!("tests.txt");
+const STATEMENT_TEST_NAMES: &str = include_str!("tests.txt");
 
 /// A source that findings can cite: a statement, conflict, recommendation, clustering rule or observation.
 #[derive(Debug)]
 pub struct Source {
     /// The source's id, such as `seed:059`.
     pub id: &'static str,
-    /// A paraphrase of the source.
+    /// A paraphrase of the cited statement, recommendation or rule.
     pub says: &'static str,
-    /// How callboard resolves the conflict, if the source is one.
+    /// The way in which callboard resolves a contradiction in Microsoft's page; `None` for other sources.
     pub decided: Option<&'static str>,
-    /// The strength of the evidence, if the source is graded.
+    /// The strength of the evidence for a clustering rule or an observation; `None` for other sources.
     pub grade: Option<Grade>,
 }
 
 impl Source {
-    /// Returns the pages that the source comes from.
+    /// Returns the published pages that the source comes from.
     pub(crate) fn citations(&self) -> Vec<Citation<'static>> {
         let claim = fidelity::claims().find(|claim| claim.id == self.id);
         let id = match (claim, self.id.starts_with("O-")) {
@@ -164,36 +177,37 @@ impl Source {
             (None, true) => format!("observed:{}", self.id),
             (None, false) => self.id.to_owned(),
         };
-        citations::of(&id).unwrap_or_default()
+        citations::for_source_id(&id).unwrap_or_default()
     }
 
     /// Returns the validation rules that cite this source.
-    pub(crate) fn rules(&self) -> impl Iterator<Item = &'static Rule> {
-        let names_it = |named: &&str| *named == self.id || fidelity::claim_id(named) == Some(self.id);
-        RULES.iter().copied().filter(move |rule| rule.sources.iter().any(names_it))
+    pub(crate) fn citing_rules(&self) -> impl Iterator<Item = &'static Rule> {
+        let is_this_source =
+            |source: &&str| *source == self.id || fidelity::strip_source_prefix(source) == Some(self.id);
+        RULES.iter().copied().filter(move |rule| rule.sources.iter().any(is_this_source))
     }
 
-    /// Looks up a source by id, ignoring case.
+    /// Looks up a citable source by its id, such as `seed:059`, ignoring case.
     pub fn named(id: &str) -> Option<Source> {
-        let is = |known: &str| known.eq_ignore_ascii_case(id);
-        let statement = statements().iter().find(|statement| is(statement.id));
+        let has_id = |known: &str| known.eq_ignore_ascii_case(id);
+        let statement = statements().iter().find(|statement| has_id(statement.id));
         let statement =
             statement.map(|found| Source { id: found.id, says: found.says, decided: None, grade: None });
-        let tension = tensions().iter().find(|tension| is(tension.id)).map(|found| Source {
+        let tension = page_conflicts().iter().find(|tension| has_id(tension.id)).map(|found| Source {
             id: found.id,
             says: found.says,
             decided: Some(found.decided),
             grade: None,
         });
-        let advice = advice().iter().find(|advice| is(advice.id));
+        let advice = advice().iter().find(|advice| has_id(advice.id));
         let advice =
             advice.map(|found| Source { id: found.id, says: found.says, decided: None, grade: None });
-        let of_cluster = fidelity::claim_id(id).and_then(|id| {
+        let clustering_rule = fidelity::strip_source_prefix(id).and_then(|id| {
             let claim = fidelity::claims().find(|claim| claim.id.eq_ignore_ascii_case(id))?;
             Some(Source { id: claim.id, says: claim.statement, decided: None, grade: Some(claim.grade) })
         });
-        statement.or(tension).or(advice).or(of_cluster).or_else(|| {
-            super::observed::named(id).map(|(id, says)| Source {
+        statement.or(tension).or(advice).or(clustering_rule).or_else(|| {
+            super::observed::find_observation(id).map(|(id, says)| Source {
                 id,
                 says,
                 decided: None,
@@ -203,11 +217,11 @@ impl Source {
     }
 }
 
-/// Finds the rules, scenarios, tests and messages that cite a source.
+/// An index from source ids to the validation rules, scenarios, tests and messages that cite them.
 #[derive(Debug)]
 pub struct EvidenceIndex {
     /// The paths of the built-in scenarios and lessons, keyed by the source ids that they cite.
-    scenarios: BTreeMap<String, Vec<String>>,
+    paths_by_source: BTreeMap<String, Vec<String>>,
 }
 
 impl EvidenceIndex {
@@ -219,19 +233,19 @@ impl EvidenceIndex {
                 scenarios.entry(source).or_default().push(path.clone());
             }
         }
-        EvidenceIndex { scenarios }
+        EvidenceIndex { paths_by_source: scenarios }
     }
 
     /// Returns every source id that a scenario cites.
     pub fn sources_of_scenarios(&self) -> impl Iterator<Item = &str> {
-        self.scenarios.keys().map(String::as_str)
+        self.paths_by_source.keys().map(String::as_str)
     }
 
     /// Returns all evidence that cites the source with this id.
     pub fn of(&self, id: &str) -> Vec<Evidence> {
         let rules =
             RULES.iter().filter(|rule| rule.sources.contains(&id)).map(|rule| Evidence::Rule(rule.code));
-        let scenarios = self.scenarios.get(id).into_iter().flatten().cloned().map(evidence_from_path);
+        let scenarios = self.paths_by_source.get(id).into_iter().flatten().cloned().map(evidence_from_path);
         let is_named = |test: &&str| {
             id.strip_prefix("seed:").is_some_and(|number| {
                 test.split('_')
@@ -240,7 +254,7 @@ impl EvidenceIndex {
                     .any(|word| word == number)
             })
         };
-        let tests = TESTS.lines().filter(is_named).map(Evidence::Test);
+        let tests = STATEMENT_TEST_NAMES.lines().filter(is_named).map(Evidence::Test);
         let messages =
             messages::entries().filter(|entry| entry.id == id).map(|entry| Evidence::Message(entry.id));
         rules.chain(scenarios).chain(tests).chain(messages).collect()

@@ -1,6 +1,7 @@
-//! Renders the coverage tables as Markdown.
+//! Renders the Markdown page that lists how callboard covers each statement of Microsoft's page on clustering
+//! SSIS.
 
-use super::{Evidence, EvidenceIndex, Statement, advice, statements, tensions};
+use super::{Evidence, EvidenceIndex, Statement, advice, page_conflicts, statements};
 use crate::reference::citations::{self, Citation};
 use crate::reference::evidence_links;
 
@@ -10,8 +11,8 @@ disadvantages. It says *group* for a role, and *virtual server* for a network na
 after the address of this page leads to the row. `callboard rules --coverage` prints this page.
 ";
 
-/// The headings of the statements, each with the id of its first statement.
-const SECTIONS: [(&str, &str); 8] = [
+/// The section headings of the coverage page, each with the id of the first statement below it.
+const SECTION_HEADINGS: [(&str, &str); 8] = [
     ("seed:001", "Introduction"),
     ("seed:013", "The same role as SQL Server, or a separate one"),
     ("seed:029", "Configuration and clients"),
@@ -35,33 +36,38 @@ pub fn page() -> String {
          ## Conflicts\n\n| Conflict | What callboard does | Source | Covered by |\n|---|---|---|---|\n",
         statements().iter().filter(is_covered).count(),
         statements().len(),
-        sources("seed:001"),
-        tensions().len(),
+        format_source_links("seed:001"),
+        page_conflicts().len(),
     );
-    for tension in tensions() {
-        page += &row(&index, tension.id, &[tension.says, tension.decided, &sources(tension.id)]);
+    for tension in page_conflicts() {
+        page += &format_table_row(
+            &index,
+            tension.id,
+            &[tension.says, tension.decided, &format_source_links(tension.id)],
+        );
     }
     for statement in statements() {
-        if let Some((_, heading)) = SECTIONS.iter().find(|(first, _)| *first == statement.id) {
+        if let Some((_, heading)) = SECTION_HEADINGS.iter().find(|(first, _)| *first == statement.id) {
             page.extend(["\n## ", *heading, "\n\n| Statement | Covered by |\n|---|---|\n"]);
         }
-        page += &row(&index, statement.id, &[statement.says]);
+        page += &format_table_row(&index, statement.id, &[statement.says]);
     }
     page += "\n## Documented elsewhere, or known from practice\n\n\
         A rule checks the facts that an estate describes. `callboard explain` has the others.\n\n\
         | Statement | Source | Covered by |\n|---|---|---|\n";
     for advice in advice() {
-        page += &row(&index, advice.id, &[advice.says, &sources(advice.id)]);
+        page += &format_table_row(&index, advice.id, &[advice.says, &format_source_links(advice.id)]);
     }
     page
 }
 
-fn sources(id: &str) -> String {
-    citations::merged([id]).iter().map(Citation::markdown).collect::<Vec<_>>().join(", ")
+fn format_source_links(id: &str) -> String {
+    citations::for_sources([id]).iter().map(Citation::to_markdown).collect::<Vec<_>>().join(", ")
 }
 
-/// Formats a table row that has the id as its anchor and the evidence in its last cell.
-fn row(index: &EvidenceIndex, id: &str, cells: &[&str]) -> String {
+/// Formats a Markdown table row that has a source id as its anchor, and links to the evidence in its last
+/// cell.
+fn format_table_row(index: &EvidenceIndex, id: &str, cells: &[&str]) -> String {
     let (mut links, mut files) = (Vec::new(), Vec::new());
     for evidence in index.of(id) {
         match evidence {
@@ -72,6 +78,6 @@ fn row(index: &EvidenceIndex, id: &str, cells: &[&str]) -> String {
             Evidence::Test(_) => files.push("tests/tests/suites/manual/seed.rs".to_owned()),
         }
     }
-    links.extend(evidence_links::summarize(files.into_iter()));
+    links.extend(evidence_links::format_links(files.into_iter()));
     format!("| <a id=\"{}\"></a>{} | {} |\n", id.replace(':', "-"), cells.join(" | "), links.join(", "))
 }

@@ -2,7 +2,8 @@
 
 use super::{Statement, StatementKind};
 
-/// All statements, in page order. `tests/tests/suites/manual/coverage.rs` checks their numbers and kinds.
+/// All statements of Microsoft's page, in page order. `tests/tests/suites/manual/coverage.rs` checks their
+/// numbers and kinds.
 pub(super) const STATEMENTS: &[Statement] = &[
     Statement { id: "seed:001", kinds: &[StatementKind::Meta], says: "The page's title" },
     Statement {

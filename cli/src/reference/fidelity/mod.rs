@@ -21,29 +21,29 @@ pub use RuleCoverage as Fate;
 /// A rule of Windows clustering or availability groups, and how callboard covers it.
 #[derive(Debug)]
 pub struct Claim {
-    /// The rule's id without its prefix, such as `W-FO-02`.
+    /// The id of the clustering rule without its source prefix, such as `W-FO-02`.
     pub id: &'static str,
     /// The strength of the evidence for the rule.
     pub grade: Grade,
-    /// A paraphrase of the rule.
+    /// A one-sentence paraphrase of the clustering rule.
     pub statement: &'static str,
-    /// Whether callboard simulates, checks or ignores the rule.
+    /// Whether callboard simulates, checks or ignores the clustering rule.
     pub fate: RuleCoverage,
 }
 
-/// How callboard covers a clustering rule.
+/// The way in which callboard covers a clustering rule.
 ///
 /// Evidence names a scenario by its path without `.toml` (`failures-and-recovery/group-with-one-host`), or a
 /// test with its file (`tests/tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing`).
 #[derive(Debug, Clone, Copy)]
 pub enum RuleCoverage {
-    /// The simulator implements the rule. Holds the evidence.
+    /// The simulator implements the clustering rule. Holds the scenarios and tests that show it.
     Simulated(&'static [&'static str]),
-    /// The validator checks the rule. Holds the evidence.
+    /// The validator checks the clustering rule. Holds the scenarios and tests that show it.
     Checked(&'static [&'static str]),
-    /// The rule is known but has no effect on a simulation. Holds the reason.
+    /// The clustering rule is known but has no effect on a simulation. Holds the reason.
     Carried(&'static str),
-    /// The rule is not modeled. Holds the reason.
+    /// The clustering rule is not modeled. Holds the reason.
     OutOfScope(&'static str),
 }
 
@@ -60,10 +60,10 @@ macro_rules! rows {
 use rows;
 
 /// Maps rule ids to the scenarios that demonstrate them, with one `ID NAME` pair per line.
-const CONFORMANCE: &str = include_str!("conformance.txt");
+const SCENARIOS_BY_RULE_ID: &str = include_str!("conformance.txt");
 
-/// The rules under the headings of the fidelity page.
-const TOPICS: [(&str, &[Claim]); 6] = [
+/// The clustering rules, grouped under the headings of `docs/fidelity.md`.
+const RULES_BY_TOPIC: [(&str, &[Claim]); 6] = [
     ("Nodes, heartbeats and membership", membership::CLAIMS),
     ("Quorum", quorum::CLAIMS),
     ("Resources, health checks and restarts", resources::CLAIMS),
@@ -74,11 +74,11 @@ const TOPICS: [(&str, &[Claim]); 6] = [
 
 /// Returns every clustering rule, grouped by topic.
 pub fn claims() -> impl Iterator<Item = &'static Claim> {
-    TOPICS.into_iter().flat_map(|(_, claims)| claims)
+    RULES_BY_TOPIC.into_iter().flat_map(|(_, claims)| claims)
 }
 
 impl RuleCoverage {
-    /// Returns the name of this kind of coverage.
+    /// Returns the name of this kind of coverage, such as `simulated` or `out of scope`.
     pub fn name(self) -> &'static str {
         match self {
             RuleCoverage::Simulated(_) => "simulated",
@@ -93,7 +93,7 @@ impl RuleCoverage {
         matches!(self, RuleCoverage::Simulated(_) | RuleCoverage::Checked(_))
     }
 
-    fn named_evidence(self) -> &'static [&'static str] {
+    fn listed_evidence(self) -> &'static [&'static str] {
         match self {
             RuleCoverage::Simulated(evidence) | RuleCoverage::Checked(evidence) => evidence,
             RuleCoverage::Carried(_) | RuleCoverage::OutOfScope(_) => &[],
@@ -101,30 +101,34 @@ impl RuleCoverage {
     }
 }
 
-/// Strips the prefix from a source such as `wsfc:W-FO-02` or `ag:AG-10`, ignoring case. Returns `None` for
-/// other sources.
-pub(crate) fn claim_id(source: &str) -> Option<&str> {
+/// Returns the id of a clustering rule from a source id such as `wsfc:W-FO-02` or `ag:AG-10`, ignoring the
+/// case of the prefix. Returns `None` for other sources.
+pub(crate) fn strip_source_prefix(source: &str) -> Option<&str> {
     let (prefix, id) = source.split_once(':')?;
     let is_of_group = id.get(..3).is_some_and(|start| start.eq_ignore_ascii_case("AG-"));
     prefix.eq_ignore_ascii_case(if is_of_group { "ag" } else { "wsfc" }).then_some(id)
 }
 
 impl Claim {
-    /// Returns the id with its prefix, as rules and records cite it: `wsfc:W-FO-02` or `ag:AG-10`.
+    /// Returns the rule's id with its source prefix, as findings and traces cite it: `wsfc:W-FO-02` or
+    /// `ag:AG-10`.
     pub fn source_id(&self) -> String {
         format!("{}:{}", if self.id.starts_with("AG-") { "ag" } else { "wsfc" }, self.id)
     }
 
     /// Returns the scenarios and tests that demonstrate the rule, including those in `conformance.txt`.
     pub fn evidence(&self) -> impl Iterator<Item = &'static str> {
-        let shows = |line: &&'static str| line.split_whitespace().next() == Some(self.id);
-        let conformance = CONFORMANCE.lines().filter(shows).filter_map(|line| line.split_whitespace().nth(1));
-        self.fate.named_evidence().iter().copied().chain(conformance)
+        let is_for_this_rule = |line: &&'static str| line.split_whitespace().next() == Some(self.id);
+        let conformance = SCENARIOS_BY_RULE_ID
+            .lines()
+            .filter(is_for_this_rule)
+            .filter_map(|line| line.split_whitespace().nth(1));
+        self.fate.listed_evidence().iter().copied().chain(conformance)
     }
 
-    /// Returns the codes of the validation rules that cite this rule.
+    /// Returns the codes of the validation rules that cite this clustering rule.
     pub fn codes(&self) -> impl Iterator<Item = &'static str> {
-        let rests_on_it = |source: &&str| claim_id(source) == Some(self.id);
-        RULES.iter().filter(move |rule| rule.sources.iter().any(rests_on_it)).map(|rule| rule.code)
+        let is_this_rule = |source: &&str| strip_source_prefix(source) == Some(self.id);
+        RULES.iter().filter(move |rule| rule.sources.iter().any(is_this_rule)).map(|rule| rule.code)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Claim, RuleCoverage, TOPICS, claims};
+use super::{Claim, RULES_BY_TOPIC, RuleCoverage, claims};
 use crate::reference::citations::{self, Citation};
 use crate::reference::evidence_links;
 
@@ -35,23 +35,23 @@ pub fn page() -> String {
          ## Without effect, or left out\n\n| Rule | Source | Why |\n|---|---|---|\n",
         claims().count()
     );
-    page.extend(claims().filter(|claim| !claim.fate.needs_evidence()).map(row));
-    for (topic, claims) in TOPICS {
+    page.extend(claims().filter(|claim| !claim.fate.needs_evidence()).map(format_table_row));
+    for (topic, claims) in RULES_BY_TOPIC {
         page.extend(["\n## ", topic, "\n\n| Rule | Source | Shown by |\n|---|---|---|\n"]);
-        page.extend(claims.iter().filter(|claim| claim.fate.needs_evidence()).map(row));
+        page.extend(claims.iter().filter(|claim| claim.fate.needs_evidence()).map(format_table_row));
     }
     page
 }
 
-fn row(claim: &Claim) -> String {
+fn format_table_row(claim: &Claim) -> String {
     let coverage = match claim.fate {
-        RuleCoverage::Simulated(_) => shown_by(claim),
-        RuleCoverage::Checked(_) => format!("checked, not simulated: {}", shown_by(claim)),
-        RuleCoverage::Carried(why) => format!("no effect: {why}"),
-        RuleCoverage::OutOfScope(why) => format!("left out: {why}"),
+        RuleCoverage::Simulated(_) => format_evidence_links(claim),
+        RuleCoverage::Checked(_) => format!("checked, not simulated: {}", format_evidence_links(claim)),
+        RuleCoverage::Carried(reason) => format!("no effect: {reason}"),
+        RuleCoverage::OutOfScope(reason) => format!("left out: {reason}"),
     };
-    let pages = citations::of(&claim.source_id()).unwrap_or_default();
-    let source = pages.first().map(Citation::markdown).map(|page| format!(": {page}")).unwrap_or_default();
+    let pages = citations::for_source_id(&claim.source_id()).unwrap_or_default();
+    let source = pages.first().map(Citation::to_markdown).map(|page| format!(": {page}")).unwrap_or_default();
     format!(
         "| <a id=\"{}\"></a>{} | {}{source} | {coverage} |\n",
         claim.id,
@@ -60,11 +60,11 @@ fn row(claim: &Claim) -> String {
     )
 }
 
-fn shown_by(claim: &Claim) -> String {
+fn format_evidence_links(claim: &Claim) -> String {
     let files = claim.evidence().map(|evidence| match evidence.split_once("::") {
         Some((file, _)) => file.to_owned(),
         None => format!("scenarios/{evidence}.toml"),
     });
     let codes = claim.codes().map(|code| format!("`{code}`"));
-    codes.chain(evidence_links::summarize(files)).collect::<Vec<_>>().join(", ")
+    codes.chain(evidence_links::format_links(files)).collect::<Vec<_>>().join(", ")
 }

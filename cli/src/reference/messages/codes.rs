@@ -1,227 +1,252 @@
-//! Finds error numbers, event ids and symbolic names in a query.
+//! Finds error numbers, event ids and symbolic names in a query of `callboard explain`.
 //!
-//! The same number can be an event, a Win32 error and an error of SQL Server, or just a port or a thread. The words
-//! around it decide.
+//! The same number can be an event id, a Win32 error and a SQL Server error, or just a port or a thread. The
+//! words around it decide.
 
 use std::collections::BTreeSet;
 
-use super::words::{Word, key};
+use super::words::{Word, hash_word};
 use super::{Code, Entry};
 
-/// Further numbers of a long paste are ignored.
+/// Maximum numbers that are taken from one query. Further numbers are ignored.
 const MAX_NUMBERS: usize = 200;
 
-/// A query with at most this many words besides its numbers asks about a code.
-const MAX_SHORT_WORDS: usize = 4;
-/// An event id in a longer text needs the name of its source.
-const MAX_WORDS_WITHOUT_SOURCE: usize = 20;
+/// Maximum words, besides its numbers, of a query that is taken as a question about an error code.
+const MAX_WORDS_OF_CODE_QUERY: usize = 4;
+/// Maximum words of a query in which a common event id is recognized without the name of its event source.
+const MAX_WORDS_WITHOUT_EVENT_SOURCE: usize = 20;
 
-/// Many products use smaller error numbers and event ids.
+/// Smallest error number that identifies a message without context. Many products share the smaller numbers.
 const MIN_DISTINCTIVE_ERROR: u32 = 5_000;
+/// Smallest event id that identifies a message without its event source. Many products share the smaller ids.
 const MIN_DISTINCTIVE_EVENT: u32 = 7_000;
-/// Smaller numbers need a word such as `error`, unless they are the whole query.
-const MIN_BARE_NUMBER: u32 = 100;
-/// An HRESULT or NTSTATUS in decimal is at least this large.
+/// Smallest number that counts as a code without a label such as `error`, unless it is the whole query.
+const MIN_UNLABELED_NUMBER: u32 = 100;
+/// Smallest decimal number that is read as an HRESULT or NTSTATUS.
 const MIN_DECIMAL_STATUS: u32 = 1 << 24;
 /// The upper half of an HRESULT that wraps a Win32 error.
-pub(super) const FROM_WIN32: u32 = 0x8007_0000;
+pub(super) const WIN32_HRESULT_PREFIX: u32 = 0x8007_0000;
 
-/// The components that write the errors of resources to cluster.log.
-const TRACE_COMPONENTS: [&str; 5] = ["RES", "RHS", "RCM", "sqsrvres", "hadrag"];
+/// The tags of the components that write resource errors to `cluster.log`.
+const CLUSTER_LOG_COMPONENTS: [&str; 5] = ["RES", "RHS", "RCM", "sqsrvres", "hadrag"];
 
-/// The kind of a number, according to the words around it.
+/// The kind of code that a number in a query is, according to the words around it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Label {
-    /// `event 1069`, `EventID: 274`.
+enum NumberLabel {
+    /// An event id, as in `event 1069` or `EventID: 274`.
     Event,
-    /// `Msg 976`, `Error: 18456, Severity: 14`.
+    /// A SQL Server error, as in `Msg 976` or `Error: 18456, Severity: 14`.
     Sql,
-    /// `system error 5`.
+    /// A Win32 error, as in `system error 5`.
     System,
-    /// `error 1060`, `[2]`, `status 5925`.
+    /// An error of an unspecified product, as in `error 1060`, `[2]` or `status 5925`.
     Error,
-    None,
+    Unlabeled,
 }
 
-/// The evidence that a query means a code, from weakest to strongest.
+/// The strength of the evidence that a query refers to a known code, from weakest to strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Confidence {
-    /// The number is there, but probably means something else.
+    /// The query contains the code's number, but probably means something else by it.
     Guess,
-    /// The number is called an error, and is known as an event.
+    /// The query calls the number an error, but it is known as an event id.
     Mislabeled,
-    Bare,
-    /// A bare number that is an event of the cluster, which is what people most often mean.
-    BareClusterEvent,
+    /// The query contains the code's number, but does not say which product it comes from.
+    NumberOnly,
+    /// The query contains the id of a cluster event without its source. People most often mean these events.
+    ClusterEventNumber,
+    /// The query contains the code's number with a matching label, such as `error` or `event`.
     Labeled,
-    Name,
-    /// All 32 bits of an HRESULT or NTSTATUS.
-    FullStatus,
+    SymbolicName,
+    /// The query contains all 32 bits of an HRESULT or NTSTATUS.
+    FullStatusCode,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Number {
-    position: usize,
+struct QueryNumber {
+    word_index: usize,
     value: u32,
-    label: Label,
-    /// Written as hexadecimal or as a large decimal, which event ids never are.
-    is_status: bool,
+    label: NumberLabel,
+    /// Whether the number is written in hexadecimal or as a large decimal, which event ids never are.
+    is_status_code: bool,
     is_near_kerberos: bool,
 }
 
-/// The possible codes in a query.
+/// The numbers and words of a query that could be error codes, event ids or symbolic names.
 pub(super) struct CodeQuery {
-    numbers: Vec<Number>,
-    keys: BTreeSet<u64>,
-    /// The number of words that are not numbers.
-    other_words: usize,
+    numbers: Vec<QueryNumber>,
+    word_hashes: BTreeSet<u64>,
+    /// The count of words in the query that are not numbers.
+    non_numeric_words: usize,
     mentions_cluster: bool,
-    /// Whether it has the tag of a component of cluster.log, such as `[RES]`.
-    is_cluster_trace: bool,
-    /// Whether a known text was found in the query, which makes its numbers more likely to be known too.
+    /// Whether the query contains the tag of a `cluster.log` component, such as `[RES]`.
+    is_cluster_log: bool,
+    /// Whether a known message text was found in the query, which makes its numbers more likely to be known
+    /// codes.
     has_known_text: bool,
 }
 
 impl CodeQuery {
     pub(super) fn new(words: &[Word<'_>]) -> CodeQuery {
-        let (mut numbers, mut carried, mut other_words) = (Vec::new(), None, 0);
+        let (mut numbers, mut list_label, mut other_words) = (Vec::new(), None, 0);
         for (position, word) in words.iter().enumerate() {
             let Some((value, is_status)) = parse_number(word) else {
                 other_words += 1;
-                carried = carried.filter(|_| word.is_one_of(&["and", "or"]));
+                list_label = list_label.filter(|_| word.is_one_of(&["and", "or"]));
                 continue;
             };
             // A label holds for a list such as `events 1135, 1177 and 1069`, but not for a date behind it.
-            carried =
-                label(words, position).or(carried.filter(|_| word.separator.len() <= 3 && value < 2_000));
-            let label = carried.unwrap_or(Label::None);
+            list_label = find_number_label(words, position)
+                .or(list_label.filter(|_| word.separator.len() <= 3 && value < 2_000));
+            let label = list_label.unwrap_or(NumberLabel::Unlabeled);
             if numbers.len() < MAX_NUMBERS
-                && (label != Label::None || is_status || value >= MIN_BARE_NUMBER || words.len() <= 3)
+                && (label != NumberLabel::Unlabeled
+                    || is_status
+                    || value >= MIN_UNLABELED_NUMBER
+                    || words.len() <= 3)
             {
-                numbers.push(Number {
-                    position,
+                numbers.push(QueryNumber {
+                    word_index: position,
                     value,
                     label,
-                    is_status,
+                    is_status_code: is_status,
                     is_near_kerberos: is_near_kerberos(words, position),
                 });
             }
         }
         let mentions_cluster = words.iter().any(|word| word.text.to_ascii_lowercase().contains("clus"));
         let is_cluster_trace =
-            words.iter().any(|word| word.separator.ends_with('[') && word.is_one_of(&TRACE_COMPONENTS));
-        let keys = words.iter().map(|word| word.key).collect();
-        CodeQuery { numbers, keys, other_words, mentions_cluster, is_cluster_trace, has_known_text: false }
+            words.iter().any(|word| word.separator.ends_with('[') && word.is_one_of(&CLUSTER_LOG_COMPONENTS));
+        let keys = words.iter().map(|word| word.hash).collect();
+        CodeQuery {
+            numbers,
+            word_hashes: keys,
+            non_numeric_words: other_words,
+            mentions_cluster,
+            is_cluster_log: is_cluster_trace,
+            has_known_text: false,
+        }
     }
 
-    /// Whether any number of the query is a code of the entry, in whatever sense.
-    pub(super) fn has_number_of(&self, entry: &Entry) -> bool {
+    /// Returns true if any number in the query equals a code of the entry, regardless of the number's label.
+    pub(super) fn has_code_number(&self, entry: &Entry) -> bool {
         entry.codes.iter().any(|code| self.numbers.iter().any(|number| Some(number.value) == code.number()))
     }
 
-    /// Drops the numbers that found texts explain: as one of their words, or as a code of their entries.
-    pub(super) fn drop_explained(&mut self, is_claimed: &[bool], found: &[&Entry]) {
+    /// Drops the query's numbers that are part of a matched message text, or a code of a matched entry.
+    pub(super) fn drop_matched_numbers(&mut self, is_claimed: &[bool], found: &[&Entry]) {
         let is_code =
             |value| found.iter().flat_map(|entry| entry.codes).any(|code| code.number() == Some(value));
-        self.numbers.retain(|number| !is_claimed[number.position] && !is_code(number.value));
+        self.numbers.retain(|number| !is_claimed[number.word_index] && !is_code(number.value));
         self.has_known_text = !found.is_empty();
     }
 
-    /// Whether the query has no more than one number.
+    /// Returns true if the query is one number with at most two other words, and has no known message text.
     pub(super) fn is_single_code(&self) -> bool {
-        self.numbers.len() == 1 && self.other_words <= 2 && !self.has_known_text
+        self.numbers.len() == 1 && self.non_numeric_words <= 2 && !self.has_known_text
     }
 
-    /// The best evidence for any code of an entry. Codes that it shares with a more general entry do not count.
-    pub(super) fn confidence(&self, entry: &Entry) -> Option<Confidence> {
-        let of_code = |code: &Code| {
+    /// Returns the strongest evidence that the query refers to a code of the entry. Codes that the entry
+    /// shares with a more general entry do not count.
+    pub(super) fn best_confidence(&self, entry: &Entry) -> Option<Confidence> {
+        let code_confidence = |code: &Code| {
             let confidence = match *code {
-                Code::Name(name) => self.keys.contains(&key(name)).then_some(Confidence::Name),
-                code => self.numbers.iter().filter_map(|number| self.compare(*number, code)).max(),
+                Code::Name(name) => {
+                    self.word_hashes.contains(&hash_word(name)).then_some(Confidence::SymbolicName)
+                }
+                code => self.numbers.iter().filter_map(|number| self.match_code(*number, code)).max(),
             };
-            confidence.filter(|_| !entry.refined().any(|general| general.codes.contains(code)))
+            confidence.filter(|_| !entry.general_entries().any(|general| general.codes.contains(code)))
         };
-        entry.codes.iter().filter_map(of_code).max()
+        entry.codes.iter().filter_map(code_confidence).max()
     }
 
-    fn compare(&self, number: Number, code: Code) -> Option<Confidence> {
-        let Number { value, label, is_status, .. } = number;
-        let is_short = self.other_words <= MAX_SHORT_WORDS;
+    fn match_code(&self, number: QueryNumber, code: Code) -> Option<Confidence> {
+        let QueryNumber { value, label, is_status_code: is_status, .. } = number;
+        let is_short = self.non_numeric_words <= MAX_WORDS_OF_CODE_QUERY;
         match code {
-            Code::Hresult(known) | Code::NtStatus(known) if value == known => Some(Confidence::FullStatus),
-            Code::Win32(known) if value == known | FROM_WIN32 => Some(Confidence::FullStatus),
+            Code::Hresult(known) | Code::NtStatus(known) if value == known => {
+                Some(Confidence::FullStatusCode)
+            }
+            Code::Win32(known) if value == known | WIN32_HRESULT_PREFIX => Some(Confidence::FullStatusCode),
             _ if code.number() != Some(value) => None,
-            Code::Event(source, _) if !is_status => self.compare_event(number, source),
+            Code::Event(source, _) if !is_status => self.match_event_id(number, source),
             Code::Sql(_)
-                if label == Label::Sql || label == Label::Event && value >= MIN_DISTINCTIVE_EVENT =>
+                if label == NumberLabel::Sql
+                    || label == NumberLabel::Event && value >= MIN_DISTINCTIVE_EVENT =>
             {
                 Some(Confidence::Labeled)
             }
-            Code::Win32(_) if label == Label::System => Some(Confidence::Labeled),
-            Code::Win32(_) | Code::Sql(_) if label == Label::Error => {
-                let is_ours = is_short
+            Code::Win32(_) if label == NumberLabel::System => Some(Confidence::Labeled),
+            Code::Win32(_) | Code::Sql(_) if label == NumberLabel::Error => {
+                let is_plausible = is_short
                     || self.has_known_text
                     || self.mentions_cluster
-                    || self.is_cluster_trace && matches!(code, Code::Win32(_))
+                    || self.is_cluster_log && matches!(code, Code::Win32(_))
                     || value >= MIN_DISTINCTIVE_ERROR;
-                Some(if is_ours { Confidence::Labeled } else { Confidence::Guess })
+                Some(if is_plausible { Confidence::Labeled } else { Confidence::Guess })
             }
-            Code::Win32(_) if label == Label::None && is_status => is_short.then_some(Confidence::Bare),
-            Code::Win32(_) | Code::Sql(_) if label == Label::None => {
-                self.bare(value).then_some(Confidence::Bare)
+            Code::Win32(_) if label == NumberLabel::Unlabeled && is_status => {
+                is_short.then_some(Confidence::NumberOnly)
             }
-            Code::Kerberos(_) if number.is_near_kerberos && label != Label::Event => {
-                (is_short || is_status || label == Label::Error).then_some(Confidence::Labeled)
+            Code::Win32(_) | Code::Sql(_) if label == NumberLabel::Unlabeled => {
+                self.is_unlabeled_code(value).then_some(Confidence::NumberOnly)
+            }
+            Code::Kerberos(_) if number.is_near_kerberos && label != NumberLabel::Event => {
+                (is_short || is_status || label == NumberLabel::Error).then_some(Confidence::Labeled)
             }
             Code::Bugcheck(_) if is_status => Some(Confidence::Labeled),
             _ => None,
         }
     }
 
-    fn compare_event(&self, number: Number, source: &str) -> Option<Confidence> {
+    fn match_event_id(&self, number: QueryNumber, source: &str) -> Option<Confidence> {
         let is_cluster = source == "FailoverClustering";
-        let has_word = |word: &str| self.keys.contains(&key(word));
+        let has_word = |word: &str| self.word_hashes.contains(&hash_word(word));
         let names_source =
             if is_cluster { self.mentions_cluster } else { source.split([' ', '-']).any(has_word) };
         match number.label {
-            Label::Event => {
+            NumberLabel::Event => {
                 // Each release of SSIS appends its number to the name of its source.
                 let is_unique = number.value >= MIN_DISTINCTIVE_EVENT || source.ends_with('*');
-                let may_have_other_source = self.other_words > MAX_WORDS_WITHOUT_SOURCE
+                let may_have_other_source = self.non_numeric_words > MAX_WORDS_WITHOUT_EVENT_SOURCE
                     || ["source", "providername", "quelle"].into_iter().any(has_word);
                 Some(match (names_source, is_unique || !may_have_other_source) {
                     (true, _) => Confidence::Labeled,
-                    (false, true) if is_cluster => Confidence::BareClusterEvent,
-                    (false, true) => Confidence::Bare,
+                    (false, true) if is_cluster => Confidence::ClusterEventNumber,
+                    (false, true) => Confidence::NumberOnly,
                     (false, false) => Confidence::Guess,
                 })
             }
-            Label::Error if is_cluster && !self.has_known_text => {
-                Some(if names_source || self.other_words <= 2 {
+            NumberLabel::Error if is_cluster && !self.has_known_text => {
+                Some(if names_source || self.non_numeric_words <= 2 {
                     Confidence::Mislabeled
                 } else {
                     Confidence::Guess
                 })
             }
-            Label::None if is_cluster => self.bare(number.value).then_some(Confidence::BareClusterEvent),
-            Label::None => self.bare(number.value).then_some(Confidence::Bare),
+            NumberLabel::Unlabeled if is_cluster => {
+                self.is_unlabeled_code(number.value).then_some(Confidence::ClusterEventNumber)
+            }
+            NumberLabel::Unlabeled => self.is_unlabeled_code(number.value).then_some(Confidence::NumberOnly),
             _ => None,
         }
     }
 
-    /// Whether a number without a label is what the query asks about.
-    fn bare(&self, value: u32) -> bool {
-        let names_product = self.mentions_cluster || self.keys.contains(&key("sql"));
-        match self.other_words {
-            0 => value >= MIN_BARE_NUMBER || self.numbers.len() == 1,
-            1 => value >= MIN_BARE_NUMBER,
-            2..=MAX_SHORT_WORDS => value >= 10_000 || value >= 1_000 && names_product,
+    /// Returns true if a number without a label such as `error` should be read as a code.
+    fn is_unlabeled_code(&self, value: u32) -> bool {
+        let names_product = self.mentions_cluster || self.word_hashes.contains(&hash_word("sql"));
+        match self.non_numeric_words {
+            0 => value >= MIN_UNLABELED_NUMBER || self.numbers.len() == 1,
+            1 => value >= MIN_UNLABELED_NUMBER,
+            2..=MAX_WORDS_OF_CODE_QUERY => value >= 10_000 || value >= 1_000 && names_product,
             _ => false,
         }
     }
 }
 
-/// Parses `0x80070005`, `80070005`, `-2147024891`, `1069` or `event1069`. The flag is [`Number::is_status`].
+/// Parses a number such as `0x80070005`, `80070005`, `-2147024891`, `1069` or `event1069`. Also returns
+/// whether it is written like an HRESULT or NTSTATUS.
 fn parse_number(word: &Word<'_>) -> Option<(u32, bool)> {
     let text = word.text.to_ascii_lowercase();
     if let Some(digits) = text.strip_prefix("0x") {
@@ -236,7 +261,7 @@ fn parse_number(word: &Word<'_>) -> Option<(u32, bool)> {
     Some((if is_status && word.separator.ends_with('-') { value.wrapping_neg() } else { value }, is_status))
 }
 
-fn label(words: &[Word<'_>], position: usize) -> Option<Label> {
+fn find_number_label(words: &[Word<'_>], position: usize) -> Option<NumberLabel> {
     let word = &words[position];
     let is_filler = |word: &&Word<'_>| word.is_one_of(&["id", "ids", "number", "no", "is", "was"]);
     let mut before = words[..position].iter().rev().take(4).filter(|word| !is_filler(word));
@@ -245,13 +270,13 @@ fn label(words: &[Word<'_>], position: usize) -> Option<Label> {
     let is_after = |names: &[&str]| qualifiers.iter().any(|word| word.is_one_of(names));
     let has_severity = words.get(position + 1).is_some_and(|next| next.is_one_of(&["severity", "level"]));
     match name.to_ascii_lowercase().trim_end_matches(|c: char| c.is_ascii_digit() && !word.is_number()) {
-        "event" | "events" | "eventid" | "ereignis" | "failoverclustering" => Some(Label::Event),
-        "msg" => Some(Label::Sql),
-        "error" if has_severity || is_after(&["sql"]) => Some(Label::Sql),
-        "error" | "code" if is_after(&["system", "os", "windows"]) => Some(Label::System),
-        "win32" | "winerror" => Some(Label::System),
-        "error" | "errors" | "code" | "errorcode" | "status" | "hresult" => Some(Label::Error),
-        _ => word.separator.ends_with('[').then_some(Label::Error),
+        "event" | "events" | "eventid" | "ereignis" | "failoverclustering" => Some(NumberLabel::Event),
+        "msg" => Some(NumberLabel::Sql),
+        "error" if has_severity || is_after(&["sql"]) => Some(NumberLabel::Sql),
+        "error" | "code" if is_after(&["system", "os", "windows"]) => Some(NumberLabel::System),
+        "win32" | "winerror" => Some(NumberLabel::System),
+        "error" | "errors" | "code" | "errorcode" | "status" | "hresult" => Some(NumberLabel::Error),
+        _ => word.separator.ends_with('[').then_some(NumberLabel::Error),
     }
 }
 

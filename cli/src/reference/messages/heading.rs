@@ -1,32 +1,36 @@
-//! Chooses the number by which an answer is headed.
+//! Chooses the error number or id that heads the explanation of a message.
 
-use super::words::words;
+use super::words::split_words;
 use super::{Code, Entry};
 
-/// Smaller numbers in a message are usually states, severities or times.
-const MIN_NUMBER: u32 = 100;
+/// Smallest code that can head an explanation. Smaller numbers in a message are usually states, severities or
+/// times.
+const MIN_HEADING_NUMBER: u32 = 100;
 
-/// Returns the id of an entry, or another of its numbers if the query has only that one.
+/// Returns the heading for a known message: its id, or another of its codes if the query contains only that
+/// one.
 ///
-/// A number of a general entry counts if it is of the same kind as the id.
-pub(crate) fn heading(entry: &Entry, query: &str) -> String {
-    let query = words(query);
+/// A code of a more general entry counts if it is of the same kind as the id.
+pub(crate) fn choose_heading(entry: &Entry, query: &str) -> String {
+    let query = split_words(query);
     let is_pasted = |code: &Code| {
         let value = code.value();
         query.iter().any(|word| word.text == value)
     };
-    let own = entry.codes.iter().copied().find(|code| label(*code).as_deref() == Some(entry.id));
+    let own = entry.codes.iter().copied().find(|code| format_as_id(*code).as_deref() == Some(entry.id));
     let other = own.filter(|own| !is_pasted(own)).and_then(|own| {
-        let inherited =
-            entry.refined().flat_map(|general| general.codes).filter(|code| code.kind() == own.kind());
+        let inherited = entry
+            .general_entries()
+            .flat_map(|general| general.codes)
+            .filter(|code| code.kind() == own.kind());
         let all = entry.codes.iter().chain(inherited).copied();
-        all.filter(|code| code.number() >= Some(MIN_NUMBER) && is_pasted(code)).find_map(label)
+        all.filter(|code| code.number() >= Some(MIN_HEADING_NUMBER) && is_pasted(code)).find_map(format_as_id)
     });
     other.unwrap_or_else(|| entry.id.to_owned())
 }
 
-/// A number in the form that ids have.
-fn label(code: Code) -> Option<String> {
+/// Formats an event id or error number like the id of an entry, such as `event 1069`.
+fn format_as_id(code: Code) -> Option<String> {
     match code {
         Code::Event(_, value) => Some(format!("event {value}")),
         Code::Win32(value) => Some(format!("error {value}")),

@@ -1,119 +1,127 @@
-//! An index of the known texts by their sequences of three words (trigrams). It is built at the first search.
+//! An index of the known message texts by their sequences of three words (trigrams). It is built at the first
+//! search.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use super::words::{Word, words};
+use super::words::{Word, split_words};
 use super::{Entry, entries};
 
-/// The opening of a text ends with the first sentence that brings it to at least this many words.
+/// Minimum words in the opening of a message text, the part that identifies it. The opening runs to the end
+/// of that sentence.
 const MIN_OPENING_WORDS: usize = 8;
 const MAX_OPENING_WORDS: usize = 24;
 
-/// A trigram is rare if at most this many entries have it.
-const MAX_RARE_ENTRIES: usize = 3;
+/// Maximum known messages that may share a sequence of three words for it to count as rare.
+const MAX_ENTRIES_PER_RARE_TRIGRAM: usize = 3;
 
-/// The weight of a word that occurs only once or twice. Each fourfold frequency takes one off.
-pub(super) const MAX_WEIGHT: usize = 6;
+/// The search weight of the rarest words. A word's weight drops by one each time its frequency quadruples.
+pub(super) const MAX_WORD_WEIGHT: usize = 6;
 
-pub(super) static INDEX: LazyLock<Index> = LazyLock::new(Index::new);
+pub(super) static TEXT_INDEX: LazyLock<TrigramIndex> = LazyLock::new(TrigramIndex::new);
 
-/// A word of a known text.
-pub(super) struct KnownWord {
+/// A word of a known message text, with its search weight.
+pub(super) struct IndexedWord {
     pub(super) word: Word<'static>,
     pub(super) weight: usize,
-    /// Whether a rare trigram begins here. Sentences that many messages share have none.
+    /// Whether this word begins a sequence of three words that few known messages share.
     pub(super) begins_rare_trigram: bool,
 }
 
-/// One text of an entry.
-pub(super) struct KnownText {
+/// One known message text, split into words, with the entry that it belongs to.
+pub(super) struct IndexedText {
     pub(super) entry: &'static Entry,
-    pub(super) words: Vec<KnownWord>,
-    /// The number of words that identify the message. The rest is usually advice.
-    pub(super) opening: usize,
+    pub(super) words: Vec<IndexedWord>,
+    /// The number of leading words that identify the message. The rest of the text is usually advice.
+    pub(super) opening_len: usize,
 }
 
-/// A place in the known texts.
+/// One occurrence of a word sequence in the known message texts.
 #[derive(Clone, Copy)]
 pub(super) struct Posting {
-    key: u64,
-    pub(super) text: usize,
-    pub(super) position: usize,
+    sequence_hash: u64,
+    pub(super) text_index: usize,
+    pub(super) word_index: usize,
 }
 
-pub(super) struct Index {
-    pub(super) texts: Vec<KnownText>,
-    /// Sorted by key.
+pub(super) struct TrigramIndex {
+    pub(super) texts: Vec<IndexedText>,
+    /// All occurrences of word sequences in the texts, sorted by the hash of the sequence.
     postings: Vec<Posting>,
 }
 
-impl Index {
-    fn new() -> Index {
+impl TrigramIndex {
+    fn new() -> TrigramIndex {
         let own_texts = |entry: &'static Entry| {
             let is_shared = |text: &[Word<'_>]| {
                 entry
-                    .refined()
+                    .general_entries()
                     .flat_map(|general| general.texts)
-                    .any(|other| has_same_words(text, &words(other)))
+                    .any(|other| has_same_words(text, &split_words(other)))
             };
             let own: Vec<_> =
-                entry.texts.iter().map(|text| words(text)).filter(|text| !is_shared(text)).collect();
+                entry.texts.iter().map(|text| split_words(text)).filter(|text| !is_shared(text)).collect();
             own.into_iter().map(move |text| (entry, text))
         };
         let all: Vec<(&Entry, Vec<Word<'_>>)> = entries().flat_map(own_texts).collect();
         let mut counts: BTreeMap<u64, usize> = BTreeMap::new();
         let mut postings = Vec::new();
         for (text, (_, words)) in all.iter().enumerate() {
-            words.iter().for_each(|word| *counts.entry(word.key).or_default() += 1);
+            words.iter().for_each(|word| *counts.entry(word.hash).or_default() += 1);
             // A text without three words in a row is indexed by its pairs.
-            let length = if sequences(words, 3).next().is_some() { 3 } else { 2 };
-            postings.extend(sequences(words, length).map(|(position, key)| Posting { key, text, position }));
+            let length = if hashed_sequences(words, 3).next().is_some() { 3 } else { 2 };
+            postings.extend(hashed_sequences(words, length).map(|(position, key)| Posting {
+                sequence_hash: key,
+                text_index: text,
+                word_index: position,
+            }));
         }
-        postings.sort_by_key(|posting| posting.key);
+        postings.sort_by_key(|posting| posting.sequence_hash);
         let known = |word: Word<'static>| {
-            let weight = MAX_WEIGHT.saturating_sub(counts[&word.key].ilog2() as usize / 2).max(1);
-            KnownWord { word, weight, begins_rare_trigram: false }
+            let weight = MAX_WORD_WEIGHT.saturating_sub(counts[&word.hash].ilog2() as usize / 2).max(1);
+            IndexedWord { word, weight, begins_rare_trigram: false }
         };
-        let text = |(entry, words): (&'static Entry, Vec<Word<'static>>)| KnownText {
+        let text = |(entry, words): (&'static Entry, Vec<Word<'static>>)| IndexedText {
             entry,
-            opening: opening(&words),
+            opening_len: count_opening_words(&words),
             words: words.into_iter().map(known).collect(),
         };
-        let mut texts: Vec<KnownText> = all.into_iter().map(text).collect();
-        for same in postings.chunk_by(|a, b| a.key == b.key) {
-            let entries = same.chunk_by(|a, b| texts[a.text].entry.id == texts[b.text].entry.id).count();
+        let mut texts: Vec<IndexedText> = all.into_iter().map(text).collect();
+        for same in postings.chunk_by(|a, b| a.sequence_hash == b.sequence_hash) {
+            let entries =
+                same.chunk_by(|a, b| texts[a.text_index].entry.id == texts[b.text_index].entry.id).count();
             for posting in same {
-                texts[posting.text].words[posting.position].begins_rare_trigram = entries <= MAX_RARE_ENTRIES;
+                texts[posting.text_index].words[posting.word_index].begins_rare_trigram =
+                    entries <= MAX_ENTRIES_PER_RARE_TRIGRAM;
             }
         }
-        Index { texts, postings }
+        TrigramIndex { texts, postings }
     }
 
-    /// The places at which a sequence of words stands in the known texts.
-    pub(super) fn places(&self, sequence: &[Word<'_>]) -> impl Iterator<Item = &Posting> {
-        let key = sequence_key(sequence);
-        let first = self.postings.partition_point(|posting| posting.key < key);
-        self.postings[first..].iter().take_while(move |posting| posting.key == key)
+    /// Returns the occurrences of a word sequence in the known message texts.
+    pub(super) fn find_postings(&self, sequence: &[Word<'_>]) -> impl Iterator<Item = &Posting> {
+        let key = hash_sequence(sequence);
+        let first = self.postings.partition_point(|posting| posting.sequence_hash < key);
+        self.postings[first..].iter().take_while(move |posting| posting.sequence_hash == key)
     }
 }
 
 pub(super) fn has_same_words(a: &[Word<'_>], b: &[Word<'_>]) -> bool {
-    a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.key == b.key)
+    a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.hash == b.hash)
 }
 
-fn sequence_key(words: &[Word<'_>]) -> u64 {
-    words.iter().fold(0, |key: u64, word| key.rotate_left(21) ^ word.key)
+fn hash_sequence(words: &[Word<'_>]) -> u64 {
+    words.iter().fold(0, |key: u64, word| key.rotate_left(21) ^ word.hash)
 }
 
-/// The position and key of each sequence of words that no placeholder interrupts.
-fn sequences<'a>(words: &'a [Word<'a>], length: usize) -> impl Iterator<Item = (usize, u64)> {
+/// Returns the start index and hash of each run of `length` words that no placeholder interrupts.
+fn hashed_sequences<'a>(words: &'a [Word<'a>], length: usize) -> impl Iterator<Item = (usize, u64)> {
     let windows = words.windows(length).enumerate();
     let whole = windows.filter(|(_, window)| !window[1..].iter().any(|word| word.follows_placeholder));
-    whole.map(|(position, window)| (position, sequence_key(window)))
+    whole.map(|(position, window)| (position, hash_sequence(window)))
 }
 
-fn opening(words: &[Word<'_>]) -> usize {
+fn count_opening_words(words: &[Word<'_>]) -> usize {
     let next_sentence = (MIN_OPENING_WORDS..words.len()).find(|at| words[*at].separator.contains(". "));
     next_sentence.unwrap_or(words.len()).min(MAX_OPENING_WORDS)
 }

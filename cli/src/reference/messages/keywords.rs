@@ -1,4 +1,4 @@
-//! Searches for a few typed words, and corrects typing errors.
+//! Searches the known messages for a few keywords, and corrects typing errors in a query.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -6,26 +6,27 @@ use std::sync::LazyLock;
 
 use callboard_validator::syntax::nearest::nearest;
 
-use super::index::INDEX;
-use super::words::{Word, words};
+use super::index::TEXT_INDEX;
+use super::words::{Word, split_words};
 use super::{Code, Entry, entries};
 
-/// A longer query is a message, and must match as one.
+/// Maximum words in a keyword search. A longer query must match as a pasted message.
 const MAX_KEYWORDS: usize = 6;
-/// Words that more entries have are too common to search for.
+/// Maximum results of a keyword search. With more, the keywords count as too common and nothing is returned.
 const MAX_RESULTS: usize = 12;
-/// Shorter words are near to too many others to be corrected.
+/// Minimum length of a word whose spelling is corrected. Shorter words resemble too many others.
 const MIN_CORRECTED_LENGTH: usize = 4;
 
-/// A title is guessed although the query has this many other words, such as names, between its words.
+/// Maximum extra words, such as names, that a query may have between the words of a message title.
 const MAX_INSERTED_WORDS: usize = 2;
 
-/// Words that people leave out of a title, or add to it.
-const FILLERS: [&str; 11] = ["a", "an", "the", "is", "are", "was", "were", "has", "have", "been", "got"];
+/// Articles and auxiliary verbs, which are ignored when a query is compared with a message title.
+const STOP_WORDS: [&str; 11] = ["a", "an", "the", "is", "are", "was", "were", "has", "have", "been", "got"];
 
-/// The words of all known texts and symbolic names, in lower case.
+/// The dictionary for spelling correction: all words of known message texts and symbolic names, in lower
+/// case.
 static VOCABULARY: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
-    let in_texts = INDEX.texts.iter().flat_map(|text| &text.words).map(|known| known.word.text);
+    let in_texts = TEXT_INDEX.texts.iter().flat_map(|text| &text.words).map(|known| known.word.text);
     let names = entries().flat_map(|entry| entry.codes).filter_map(|code| match code {
         Code::Name(name) => Some(*name),
         _ => None,
@@ -33,54 +34,60 @@ static VOCABULARY: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
     in_texts.chain(names).collect::<BTreeSet<_>>().into_iter().map(str::to_ascii_lowercase).collect()
 });
 
-/// Finds the entries whose title has all words of the query, or else those whose text has them.
+/// Finds the known messages whose title contains all words of the query, or else those whose text begins with
+/// a passage that contains them.
 pub(super) fn search(query: &[Word<'_>]) -> Vec<&'static Entry> {
     if query.len() > MAX_KEYWORDS || query.iter().all(Word::is_number) {
         return Vec::new();
     }
     let has_query = |known: &[u64]| match query {
-        [first, second] => known.windows(2).any(|pair| pair == [first.key, second.key]),
-        _ => query.iter().all(|word| known.contains(&word.key)),
+        [first, second] => known.windows(2).any(|pair| pair == [first.hash, second.hash]),
+        _ => query.iter().all(|word| known.contains(&word.hash)),
     };
-    let keys = |text: &str| words(text).iter().map(|word| word.key).collect::<Vec<_>>();
+    let keys = |text: &str| split_words(text).iter().map(|word| word.hash).collect::<Vec<_>>();
     let mut found: Vec<&Entry> = entries().filter(|entry| has_query(&keys(entry.title))).collect();
     if found.is_empty() && query.len() > 1 {
-        let openings = INDEX.texts.iter().filter(|text| {
-            has_query(&text.words[..text.opening].iter().map(|known| known.word.key).collect::<Vec<_>>())
+        let openings = TEXT_INDEX.texts.iter().filter(|text| {
+            has_query(&text.words[..text.opening_len].iter().map(|known| known.word.hash).collect::<Vec<_>>())
         });
         found.extend(openings.map(|text| text.entry));
     }
     if found.is_empty() {
-        let wanted = significant(query);
-        found.extend(entries().filter(|entry| is_in_title(&wanted, &significant(&words(entry.title)))));
+        let wanted = hash_significant_words(query);
+        found.extend(
+            entries()
+                .filter(|entry| is_in_title(&wanted, &hash_significant_words(&split_words(entry.title)))),
+        );
     }
     let mut titles = BTreeSet::new();
     found.retain(|entry| titles.insert(entry.title));
-    found.sort_by_key(|entry| (!entry.refines.is_empty(), entry.refinements().next().is_none()));
+    found.sort_by_key(|entry| (!entry.refines.is_empty(), entry.specific_entries().next().is_none()));
     if found.len() > MAX_RESULTS { Vec::new() } else { found }
 }
 
-/// The keys of the words that are not fillers.
-fn significant(words: &[Word<'_>]) -> Vec<u64> {
-    words.iter().filter(|word| !word.is_one_of(&FILLERS)).map(|word| word.key).collect()
+/// Returns the hashes of the given words, without articles and auxiliary verbs.
+fn hash_significant_words(words: &[Word<'_>]) -> Vec<u64> {
+    words.iter().filter(|word| !word.is_one_of(&STOP_WORDS)).map(|word| word.hash).collect()
 }
 
-/// Whether a title has several words side by side, in any order.
+/// Returns true if two or more wanted words stand side by side in a title, in any order.
 fn is_in_title(wanted: &[u64], title: &[u64]) -> bool {
-    wanted.len() > 1 && title.windows(wanted.len()).any(|part| has_all(part, wanted) && has_all(wanted, part))
+    wanted.len() > 1
+        && title.windows(wanted.len()).any(|part| contains_all(part, wanted) && contains_all(wanted, part))
 }
 
-fn has_all(keys: &[u64], wanted: &[u64]) -> bool {
+fn contains_all(keys: &[u64], wanted: &[u64]) -> bool {
     wanted.iter().all(|key| keys.contains(key))
 }
 
-/// Finds the entries whose whole title a message has, nearly side by side. The longest title comes first.
-pub(super) fn guesses(query: &[Word<'_>]) -> Vec<&'static Entry> {
-    let query = significant(query);
+/// Finds the known messages whose whole title occurs in the query, with few other words in between. The
+/// longest title comes first.
+pub(super) fn guess_by_title(query: &[Word<'_>]) -> Vec<&'static Entry> {
+    let query = hash_significant_words(query);
     let length_if_found = |entry: &'static Entry| {
-        let title = significant(&words(entry.title));
+        let title = hash_significant_words(&split_words(entry.title));
         let window = (title.len() + MAX_INSERTED_WORDS).min(query.len()).max(1);
-        let is_found = title.len() > 1 && query.windows(window).any(|part| has_all(part, &title));
+        let is_found = title.len() > 1 && query.windows(window).any(|part| contains_all(part, &title));
         is_found.then_some((title.len(), entry))
     };
     let mut found: Vec<(usize, &Entry)> = entries().filter_map(length_if_found).collect();
@@ -89,8 +96,8 @@ pub(super) fn guesses(query: &[Word<'_>]) -> Vec<&'static Entry> {
     found.into_iter().map(|(_, entry)| entry).filter(|entry| titles.insert(entry.title)).collect()
 }
 
-/// Replaces unknown words by the nearest known ones. Returns `None` if nothing changes.
-pub(super) fn corrected<'a>(query: &[Word<'a>]) -> Option<Vec<Word<'a>>> {
+/// Replaces the unknown words of a query by the most similar known words. Returns `None` if nothing changes.
+pub(super) fn correct_spelling<'a>(query: &[Word<'a>]) -> Option<Vec<Word<'a>>> {
     let correct = |word: &Word<'a>| {
         let typed = word.text.to_ascii_lowercase();
         if typed.len() < MIN_CORRECTED_LENGTH
@@ -103,8 +110,8 @@ pub(super) fn corrected<'a>(query: &[Word<'a>]) -> Option<Vec<Word<'a>>> {
             VOCABULARY.range(typed[..1].to_owned()..).take_while(|known| known[..1] == typed[..1]);
         let candidates =
             same_initial.filter(|known| known.len().abs_diff(typed.len()) <= 1).map(String::as_str);
-        nearest(&typed, candidates).map_or(*word, |known| word.respelled(known))
+        nearest(&typed, candidates).map_or(*word, |known| word.with_text(known))
     };
     let corrected: Vec<Word<'a>> = query.iter().map(correct).collect();
-    corrected.iter().zip(query).any(|(new, old)| new.key != old.key).then_some(corrected)
+    corrected.iter().zip(query).any(|(new, old)| new.hash != old.hash).then_some(corrected)
 }

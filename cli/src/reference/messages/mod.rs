@@ -1,6 +1,8 @@
-//! Known messages and codes, with their causes and fixes. [`find::find`] searches them.
+//! Known messages and error codes of Windows and SQL Server, with their causes and fixes. [`find::find`]
+//! searches them.
 //!
-//! The entries are data in the folder `messages` of this package, which `build.rs` compiles into [`SECTIONS`].
+//! The entries are data in the folder `messages` of this package, which `build.rs` compiles into
+//! [`SECTIONS`].
 
 mod codes;
 mod contexts;
@@ -13,77 +15,78 @@ mod words;
 
 use callboard_validator::finding::Grade;
 
-/// A message or code, its cause and its fix.
+/// A known message or error code of Windows or SQL Server, with its cause and its fix.
 #[derive(Debug, Clone, Copy)]
 pub struct Entry {
-    /// The unique name, such as `M-3`, `event 1069` or `KDC_ERR_BADOPTION`.
+    /// The unique id of the message, such as `M-3`, `event 1069` or `KDC_ERR_BADOPTION`.
     pub id: &'static str,
-    /// The meaning, in one line.
+    /// A one-line summary of what the message means.
     pub title: &'static str,
-    /// The exact texts that people see; `%1` stands for a name or another text.
+    /// The exact message texts that people see; `%1` stands for a name or another inserted text.
     pub texts: &'static [&'static str],
-    /// The numbers and symbolic names of the message.
+    /// The error numbers, event ids and symbolic names of the message.
     pub codes: &'static [Code],
     /// The reasons why the message appears.
     pub cause: &'static str,
-    /// Codes of the rules that find the cause in files.
+    /// The codes of the validation rules that detect the cause of the message in users' files.
     pub rules: &'static [&'static str],
-    /// The remedy.
+    /// The advice on how to remove the cause of the message.
     pub fix: &'static str,
-    /// Blocks of commands, each to be pasted on its own. The first line of a block is a comment that says what it is for
-    /// and where it runs.
+    /// Blocks of PowerShell commands for the fix, each to be pasted on its own. The first line of a block is
+    /// a comment that says what it is for and where it runs.
     pub powershell: &'static [&'static str],
-    /// Web addresses, or ids of statements such as `ssis:M-3`.
+    /// The sources of the explanation: web addresses, or source ids such as `ssis:M-3`.
     pub sources: &'static [&'static str],
-    /// The reliability of the cause.
+    /// The strength of the evidence for the stated cause.
     pub grade: Grade,
-    /// Whether the message only says that something inside it failed. The inner message is then answered first.
+    /// Whether the message only wraps another error message. The inner message is then explained first.
     pub wraps: bool,
-    /// A command to run first, with placeholders in capitals; may be empty.
+    /// A diagnostic command to run before the fix, with placeholders in capitals; may be empty.
     pub check: &'static str,
-    /// A `callboard` command that simulates the fault; may be empty.
+    /// A `callboard` command that simulates the fault behind the message; may be empty.
     pub rehearse: &'static str,
-    /// The ids of the general entries that this one replaces when a query has its context.
+    /// The ids of the more general entries that this entry replaces when a query contains one of its context
+    /// phrases.
     pub refines: &'static [&'static str],
-    /// Phrases that show that context.
+    /// Phrases in a query that select this entry over the more general entries that it refines.
     pub context: &'static [&'static str],
 }
 
 impl Entry {
-    /// The general entries that this one refines.
-    fn refined(&self) -> impl Iterator<Item = &'static Entry> {
+    /// Returns the more general known messages that this entry is a special case of.
+    fn general_entries(&self) -> impl Iterator<Item = &'static Entry> {
         self.refines.iter().filter_map(|id| entries().find(|entry| entry.id == *id))
     }
 
-    /// The entries that refine this one.
-    fn refinements(&self) -> impl Iterator<Item = &'static Entry> {
+    /// Returns the known messages that are special cases of this entry.
+    fn specific_entries(&self) -> impl Iterator<Item = &'static Entry> {
         entries().filter(|entry| entry.refines.contains(&self.id))
     }
 }
 
-/// A number or symbolic name of a message.
+/// An error number, event id or symbolic name that identifies a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Code {
-    /// An event, with its source and its id.
+    /// A Windows event, with its event source and its id.
     Event(&'static str, u32),
-    /// An HRESULT.
+    /// A COM result code (HRESULT), such as `0x80070005`.
     Hresult(u32),
-    /// An NTSTATUS.
+    /// A Windows kernel status code (NTSTATUS), such as `0xC000006D`.
     NtStatus(u32),
-    /// A Win32 error.
+    /// A Win32 error number, such as 5 for "Access is denied".
     Win32(u32),
-    /// An error of SQL Server.
+    /// A SQL Server error number, such as 18456.
     Sql(u32),
     /// An error number of the Kerberos protocol.
     Kerberos(u32),
     /// A stop code of Windows.
     Bugcheck(u32),
-    /// A symbolic name, or another word that stands for the message.
+    /// A symbolic name such as `KDC_ERR_BADOPTION`, or another word that stands for the message.
     Name(&'static str),
 }
 
 impl Code {
-    /// The name of its kind in JSON.
+    /// Returns the JSON name for the kind of code, such as `event` or `hresult`.
     pub fn kind(self) -> &'static str {
         match self {
             Code::Event(..) => "event",
@@ -97,7 +100,8 @@ impl Code {
         }
     }
 
-    /// The value in its usual notation.
+    /// Formats the code in its usual notation: hexadecimal for status and stop codes, otherwise decimal or
+    /// the name.
     pub fn value(self) -> String {
         match self {
             Code::Hresult(value) | Code::NtStatus(value) => format!("0x{value:08X}"),
@@ -109,7 +113,7 @@ impl Code {
         }
     }
 
-    /// The source of an event.
+    /// Returns the event source of a Windows event; `None` for other codes.
     pub fn source(self) -> Option<&'static str> {
         match self {
             Code::Event(source, _) => Some(source),
@@ -117,7 +121,7 @@ impl Code {
         }
     }
 
-    /// The numeric value; `None` for a symbolic name.
+    /// Returns the numeric value of the code; `None` for a symbolic name.
     fn number(self) -> Option<u32> {
         match self {
             Code::Event(_, value)
@@ -132,22 +136,22 @@ impl Code {
     }
 }
 
-// Earlier name.
 #[deprecated(note = "renamed to `SECTIONS`")]
+#[doc(hidden)]
 pub use SECTIONS as ROOMS;
 
-/// The sections of the table, by name.
+/// The known messages, grouped into sections that are named after their subject, such as `kerberos`.
 pub const SECTIONS: [(&str, &[Entry]); 11] = include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 
-/// Every entry, in the order of the sections.
+/// Returns every known message, in the order of [`SECTIONS`].
 pub fn entries() -> impl Iterator<Item = &'static Entry> {
     SECTIONS.into_iter().flat_map(|(_, entries)| entries)
 }
 
-/// The general entry for a Win32 error, an HRESULT or an NTSTATUS.
-pub(crate) fn by_status(value: u32) -> Option<&'static Entry> {
+/// Finds the general known message for a Win32 error, an HRESULT or an NTSTATUS.
+pub(crate) fn find_by_status_code(value: u32) -> Option<&'static Entry> {
     let is_meant = |code: &Code| match *code {
-        Code::Win32(known) => value == known || value == known | codes::FROM_WIN32,
+        Code::Win32(known) => value == known || value == known | codes::WIN32_HRESULT_PREFIX,
         Code::Hresult(known) | Code::NtStatus(known) => value == known,
         _ => false,
     };

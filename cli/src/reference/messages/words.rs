@@ -1,14 +1,14 @@
 //! Splits a text into words. Letter case, quotes, punctuation and white space are ignored.
 
-/// Only this many bytes of a text are searched.
+/// Maximum bytes of a text that are split into words. The rest is ignored.
 const MAX_TEXT_BYTES: usize = 1 << 20;
 
-/// A word of a query or of a known text.
+/// A word of a query or of a known message text.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Word<'a> {
     pub(super) text: &'a str,
-    /// The hash by which words are compared.
-    pub(super) key: u64,
+    /// The case-insensitive hash by which words are compared.
+    pub(super) hash: u64,
     /// The punctuation and white space between the previous word and this one.
     pub(super) separator: &'a str,
     /// Whether a placeholder such as `%1` stands between the previous word and this one.
@@ -16,23 +16,23 @@ pub(super) struct Word<'a> {
 }
 
 impl<'a> Word<'a> {
-    /// The same word with another spelling.
-    pub(super) fn respelled(self, text: &'a str) -> Word<'a> {
-        Word { text, key: key(text), ..self }
+    /// Returns a copy of the word with another spelling.
+    pub(super) fn with_text(self, text: &'a str) -> Word<'a> {
+        Word { text, hash: hash_word(text), ..self }
     }
 
     pub(super) fn is_one_of(&self, words: &[&str]) -> bool {
         words.iter().any(|word| self.text.eq_ignore_ascii_case(word))
     }
 
-    /// Whether it begins with a digit, as numbers in any base do.
+    /// Returns true if the word begins with a digit, as decimal and `0x` numbers do.
     pub(super) fn is_number(&self) -> bool {
         self.text.as_bytes()[0].is_ascii_digit()
     }
 }
 
 /// Hashes a word without regard to ASCII case (FNV-1a).
-pub(super) fn key(word: &str) -> u64 {
+pub(super) fn hash_word(word: &str) -> u64 {
     let mut hash = 0xcbf2_9ce4_8422_2325_u64;
     for byte in word.as_bytes() {
         hash = (hash ^ u64::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0000_01b3);
@@ -40,20 +40,21 @@ pub(super) fn key(word: &str) -> u64 {
     hash
 }
 
-/// Splits a text into its words, without placeholders. The `$` that ends the name of a computer account is a word.
-pub(super) fn words(text: &str) -> Vec<Word<'_>> {
+/// Splits a text into its words, without placeholders such as `%1`. The `$` that ends the name of a computer
+/// account counts as a word.
+pub(super) fn split_words(text: &str) -> Vec<Word<'_>> {
     let end = (0..=text.len().min(MAX_TEXT_BYTES)).rev().find(|&end| text.is_char_boundary(end)).unwrap_or(0);
     let bytes = &text.as_bytes()[..end];
     let (mut words, mut at, mut previous_end, mut follows_placeholder) = (Vec::new(), 0, 0, false);
     while at < end {
         let start = at;
-        while at < end && is_in_word(bytes, at) {
+        while at < end && is_word_byte(bytes, at) {
             at += 1;
         }
         if at == start {
             at += 1;
             let ends_name =
-                bytes[start] == b'$' && start == previous_end && !(at < end && is_in_word(bytes, at));
+                bytes[start] == b'$' && start == previous_end && !(at < end && is_word_byte(bytes, at));
             if !ends_name {
                 continue;
             }
@@ -64,14 +65,15 @@ pub(super) fn words(text: &str) -> Vec<Word<'_>> {
             follows_placeholder = true;
         } else {
             let follows_placeholder = std::mem::take(&mut follows_placeholder);
-            words.push(Word { text: word, key: key(word), separator, follows_placeholder });
+            words.push(Word { text: word, hash: hash_word(word), separator, follows_placeholder });
         }
     }
     words
 }
 
-/// An ASCII letter or digit, an underscore, or a period between digits (`401.1`). Known texts have no other letters.
-fn is_in_word(bytes: &[u8], at: usize) -> bool {
+/// Returns true if the byte at `at` belongs to a word: an ASCII letter or digit, an underscore, or a period
+/// between digits (`401.1`). Known message texts have no other letters.
+fn is_word_byte(bytes: &[u8], at: usize) -> bool {
     match bytes[at] {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'_' => true,
         b'.' => at > 0 && bytes[at - 1].is_ascii_digit() && bytes.get(at + 1).is_some_and(u8::is_ascii_digit),
@@ -83,15 +85,18 @@ fn is_in_word(bytes: &[u8], at: usize) -> bool {
 mod tests {
     use super::*;
 
-    fn texts(text: &str) -> Vec<String> {
-        words(text).into_iter().map(|word| word.text.to_lowercase()).collect()
+    fn lowercase_words(text: &str) -> Vec<String> {
+        split_words(text).into_iter().map(|word| word.text.to_lowercase()).collect()
     }
 
     #[test]
     fn quotes_case_and_white_space_are_ignored() {
-        let plain = texts("Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'");
-        assert_eq!(plain, texts("login  FAILED for\r\nuser \u{201c}nt authority\\anonymous\tlogon\u{201d}."));
-        assert_eq!(texts("401.1, (0x80070005)."), ["401.1", "0x80070005"]);
-        assert_eq!(texts("'N1$' MSSQL$A %1 failed"), ["n1", "$", "mssql", "a", "failed"]);
+        let plain = lowercase_words("Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'");
+        assert_eq!(
+            plain,
+            lowercase_words("login  FAILED for\r\nuser \u{201c}nt authority\\anonymous\tlogon\u{201d}.")
+        );
+        assert_eq!(lowercase_words("401.1, (0x80070005)."), ["401.1", "0x80070005"]);
+        assert_eq!(lowercase_words("'N1$' MSSQL$A %1 failed"), ["n1", "$", "mssql", "a", "failed"]);
     }
 }

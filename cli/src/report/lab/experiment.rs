@@ -1,4 +1,5 @@
-//! The files in `experiments/`: a chain, the settings that a learner can change, and the estate for each combination.
+//! Reads the lab's files in `experiments/`. Each has a chain of calls, the settings that a learner can
+//! change, and a template of the estate.
 
 use std::collections::BTreeMap;
 
@@ -7,8 +8,8 @@ use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior};
 use serde::{Deserialize, Serialize};
 
-/// The experiments, in the order of the page.
-pub(super) const SOURCES: [&str; 4] = [
+/// The TOML text of each lab experiment, in the order of the lab's page.
+pub(super) const EXPERIMENT_FILES: [&str; 4] = [
     include_str!("experiments/web.toml"),
     include_str!("experiments/remoting.toml"),
     include_str!("experiments/linked-server.toml"),
@@ -21,24 +22,26 @@ pub(super) struct Experiment {
     pub(super) id: String,
     pub(super) title: String,
     story: String,
-    /// Tasks for the learner.
+    /// The tasks that the experiment sets for the learner.
     questions: Vec<String>,
-    /// The combinations whose error messages the start page offers. Each lists the settings that are not the default.
+    /// The combinations of settings whose error messages the start page offers. Each lists only the settings
+    /// that are not the default.
     #[serde(default, skip_serializing)]
     presets: Vec<BTreeMap<String, String>>,
-    /// A template with one variable for each setting, whose value is the id of the chosen option.
+    /// The template of the estate file. It has one variable for each setting, whose value is the id of the
+    /// chosen option.
     #[serde(skip_serializing)]
     estate: String,
     #[serde(rename(deserialize = "setting"))]
-    settings: Vec<Setting>,
+    settings: Vec<ExperimentSetting>,
 }
 
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-struct Setting {
+struct ExperimentSetting {
     id: String,
     title: String,
-    /// The first option is the default.
+    /// The options that a learner can choose for the setting. The first is the default.
     #[serde(rename(deserialize = "option"))]
     options: Vec<SettingOption>,
 }
@@ -48,18 +51,19 @@ struct Setting {
 struct SettingOption {
     id: String,
     label: String,
-    /// An explanation that does not give the result away.
+    /// An explanation of the option that does not give the experiment's result away.
     note: Option<String>,
-    /// The way in which it weakens security.
+    /// A warning about how the option weakens security.
     warning: Option<String>,
 }
 
-/// The id of one option for each setting, in the order of the settings.
+/// One choice of options for an experiment: the id of one option for each setting, in the order of the
+/// settings.
 #[derive(Default)]
-pub(super) struct Combination<'a>(Vec<&'a str>);
+pub(super) struct SettingCombination<'a>(Vec<&'a str>);
 
-impl Combination<'_> {
-    /// The name of the combination in the data and in the address of the page.
+impl SettingCombination<'_> {
+    /// Returns the option ids joined by periods, which identify the combination in the page's data and URL.
     pub(super) fn key(&self) -> String {
         self.0.join(".")
     }
@@ -70,15 +74,15 @@ impl Experiment {
         toml::from_str(source).map_err(|error| error.to_string())
     }
 
-    /// Renders the estate of every combination.
-    pub(super) fn estates(&self) -> Result<Vec<(Combination<'_>, String)>, String> {
+    /// Renders the estate file for every combination of the experiment's settings.
+    pub(super) fn render_estates(&self) -> Result<Vec<(SettingCombination<'_>, String)>, String> {
         let render = || -> Result<_, minijinja::Error> {
             let mut environment = Environment::new();
             environment.set_syntax(SyntaxConfig::builder().trim_blocks(true).build()?);
             environment.set_undefined_behavior(UndefinedBehavior::Strict);
             let template = environment.template_from_str(&self.estate)?;
             let mut estates = Vec::new();
-            for combination in self.combinations() {
+            for combination in self.all_combinations() {
                 let ids = self.settings.iter().map(|setting| &setting.id);
                 let estate = template.render(Serde(ids.zip(&combination.0).collect::<BTreeMap<_, _>>()))?;
                 estates.push((combination, estate));
@@ -88,7 +92,7 @@ impl Experiment {
         render().map_err(|error| format!("the estate of `{}`: {error}", self.id))
     }
 
-    pub(super) fn is_preset(&self, combination: &Combination<'_>) -> bool {
+    pub(super) fn is_preset(&self, combination: &SettingCombination<'_>) -> bool {
         self.presets.iter().any(|preset| {
             let chosen =
                 self.settings.iter().map(|setting| preset.get(&setting.id).unwrap_or(&setting.options[0].id));
@@ -96,14 +100,14 @@ impl Experiment {
         })
     }
 
-    fn combinations(&self) -> Vec<Combination<'_>> {
-        let mut all = vec![Combination::default()];
+    fn all_combinations(&self) -> Vec<SettingCombination<'_>> {
+        let mut all = vec![SettingCombination::default()];
         for setting in &self.settings {
             let extended = all.iter().flat_map(|start| {
                 setting
                     .options
                     .iter()
-                    .map(|option| Combination([&start.0[..], &[option.id.as_str()]].concat()))
+                    .map(|option| SettingCombination([&start.0[..], &[option.id.as_str()]].concat()))
             });
             all = extended.collect();
         }

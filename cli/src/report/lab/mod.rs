@@ -1,7 +1,8 @@
-//! The double-hop lab: a page on which a learner predicts who refuses, watches the ticket, and changes one setting.
+//! The double-hop lab: an HTML page on which a learner predicts which server refuses a logon, follows the
+//! Kerberos tickets, and changes one setting.
 //!
-//! Each file in `experiments/` has settings and the template of an estate. Every combination of settings is simulated
-//! here, and the page only looks results up.
+//! Each file in `experiments/` has settings and the template of an estate. Every combination of settings is
+//! simulated here, and the page only looks results up.
 
 mod experiment;
 mod outcome;
@@ -11,79 +12,82 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use self::experiment::Experiment;
-use self::outcome::Outcome;
-use super::html::Page;
-use crate::analysis::lessons::narration::Exchange;
+use self::outcome::LabOutcome;
+use super::html::PageTemplate;
+use crate::analysis::lessons::narration::AuthExchange;
 
-/// The lesson that has a lab.
-pub(crate) const LESSON: &str = "double-hop";
+/// The name of the only lesson that has an interactive lab.
+pub(crate) const LESSON_WITH_LAB: &str = "double-hop";
 
-const PAGE: Page = Page {
+const LAB_PAGE: PageTemplate = PageTemplate {
     template: include_str!("../templates/lab.html"),
     styles: &[include_str!("../assets/lab.css")],
     scripts: &[include_str!("../assets/lab.js")],
 };
 
-/// The variables of the template.
+/// The variables of the lab's HTML template.
 #[derive(Serialize)]
-struct Lab<'a> {
+struct LabPageData<'a> {
     terms: &'a [(String, String)],
-    messages: Vec<Message>,
-    data: Data,
+    messages: Vec<PresetMessage>,
+    data: LabScriptData,
 }
 
-/// An error message that leads to the settings which produce it.
+/// An error message on the lab's start page, with a link to the settings that produce it.
 #[derive(Serialize)]
-struct Message {
+struct PresetMessage {
     text: String,
-    /// The title of its experiment.
+    /// The title of the experiment that produces the message.
     source: String,
-    /// The fragment of the address that opens it.
+    /// The URL fragment that opens the experiment with the settings that produce the message.
     link: String,
 }
 
-/// The data of the script. States share most of their parts, so each part is stored once and referred to by index.
+/// The data for the lab's JavaScript. Results share most of their parts, so each part is stored once and
+/// referred to by index.
 #[derive(Default, Serialize)]
-struct Data {
-    experiments: Vec<Simulated>,
-    outcomes: Pool<Outcome>,
-    exchanges: Pool<Exchange>,
-    lines: Pool<String>,
+struct LabScriptData {
+    experiments: Vec<SimulatedExperiment>,
+    outcomes: Interner<LabOutcome>,
+    exchanges: Interner<AuthExchange>,
+    lines: Interner<String>,
 }
 
 #[derive(Serialize)]
-struct Simulated {
+struct SimulatedExperiment {
     #[serde(flatten)]
     experiment: Experiment,
     /// The names of the client and its two services.
     parties: Vec<String>,
-    /// The command that gives the same result for a saved estate.
+    /// The `callboard` command that gives the same result for a saved estate.
     command: &'static str,
-    /// The state for each combination of settings, by its [`experiment::Combination::key`].
-    states: BTreeMap<String, State>,
+    /// The simulation result for each combination of settings, keyed by
+    /// [`experiment::SettingCombination::key`].
+    states: BTreeMap<String, CombinationResult>,
 }
 
 #[derive(Serialize)]
-struct State {
+struct CombinationResult {
     outcome: usize,
     exchanges: Vec<usize>,
-    /// The lines of its estate.
+    /// The lines of the estate file, as indexes into the shared list of lines.
     estate: Vec<usize>,
 }
 
-/// A list without duplicates.
+/// A list that stores each distinct item once, so that items can be referred to by index.
 #[derive(Serialize)]
 #[serde(transparent)]
-struct Pool<T>(Vec<T>);
+struct Interner<T>(Vec<T>);
 
-impl<T> Default for Pool<T> {
+impl<T> Default for Interner<T> {
     fn default() -> Self {
-        Pool(Vec::new())
+        Interner(Vec::new())
     }
 }
 
-impl<T: PartialEq> Pool<T> {
-    /// Returns the index of an item, adding it if it is new. A pool has a few hundred items at most.
+impl<T: PartialEq> Interner<T> {
+    /// Returns the index of an item, adding it if it is new. The search is linear, because the list has a few
+    /// hundred items at most.
     fn intern(&mut self, item: T) -> usize {
         self.0.iter().position(|known| *known == item).unwrap_or_else(|| {
             self.0.push(item);
@@ -92,26 +96,28 @@ impl<T: PartialEq> Pool<T> {
     }
 }
 
-/// Simulates every state of the lab and renders its page, with the terms of the lesson as a glossary.
-pub(crate) fn page(terms: &[(String, String)]) -> Result<String, String> {
-    let mut lab = Lab { terms, messages: Vec::new(), data: Data::default() };
-    for source in experiment::SOURCES {
-        lab.add(Experiment::parse(source)?)?;
+/// Simulates every combination of settings and renders the lab's HTML page, with the lesson's terms as a
+/// glossary.
+pub(crate) fn render_page(terms: &[(String, String)]) -> Result<String, String> {
+    let mut lab = LabPageData { terms, messages: Vec::new(), data: LabScriptData::default() };
+    for source in experiment::EXPERIMENT_FILES {
+        lab.add_experiment(Experiment::parse(source)?)?;
     }
-    Ok(PAGE.render(&lab))
+    Ok(LAB_PAGE.render(&lab))
 }
 
-impl Lab<'_> {
-    fn add(&mut self, experiment: Experiment) -> Result<(), String> {
-        let Data { outcomes, exchanges, lines, .. } = &mut self.data;
+impl LabPageData<'_> {
+    fn add_experiment(&mut self, experiment: Experiment) -> Result<(), String> {
+        let LabScriptData { outcomes, exchanges, lines, .. } = &mut self.data;
         let (mut states, mut parties, mut command) = (BTreeMap::new(), Vec::new(), "");
-        for (combination, estate) in experiment.estates()? {
+        for (combination, estate) in experiment.render_estates()? {
             let link = format!("{}/{}", experiment.id, combination.key());
-            let run = outcome::simulate(&estate).ok_or_else(|| format!("`{link}` cannot be simulated"))?;
+            let run =
+                outcome::simulate_estate(&estate).ok_or_else(|| format!("`{link}` cannot be simulated"))?;
             if let Some(text) = run.outcome.message.clone().filter(|_| experiment.is_preset(&combination)) {
-                self.messages.push(Message { text, source: experiment.title.clone(), link });
+                self.messages.push(PresetMessage { text, source: experiment.title.clone(), link });
             }
-            let state = State {
+            let state = CombinationResult {
                 outcome: outcomes.intern(run.outcome),
                 exchanges: run.exchanges.into_iter().map(|exchange| exchanges.intern(exchange)).collect(),
                 estate: estate.lines().map(|line| lines.intern(line.to_owned())).collect(),
@@ -119,7 +125,7 @@ impl Lab<'_> {
             states.insert(combination.key(), state);
             (parties, command) = (run.parties, run.command);
         }
-        self.data.experiments.push(Simulated { experiment, parties, command, states });
+        self.data.experiments.push(SimulatedExperiment { experiment, parties, command, states });
         Ok(())
     }
 }

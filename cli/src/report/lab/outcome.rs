@@ -1,76 +1,82 @@
-//! Simulates one estate of the lab, with the functions that `hop` uses.
+//! Simulates one estate of the double-hop lab, with the functions that `callboard hop` uses.
 
-use callboard_sim::call_chain::{self, Query};
+use callboard_sim::call_chain::{self, ChainQuery};
 use callboard_sim::clients::RequestVerdict;
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::step::{HopStep, StepKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::follow::CredentialPath;
 use callboard_sim::second_hop::table::{Row, Selection, table};
-use callboard_sim::second_hop::target::Target;
+use callboard_sim::second_hop::target::StoreTarget;
 use callboard_validator::check;
 use callboard_validator::files::Files;
 use serde::Serialize;
 
-use crate::analysis::lessons::narration::{Exchange, Narrator, narrate_chain};
+use crate::analysis::lessons::narration::{AuthExchange, HopNarrator, narrate_chain};
 use crate::json::chains::ChainV1;
 use crate::json::hops::HopsV1;
 use crate::library::Library;
-use crate::text::phrases::sentence;
+use crate::text::phrases::to_sentence;
 
-const FILE: &str = "lab.toml";
+const LAB_FILE_NAME: &str = "lab.toml";
 const SSIS: &str = "SSIS";
 const SQL_SERVER: &str = "SQL Server";
 
-/// The simulation of one estate.
-pub(super) struct Run {
-    pub(super) outcome: Outcome,
-    pub(super) exchanges: Vec<Exchange>,
+/// The simulation of one lab estate: its outcome and its authentication exchanges.
+pub(super) struct LabRun {
+    pub(super) outcome: LabOutcome,
+    pub(super) exchanges: Vec<AuthExchange>,
     /// The names of the client and its two services.
     pub(super) parties: Vec<String>,
-    /// The command that gives the same result.
+    /// The `callboard` command that gives the same result.
     pub(super) command: &'static str,
 }
 
-/// The result that the page shows after the last exchange.
+/// The result that the lab's page shows after the last authentication exchange.
 #[derive(PartialEq, Serialize)]
-pub(super) struct Outcome {
-    /// The verdict, as `hops/1` has it.
+pub(super) struct LabOutcome {
+    /// The verdict on the connection, with the same values as in the JSON format `hops/1`.
     verdict: &'static str,
-    /// The hop whose service refuses, from 1.
+    /// The number of the hop whose service refuses the connection, counted from 1.
     failing_hop: Option<usize>,
-    /// Whether Kerberos and Microsoft's rule for SSIS disagree. The page counts that as a refusal.
+    /// Whether the Kerberos simulation and Microsoft's rule for SSIS disagree. The page counts that as a
+    /// refusal.
     is_disputed: bool,
     summary: String,
     causes: Vec<String>,
     pub(super) message: Option<String>,
-    /// The computer of each party.
+    /// The computers of the client and its two services.
     computers: Vec<String>,
-    /// The safest fix.
-    fix: Option<Fix>,
+    /// The safest change that makes a refused connection work.
+    fix: Option<LabFix>,
 }
 
 #[derive(PartialEq, Serialize)]
-struct Fix {
+struct LabFix {
     change: String,
     powershell: Option<String>,
     cautions: Vec<String>,
 }
 
-/// Simulates the only chain of an estate, or else its only client's access to msdb.
-pub(super) fn simulate(text: &str) -> Option<Run> {
-    let files = |name: &str| if name == FILE { Ok(text.as_bytes().to_vec()) } else { Library.read(name) };
-    let report = check::estate(&files, FILE);
-    let estate = report.any_estate()?;
-    if estate.calls.calls.is_empty() { simulate_ssis(estate) } else { simulate_chain(estate) }
+/// Simulates the only call chain of an estate, or else its only client's access to the packages in msdb.
+pub(super) fn simulate_estate(text: &str) -> Option<LabRun> {
+    let files =
+        |name: &str| if name == LAB_FILE_NAME { Ok(text.as_bytes().to_vec()) } else { Library.read(name) };
+    let report = check::estate(&files, LAB_FILE_NAME);
+    let estate = report.estate_for_calls()?;
+    if estate.call_graph.calls.is_empty() { simulate_ssis(estate) } else { simulate_chain(estate) }
 }
 
-fn simulate_chain(estate: &Estate) -> Option<Run> {
-    let answer = call_chain::answers(estate, Query { as_stated: true, ..Query::default() })?.pop()?;
-    let chain = ChainV1::of(estate, &answer);
+fn simulate_chain(estate: &Estate) -> Option<LabRun> {
+    let answer = call_chain::evaluate_chains(
+        estate,
+        ChainQuery { stated_owners_only: true, ..ChainQuery::default() },
+    )?
+    .pop()?;
+    let chain = ChainV1::from_answer(estate, &answer);
     let computers = chain.hops.iter().map(|hop| hop.to_computer.clone());
     let fix = chain.fixes.into_iter().next();
-    let outcome = Outcome {
+    let outcome = LabOutcome {
         verdict: chain.verdict,
         failing_hop: chain.failing_hop,
         is_disputed: false,
@@ -78,17 +84,20 @@ fn simulate_chain(estate: &Estate) -> Option<Run> {
         causes: chain.causes,
         message: chain.message,
         computers: std::iter::once(answer.route.client.computer.clone()).chain(computers).collect(),
-        fix: fix.map(|fix| Fix { change: fix.change, powershell: fix.powershell, cautions: fix.cautions }),
+        fix: fix.map(|fix| LabFix { change: fix.change, powershell: fix.powershell, cautions: fix.cautions }),
     };
     let exchanges = narrate_chain(&answer.route, &answer.outcome);
-    Some(Run { outcome, exchanges, parties: chain.path, command: "callboard hop lab.toml --as-stated" })
+    Some(LabRun { outcome, exchanges, parties: chain.path, command: "callboard hop lab.toml --as-stated" })
 }
 
-fn simulate_ssis(estate: &Estate) -> Option<Run> {
-    let targets =
-        Target::all(estate).into_iter().filter(|target| matches!(target, Target::Msdb(_))).collect();
-    let rows = table(estate, Mode::Windows, &Selection { targets, as_stated: true, ..Selection::default() })?;
-    let (row, hop) = (rows.first()?, HopsV1::of(estate, Mode::Windows, &rows).hops.into_iter().next()?);
+fn simulate_ssis(estate: &Estate) -> Option<LabRun> {
+    let targets = StoreTarget::all(estate)
+        .into_iter()
+        .filter(|target| matches!(target, StoreTarget::Msdb(_)))
+        .collect();
+    let rows =
+        table(estate, KdcMode::Windows, &Selection { targets, as_stated: true, ..Selection::default() })?;
+    let (row, hop) = (rows.first()?, HopsV1::of(estate, KdcMode::Windows, &rows).hops.into_iter().next()?);
     let (path, user) = (row.followed.way.as_ref()?, &hop.client);
     let (is_allowed, arrives) = (row.followed.answer.verdict == RequestVerdict::Allowed, path.arrives());
     let summary = match (is_allowed, arrives) {
@@ -105,13 +114,13 @@ fn simulate_ssis(estate: &Estate) -> Option<Run> {
     let node = |node| estate.cluster.nodes[node].name.clone();
     let sql_server = estate.resources.iter().find(|resource| resource.name == SQL_SERVER)?;
     let fix = hop.remedies.first();
-    let outcome = Outcome {
+    let outcome = LabOutcome {
         verdict: hop.verdict,
         failing_hop: (!is_allowed || !arrives).then_some(2),
         is_disputed: is_allowed != arrives,
         summary,
         causes: vec![if is_allowed {
-            sentence(hop.detail)
+            to_sentence(hop.detail)
         } else {
             format!("By Microsoft's rule, {}.", hop.detail)
         }],
@@ -121,9 +130,13 @@ fn simulate_ssis(estate: &Estate) -> Option<Run> {
             node(row.followed.answer.node?),
             node(row.placement.owner(sql_server.group)?),
         ],
-        fix: fix.map(|fix| Fix { change: sentence(&fix.change), powershell: None, cautions: Vec::new() }),
+        fix: fix.map(|fix| LabFix {
+            change: to_sentence(&fix.change),
+            powershell: None,
+            cautions: Vec::new(),
+        }),
     };
-    Some(Run {
+    Some(LabRun {
         outcome,
         exchanges: narrate_ssis(estate, row, path),
         parties: vec![user.clone(), SSIS.to_owned(), SQL_SERVER.to_owned()],
@@ -131,17 +144,18 @@ fn simulate_ssis(estate: &Estate) -> Option<Run> {
     })
 }
 
-/// The simulation of SSIS has one list of steps for both hops, and none for a first hop within one computer.
-fn narrate_ssis(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<Exchange> {
+/// Describes the authentication exchanges from a client through SSIS to SQL Server. The simulation has one
+/// list of steps for both hops, and no steps for a first hop within one computer.
+fn narrate_ssis(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<AuthExchange> {
     let client = &estate.clients[row.client];
-    let first = Narrator {
+    let first = HopNarrator {
         hop: 1,
         caller: &client.name,
         callee: SSIS,
         user: &client.name,
         account: &path.hop.client.user,
     };
-    let second = Narrator { hop: 2, caller: SSIS, callee: SQL_SERVER, ..first };
+    let second = HopNarrator { hop: 2, caller: SSIS, callee: SQL_SERVER, ..first };
     let is_local = client.node == row.followed.answer.node;
     let is_first = |step: &HopStep| {
         !is_local && (step.kind <= StepKind::ClientNtlm || step.kind == StepKind::ClientForward)
@@ -150,6 +164,6 @@ fn narrate_ssis(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<Exchan
         .played
         .steps
         .iter()
-        .filter_map(|step| if is_first(step) { &first } else { &second }.describe(step));
-    is_local.then(|| first.local_logon()).into_iter().chain(steps).collect()
+        .filter_map(|step| if is_first(step) { &first } else { &second }.describe_step(step));
+    is_local.then(|| first.describe_local_logon()).into_iter().chain(steps).collect()
 }

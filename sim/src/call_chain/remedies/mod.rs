@@ -3,40 +3,40 @@
 mod delegation;
 mod spns;
 
-use super::change::{AccountChange, CallChange, Change, ClientChange, ServiceChange};
+use super::change::{AccountChange, CallChange, ClientChange, RouteChange, ServiceChange};
 use super::endpoint::Endpoint;
-use super::fault::{Cause, Fault, Uncertainty};
-use super::outcome::ChainOutcome;
-use super::route::Route;
-use crate::delegation::encryption::{EncTypes, Mismatch};
+use super::fault::{ChainFault, FailureCause, Uncertainty};
+use super::outcome::CallChainOutcome;
+use super::route::CallRoute;
+use crate::delegation::encryption::{CipherMismatch, EncTypes};
 use crate::delegation::hop::ImpersonationLevel;
-use crate::model::call::{ActsAs, Authentication, Identity, computer_account};
-use crate::second_hop::placement::Placement;
+use crate::model::call::{Authentication, CallAccount, ProcessIdentity, computer_account};
+use crate::second_hop::placement::RolePlacement;
 
-/// The principle of a fix. The safest comes first.
+/// The strategy of a fix for a call chain. The variants are ordered from safest to least safe.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Approach {
+pub enum FixApproach {
     /// Corrects names and settings, and allows constrained delegation with Kerberos only.
-    Repair,
+    CorrectSettings,
     /// Moves an SPN to the account that decrypts the tickets.
     MoveSpn,
-    /// Resource-based constrained delegation.
+    /// Allows resource-based constrained delegation.
     ResourceBased,
     /// Runs the service under another account, which then needs all its permissions.
     ChangeAccount,
     /// Gives the service a host name of its own.
     OwnHostName,
-    /// Constrained delegation with protocol transition.
-    AnyProtocol,
-    /// Connects with the service's account, so the user does not arrive.
+    /// Allows constrained delegation with protocol transition.
+    ProtocolTransition,
+    /// Connects with the service's own account, so the target does not see the user.
     ServiceAccount,
-    /// Connects with a stored login, so the user does not arrive.
+    /// Connects with a stored login, so the target does not see the user.
     StoredLogin,
     /// Makes the client send its TGT to a service that already accepts it.
     ForwardTgt,
-    /// Allows RC4.
-    Rc4,
-    /// Takes a protection from an account.
+    /// Allows the weak RC4 cipher for Kerberos tickets.
+    AllowRc4,
+    /// Removes a protection from an account, such as its membership in Protected Users.
     RemoveProtection,
     /// Sends the password with CredSSP.
     CredSsp,
@@ -44,107 +44,126 @@ pub enum Approach {
     Unconstrained,
 }
 
-impl Approach {
+impl FixApproach {
     /// Whether a fix of this kind exposes credentials or removes a protection.
     pub fn weakens_security(self) -> bool {
-        self >= Approach::ForwardTgt
+        self >= FixApproach::ForwardTgt
     }
 }
 
-/// Changes that belong together.
+/// A set of changes that together address one cause of a failure.
 #[derive(Debug, Clone)]
-pub(super) struct Remedy {
-    pub(super) approach: Approach,
-    pub(super) changes: Vec<Change>,
+pub(super) struct CandidateRemedy {
+    pub(super) approach: FixApproach,
+    pub(super) changes: Vec<RouteChange>,
 }
 
-/// The candidates for an outcome, the preferred one first.
-pub(super) fn remedies(route: &Route, placement: &Placement, outcome: &ChainOutcome) -> Vec<Remedy> {
-    let Some(Cause { hop, fault }) = outcome.causes.first() else { return Vec::new() };
+/// Proposes remedies for the first cause of a failed call chain, safest first.
+pub(super) fn propose_remedies(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    outcome: &CallChainOutcome,
+) -> Vec<CandidateRemedy> {
+    let Some(FailureCause { hop, fault }) = outcome.causes.first() else { return Vec::new() };
     let at = |hop| FailingHop { route, placement, outcome, hop };
-    let mut all = at(*hop).for_fault(fault);
-    if let Some(end) = outcome.ends_at.filter(|end| *end > 0) {
-        all.extend(at(end).workarounds(*hop < end && matches!(fault, Fault::NoKerberos(_))));
+    let mut all = at(*hop).remedies_for_fault(fault);
+    if let Some(end) = outcome.stopped_at_hop.filter(|end| *end > 0) {
+        all.extend(at(end).workarounds(*hop < end && matches!(fault, ChainFault::NoKerberos(_))));
     }
     all.retain(|remedy| !remedy.changes.is_empty());
     all.sort_by_key(|remedy| remedy.approach);
     all
 }
 
-fn remedy(approach: Approach, changes: impl IntoIterator<Item = Change>) -> Remedy {
-    Remedy { approach, changes: changes.into_iter().collect() }
+fn candidate_remedy(
+    approach: FixApproach,
+    changes: impl IntoIterator<Item = RouteChange>,
+) -> CandidateRemedy {
+    CandidateRemedy { approach, changes: changes.into_iter().collect() }
 }
 
-fn on_account(account: &str, change: AccountChange) -> Change {
-    Change::Account(account.to_owned(), change)
+fn account_change(account: &str, change: AccountChange) -> RouteChange {
+    RouteChange::Account(account.to_owned(), change)
 }
 
 /// One hop of a chain that does not work.
 #[derive(Clone, Copy)]
 struct FailingHop<'a> {
-    route: &'a Route,
-    placement: &'a Placement,
-    outcome: &'a ChainOutcome,
+    route: &'a CallRoute,
+    placement: &'a RolePlacement,
+    outcome: &'a CallChainOutcome,
     hop: usize,
 }
 
 impl<'a> FailingHop<'a> {
-    fn for_fault(self, fault: &Fault) -> Vec<Remedy> {
+    fn remedies_for_fault(self, fault: &ChainFault) -> Vec<CandidateRemedy> {
         use AccountChange::{ClearSensitive, Enable, JoinAuthorizationAccessGroup, LeaveProtectedUsers};
-        let one = |approach, change| vec![remedy(approach, [change])];
+        let one = |approach, change| vec![candidate_remedy(approach, [change])];
         match fault {
-            Fault::NoKerberos(reason) => self.for_no_kerberos(reason),
-            Fault::WrongKey { owner, key } => self.for_wrong_key(owner, key),
-            Fault::NoEncryptionType { account, mismatch } => for_encryption(account, *mismatch),
-            Fault::NotAllowedToDelegate { account, .. } => self.permissions(account),
-            Fault::TgtWithheld { reason, .. } => self.for_withheld_tgt(*reason),
-            Fault::KerberosOnly { account, .. } => {
-                one(Approach::AnyProtocol, on_account(account, AccountChange::AllowAnyProtocol))
+            ChainFault::NoKerberos(reason) => self.remedies_for_no_kerberos(reason),
+            ChainFault::WrongKey { owner, key } => self.remedies_for_wrong_key(owner, key),
+            ChainFault::NoEncryptionType { account, mismatch } => remedies_for_encryption(account, *mismatch),
+            ChainFault::NotAllowedToDelegate { account, .. } => self.remedies_for_missing_permission(account),
+            ChainFault::TgtWithheld { reason, .. } => self.remedies_for_withheld_tgt(*reason),
+            ChainFault::KerberosOnly { account, .. } => {
+                one(FixApproach::ProtocolTransition, account_change(account, AccountChange::AllowAnyProtocol))
             }
-            Fault::SystemAsksAsComputer { computer, .. } => self.for_share(computer),
-            Fault::NotForwardable => self.for_unforwardable_ticket(),
-            Fault::NoImpersonation => {
-                one(Approach::Repair, self.on_client(ClientChange::Allow(ImpersonationLevel::Impersonate)))
+            ChainFault::SystemAsksAsComputer { computer, .. } => self.remedies_for_file_share(computer),
+            ChainFault::NotForwardable => self.remedies_for_unforwardable_ticket(),
+            ChainFault::NoImpersonation => one(
+                FixApproach::CorrectSettings,
+                self.client_change(ClientChange::AllowImpersonationLevel(ImpersonationLevel::Impersonate)),
+            ),
+            ChainFault::Sensitive { account } => {
+                one(FixApproach::RemoveProtection, account_change(account, ClearSensitive))
             }
-            Fault::Sensitive { account } => {
-                one(Approach::RemoveProtection, on_account(account, ClearSensitive))
+            ChainFault::Protected { account } => {
+                one(FixApproach::RemoveProtection, account_change(account, LeaveProtectedUsers))
             }
-            Fault::Protected { account } => {
-                one(Approach::RemoveProtection, on_account(account, LeaveProtectedUsers))
+            ChainFault::Disabled { account } => {
+                one(FixApproach::RemoveProtection, account_change(account, Enable))
             }
-            Fault::Disabled { account } => one(Approach::RemoveProtection, on_account(account, Enable)),
-            Fault::GroupsUnreadable { account, .. } => {
-                one(Approach::Repair, on_account(account, JoinAuthorizationAccessGroup))
+            ChainFault::GroupsUnreadable { account, .. } => {
+                one(FixApproach::CorrectSettings, account_change(account, JoinAuthorizationAccessGroup))
             }
-            Fault::AccountWithoutSpn { account } => vec![remedy(Approach::Repair, self.any_spn(account))],
-            Fault::NoDomainIdentity => vec![remedy(Approach::Repair, self.caller().map(run_as_computer))],
-            Fault::NoPasswordForCredSsp => {
-                one(Approach::Repair, self.on_call(CallChange::Authenticate(Authentication::Negotiate)))
+            ChainFault::AccountWithoutSpn { account } => {
+                vec![candidate_remedy(FixApproach::CorrectSettings, self.register_caller_spn(account))]
             }
-            Fault::CalledByNodeName => {
-                one(Approach::Repair, self.on_call(CallChange::UseHost(self.target().full_name())))
+            ChainFault::NoDomainIdentity => {
+                vec![candidate_remedy(FixApproach::CorrectSettings, self.caller().map(run_as_computer))]
             }
-            Fault::NotImpersonating => one(Approach::Repair, self.on_call(CallChange::ActAs(ActsAs::Caller))),
-            Fault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => {
-                let change = |from: Endpoint<'_>| on_service(from, ServiceChange::UseAppPoolCredentials);
-                vec![remedy(Approach::Repair, self.caller().map(change))]
+            ChainFault::NoPasswordForCredSsp => one(
+                FixApproach::CorrectSettings,
+                self.call_change(CallChange::Authenticate(Authentication::Negotiate)),
+            ),
+            ChainFault::CalledByNodeName => one(
+                FixApproach::CorrectSettings,
+                self.call_change(CallChange::UseHost(self.target().full_name())),
+            ),
+            ChainFault::NotImpersonating => {
+                one(FixApproach::CorrectSettings, self.call_change(CallChange::ActAs(CallAccount::Caller)))
             }
-            Fault::Uncertain(Uncertainty::SourcesDifferOnShare) => {
-                self.for_share(&computer_account(&self.outcome.hops[self.hop].from_computer))
+            ChainFault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => {
+                let change = |from: Endpoint<'_>| service_change(from, ServiceChange::UseAppPoolCredentials);
+                vec![candidate_remedy(FixApproach::CorrectSettings, self.caller().map(change))]
             }
-            Fault::NtlmBarred(_) | Fault::DelegationUnsupported | Fault::Uncertain(_) | Fault::Other(_) => {
-                Vec::new()
+            ChainFault::Uncertain(Uncertainty::DisputedShareDelegation) => {
+                self.remedies_for_file_share(&computer_account(&self.outcome.hops[self.hop].from_computer))
             }
+            ChainFault::NtlmBarred(_)
+            | ChainFault::DelegationUnsupported
+            | ChainFault::Uncertain(_)
+            | ChainFault::Other(_) => Vec::new(),
         }
     }
 
-    fn stated_key_account(self) -> Option<String> {
+    fn known_decrypting_account(self) -> Option<String> {
         let to = self.target();
-        to.key_account().filter(|_| !matches!(to.identity, Identity::NotStated(_)))
+        to.decrypting_account().filter(|_| !matches!(to.identity, ProcessIdentity::NotStated(_)))
     }
 
-    fn spn(self) -> String {
-        self.outcome.hops[self.hop].spn.clone().unwrap_or_else(|| self.target().spn_by_name())
+    fn requested_spn(self) -> String {
+        self.outcome.hops[self.hop].spn.clone().unwrap_or_else(|| self.target().canonical_spn())
     }
 
     fn target(self) -> Endpoint<'a> {
@@ -155,28 +174,31 @@ impl<'a> FailingHop<'a> {
         self.hop.checked_sub(1).map(|before| self.route.endpoint(before, self.placement))
     }
 
-    fn on_call(self, change: CallChange) -> Change {
-        Change::Call(self.route.legs[self.hop].call.position, change)
+    fn call_change(self, change: CallChange) -> RouteChange {
+        RouteChange::Call(self.route.legs[self.hop].call.position, change)
     }
 
-    fn on_client(self, change: ClientChange) -> Change {
-        Change::Client(self.route.client.name.clone(), change)
+    fn client_change(self, change: ClientChange) -> RouteChange {
+        RouteChange::Client(self.route.client.name.clone(), change)
     }
 }
 
-fn on_service(endpoint: Endpoint<'_>, change: ServiceChange) -> Change {
-    Change::Service(endpoint.service.name.clone(), change)
+fn service_change(endpoint: Endpoint<'_>, change: ServiceChange) -> RouteChange {
+    RouteChange::Service(endpoint.service.name.clone(), change)
 }
 
-fn run_as_computer(endpoint: Endpoint<'_>) -> Change {
-    on_service(endpoint, ServiceChange::RunAs(Identity::COMPUTER))
+fn run_as_computer(endpoint: Endpoint<'_>) -> RouteChange {
+    service_change(endpoint, ServiceChange::RunAs(ProcessIdentity::COMPUTER))
 }
 
-fn for_encryption(account: &str, mismatch: Mismatch) -> Vec<Remedy> {
-    let set = |types| on_account(account, AccountChange::SetEncryptionTypes(types));
+fn remedies_for_encryption(account: &str, mismatch: CipherMismatch) -> Vec<CandidateRemedy> {
+    let set = |types| account_change(account, AccountChange::SetEncryptionTypes(types));
     let safe = match mismatch {
-        Mismatch::NoAesKeys => on_account(account, AccountChange::ResetPassword),
-        Mismatch::NoAllowedType => set(EncTypes::AES),
+        CipherMismatch::NoAesKeys => account_change(account, AccountChange::ResetPassword),
+        CipherMismatch::NoAllowedType => set(EncTypes::AES),
     };
-    vec![remedy(Approach::Repair, [safe]), remedy(Approach::Rc4, [set(EncTypes::AES_AND_RC4)])]
+    vec![
+        candidate_remedy(FixApproach::CorrectSettings, [safe]),
+        candidate_remedy(FixApproach::AllowRc4, [set(EncTypes::AES_AND_RC4)]),
+    ]
 }

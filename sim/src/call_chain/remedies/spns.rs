@@ -1,158 +1,189 @@
 //! Remedies for a call that gets no Kerberos ticket, or one for the wrong account.
 
-use super::{Approach, FailingHop, Remedy, on_account, on_service, remedy, run_as_computer};
-use crate::call_chain::accounts::host_of;
-use crate::call_chain::change::{AccountChange, CallChange, Change, ServiceChange};
+use super::{
+    CandidateRemedy, FailingHop, FixApproach, account_change, candidate_remedy, run_as_computer,
+    service_change,
+};
+use crate::call_chain::accounts::spn_short_host;
+use crate::call_chain::change::{AccountChange, CallChange, RouteChange, ServiceChange};
 use crate::call_chain::endpoint::Endpoint;
-use crate::call_chain::fault::NoKerberos;
+use crate::call_chain::fault::NoKerberosReason;
 use crate::delegation::spn;
-use crate::model::call::{ActsAs, Authentication, Call, Identity, short_name};
+use crate::model::call::{Authentication, Call, CallAccount, ProcessIdentity, short_host_name};
 use crate::model::service_type::{SpnHost, SpnSuffix, TicketKey};
 use crate::second_hop::names::full_name;
 
 impl FailingHop<'_> {
-    pub(super) fn for_no_kerberos(self, reason: &NoKerberos) -> Vec<Remedy> {
+    pub(super) fn remedies_for_no_kerberos(self, reason: &NoKerberosReason) -> Vec<CandidateRemedy> {
         let to = self.target();
         let changes = match reason {
-            NoKerberos::SpnNotRegistered => self.register(&self.spn()),
-            NoKerberos::SpnDuplicate(owners) => {
-                let (spn, key) =
-                    (self.route.owners_of(&self.spn()).0, self.spn_account().unwrap_or_default());
+            NoKerberosReason::SpnNotRegistered => self.register_target_spn(&self.requested_spn()),
+            NoKerberosReason::SpnDuplicate(owners) => {
+                let (spn, key) = (
+                    self.route.spn_owners(&self.requested_spn()).0,
+                    self.intended_spn_owner().unwrap_or_default(),
+                );
                 let others = owners.iter().filter(|owner| !owner.eq_ignore_ascii_case(&key));
-                others.map(|owner| on_account(owner, AccountChange::RemoveSpn(spn.clone()))).collect()
+                others.map(|owner| account_change(owner, AccountChange::RemoveSpn(spn.clone()))).collect()
             }
-            NoKerberos::ByAddress => vec![self.on_call(CallChange::UseHost(to.full_name()))],
-            NoKerberos::CallerOffersNtlm => {
-                vec![self.on_call(CallChange::Authenticate(Authentication::Negotiate))]
+            NoKerberosReason::CalledByIpAddress => {
+                vec![self.call_change(CallChange::UseHost(to.full_name()))]
             }
-            NoKerberos::ServiceAcceptsNtlm => vec![on_service(to, ServiceChange::AcceptNegotiate)],
-            NoKerberos::ServiceHasNoKey => vec![run_as_computer(to)],
+            NoKerberosReason::CallerOffersNtlm => {
+                vec![self.call_change(CallChange::Authenticate(Authentication::Negotiate))]
+            }
+            NoKerberosReason::ServiceAcceptsNtlm => vec![service_change(to, ServiceChange::AcceptNegotiate)],
+            NoKerberosReason::ServiceHasNoKey => vec![run_as_computer(to)],
         };
-        let is_about_spn = matches!(reason, NoKerberos::SpnNotRegistered);
-        let a_record = self.a_record().filter(|remedy| is_about_spn && remedy.approach == Approach::Repair);
-        a_record.into_iter().chain([remedy(Approach::Repair, changes)]).collect()
+        let is_about_spn = matches!(reason, NoKerberosReason::SpnNotRegistered);
+        let a_record = self
+            .propose_a_record()
+            .filter(|remedy| is_about_spn && remedy.approach == FixApproach::CorrectSettings);
+        a_record.into_iter().chain([candidate_remedy(FixApproach::CorrectSettings, changes)]).collect()
     }
 
-    /// The account that should have the target's SPNs. An application pool under a domain account that calls
-    /// on needs `useAppPoolCredentials`, so they belong on that account even while the kernel still decrypts
-    /// as the computer (`chains:C-12`).
-    fn spn_account(self) -> Option<String> {
+    /// Returns the account that should have the target's SPNs. An IIS application pool that delegates under a
+    /// domain account needs `useAppPoolCredentials`, so they belong on that account even while the kernel
+    /// still decrypts as the computer (`chains:C-12`).
+    fn intended_spn_owner(self) -> Option<String> {
         let to = self.target();
-        let calls_on =
-            self.route.legs.get(self.hop + 1).is_some_and(|next| {
-                next.call.acts_as.as_ref().is_none_or(|acts_as| *acts_as == ActsAs::Caller)
-            });
+        let calls_on = self.route.legs.get(self.hop + 1).is_some_and(|next| {
+            next.call.acts_as.as_ref().is_none_or(|acts_as| *acts_as == CallAccount::Caller)
+        });
         match to.identity {
-            Identity::Domain { name, .. } if calls_on && to.decrypts_in_kernel() => Some(name.clone()),
-            _ => to.key_account(),
+            ProcessIdentity::Domain { name, .. } if calls_on && to.decrypts_in_kernel() => Some(name.clone()),
+            _ => to.decrypting_account(),
         }
     }
 
-    /// Makes the caller ask for the alias that it types instead of the name behind the CNAME (`chains:C-11`).
-    /// That is a plain repair if the alias has its SPN already.
-    fn a_record(self) -> Option<Remedy> {
+    /// Proposes replacing a CNAME with an A record, so that the caller requests the SPN of the alias
+    /// (`chains:C-11`). That counts as a plain correction if the alias already has its SPN.
+    fn propose_a_record(self) -> Option<CandidateRemedy> {
         let (to, call) = (self.target(), &self.route.legs[self.hop].call);
-        let spn = to.spn(&Call { cname_of: None, ..call.clone() })?;
-        if call.cname_of.is_none() || spn::same(&spn, &self.spn()) {
+        let spn = to.requested_spn(&Call { cname_of: None, ..call.clone() })?;
+        if call.cname_of.is_none() || spn::same(&spn, &self.requested_spn()) {
             return None;
         }
-        let change = self.on_call(CallChange::UseARecord);
-        Some(if self.is_registered_for(&spn, &self.spn_account()?) {
-            remedy(Approach::Repair, [change])
+        let change = self.call_change(CallChange::UseARecord);
+        Some(if self.is_registered_for(&spn, &self.intended_spn_owner()?) {
+            candidate_remedy(FixApproach::CorrectSettings, [change])
         } else {
-            remedy(Approach::OwnHostName, [change].into_iter().chain(self.register(&spn)))
+            candidate_remedy(
+                FixApproach::OwnHostName,
+                [change].into_iter().chain(self.register_target_spn(&spn)),
+            )
         })
     }
 
-    pub(super) fn for_wrong_key(self, owner: &str, key: &str) -> Vec<Remedy> {
-        let (to, spn) = (self.target(), self.spn());
-        let is_owner = |identity: &&Identity| matches!(identity, Identity::Domain { name, .. } if name.eq_ignore_ascii_case(owner));
+    pub(super) fn remedies_for_wrong_key(self, owner: &str, key: &str) -> Vec<CandidateRemedy> {
+        let (to, spn) = (self.target(), self.requested_spn());
+        let is_owner = |identity: &&ProcessIdentity| matches!(identity, ProcessIdentity::Domain { name, .. } if name.eq_ignore_ascii_case(owner));
         match to.service.identities.iter().find(is_owner) {
             Some(_) if to.decrypts_in_kernel() => {
-                return vec![remedy(
-                    Approach::Repair,
-                    [on_service(to, ServiceChange::UseAppPoolCredentials)],
+                return vec![candidate_remedy(
+                    FixApproach::CorrectSettings,
+                    [service_change(to, ServiceChange::UseAppPoolCredentials)],
                 )];
             }
             Some(identity) if to.service.identities.len() > 1 => {
-                return vec![remedy(Approach::Repair, self.share_one_account(identity, owner, key))];
+                return vec![candidate_remedy(
+                    FixApproach::CorrectSettings,
+                    self.run_replicas_as_one_account(identity, owner, key),
+                )];
             }
             _ => {}
         }
-        let account = self.spn_account();
+        let account = self.intended_spn_owner();
         let key = account.as_deref().unwrap_or(key);
-        let removals = spellings(&spn, to)
+        let removals = spn_variants(&spn, to)
             .into_iter()
             .filter(|spn| self.is_registered_for(spn, owner))
-            .map(|spn| on_account(owner, AccountChange::RemoveSpn(spn)));
-        let mut moved: Vec<Change> = removals.collect();
+            .map(|spn| account_change(owner, AccountChange::RemoveSpn(spn)));
+        let mut moved: Vec<RouteChange> = removals.collect();
         let is_covered_by_host = spn::host_form(&spn).is_some_and(|host| self.is_registered_for(&host, key));
         if !is_covered_by_host {
             let is_free = |spn: &String| self.is_registered_for(spn, owner) || !self.is_registered(spn);
-            let spns = spellings(&spn, to).into_iter().filter(is_free);
-            moved.extend(spns.map(|spn| on_account(key, AccountChange::AddSpn(spn))));
+            let spns = spn_variants(&spn, to).into_iter().filter(is_free);
+            moved.extend(spns.map(|spn| account_change(key, AccountChange::AddSpn(spn))));
         }
-        let mut all = vec![remedy(Approach::MoveSpn, moved)];
-        let is_http = matches!(to.row().spn_suffix, SpnSuffix::PortOnRequest(_));
-        all.extend(match self.a_record() {
+        let mut all = vec![candidate_remedy(FixApproach::MoveSpn, moved)];
+        let is_http = matches!(to.type_info().spn_suffix, SpnSuffix::PortOnRequest(_));
+        all.extend(match self.propose_a_record() {
             Some(a_record) => Some(a_record),
-            None if is_http && to.row().key == TicketKey::Computer => Some(self.with_port()),
-            None => is_http.then(|| self.own_host_name()),
+            None if is_http && to.type_info().ticket_key == TicketKey::Computer => {
+                Some(self.propose_port_in_spn())
+            }
+            None => is_http.then(|| self.propose_host_alias()),
         });
         all
     }
 
-    /// Runs every replica under the account that has the listener's SPN (`chains:C-34`). The SPNs of the node
-    /// move along.
-    fn share_one_account(self, identity: &Identity, owner: &str, key: &str) -> Vec<Change> {
+    /// Returns the changes that run every replica under the account with the listener's SPN, and move the
+    /// node's SPNs to it (`chains:C-34`).
+    fn run_replicas_as_one_account(
+        self,
+        identity: &ProcessIdentity,
+        owner: &str,
+        key: &str,
+    ) -> Vec<RouteChange> {
         let to = self.target();
         let class = format!("{}/", to.service.service_class.to_lowercase());
         let is_of_node = |spn: &&String| {
             spn.to_lowercase().starts_with(&class)
-                && host_of(spn) == Some(short_name(to.computer).to_lowercase())
+                && spn_short_host(spn) == Some(short_host_name(to.computer).to_lowercase())
         };
         let spns = self.route.directory.account(key).into_iter().flat_map(|old| &old.spns).filter(is_of_node);
-        let run_as = on_service(to, ServiceChange::RunAs(identity.clone()));
+        let run_as = service_change(to, ServiceChange::RunAs(identity.clone()));
         [run_as].into_iter().chain(move_spns(spns.cloned(), key, owner)).collect()
     }
 
-    /// Asks for the SPN with the port, which the computer can have while another account has the plain one
+    /// Proposes an SPN with a port, which the computer can own while another account owns the one without
     /// (`chains:C-41`).
-    fn with_port(self) -> Remedy {
+    fn propose_port_in_spn(self) -> CandidateRemedy {
         let mut call = self.route.legs[self.hop].call.clone();
         call.include_port_in_spn = true;
-        let registered = self.target().spn(&call).map(|spn| self.register(&spn)).unwrap_or_default();
-        remedy(Approach::Repair, [self.on_call(CallChange::IncludePort)].into_iter().chain(registered))
+        let registered =
+            self.target().requested_spn(&call).map(|spn| self.register_target_spn(&spn)).unwrap_or_default();
+        candidate_remedy(
+            FixApproach::CorrectSettings,
+            [self.call_change(CallChange::IncludePortInSpn)].into_iter().chain(registered),
+        )
     }
 
-    /// Proposes an alias as the host name, which leaves the computer's `HTTP` SPN to remoting
+    /// Proposes an alias as the host name, which leaves the computer's `HTTP` SPN to PowerShell remoting
     /// (`chains:C-41`).
-    fn own_host_name(self) -> Remedy {
+    fn propose_host_alias(self) -> CandidateRemedy {
         let to = self.target();
         let host = full_name(&format!("alias{}", self.hop + 1), to.dns_name);
-        let registered = self.register(&format!("{}/{host}", to.service.service_class));
-        remedy(Approach::OwnHostName, [self.on_call(CallChange::UseHost(host))].into_iter().chain(registered))
+        let registered = self.register_target_spn(&format!("{}/{host}", to.service.service_class));
+        candidate_remedy(
+            FixApproach::OwnHostName,
+            [self.call_change(CallChange::UseHost(host))].into_iter().chain(registered),
+        )
     }
 
-    /// Registers an SPN for the target, in each spelling that nobody has yet.
-    fn register(self, spn: &str) -> Vec<Change> {
-        let Some(key) = self.stated_key_account().and(self.spn_account()) else { return Vec::new() };
-        let free = spellings(spn, self.target()).into_iter().filter(|spn| !self.is_registered(spn));
-        free.map(|spn| on_account(&key, AccountChange::AddSpn(spn))).collect()
+    /// Returns the changes that register an SPN for the target, with each form of its host name that is still
+    /// free.
+    fn register_target_spn(self, spn: &str) -> Vec<RouteChange> {
+        let Some(key) = self.known_decrypting_account().and(self.intended_spn_owner()) else {
+            return Vec::new();
+        };
+        let free = spn_variants(spn, self.target()).into_iter().filter(|spn| !self.is_registered(spn));
+        free.map(|spn| account_change(&key, AccountChange::AddSpn(spn))).collect()
     }
 
-    /// Registers the SPN of the calling service, because an account needs one to delegate (`chains:C-07`).
-    /// The name of the computer is avoided where another service may rely on it.
-    pub(super) fn any_spn(self, account: &str) -> Vec<Change> {
+    /// Returns the changes that register an SPN for the calling service, because an account needs one to
+    /// delegate (`chains:C-07`). The computer's name is avoided if another service may rely on it.
+    pub(super) fn register_caller_spn(self, account: &str) -> Vec<RouteChange> {
         let Some(from) = self.caller() else { return Vec::new() };
-        let own = FailingHop { hop: self.hop - 1, ..self }.spn();
-        let is_free = |spn: &String| self.route.owners_of(spn).1.is_empty();
+        let own = FailingHop { hop: self.hop - 1, ..self }.requested_spn();
+        let is_free = |spn: &String| self.route.spn_owners(spn).1.is_empty();
         let spns = if is_free(&own) {
-            spellings(&own, from).into_iter().filter(is_free).collect()
+            spn_variants(&own, from).into_iter().filter(is_free).collect()
         } else {
             vec![format!("{}/{}", from.service.service_class, account.trim_end_matches('$'))]
         };
-        spns.into_iter().map(|spn| on_account(account, AccountChange::AddSpn(spn))).collect()
+        spns.into_iter().map(|spn| account_change(account, AccountChange::AddSpn(spn))).collect()
     }
 
     pub(super) fn is_registered(self, spn: &str) -> bool {
@@ -167,19 +198,22 @@ impl FailingHop<'_> {
     }
 }
 
-/// An SPN must be removed before another account can get it.
-pub(super) fn move_spns(spns: impl Iterator<Item = String>, from: &str, to: &str) -> Vec<Change> {
+/// Returns the changes that move SPNs between accounts. The removals come first, because an SPN must be
+/// unique.
+pub(super) fn move_spns(spns: impl Iterator<Item = String>, from: &str, to: &str) -> Vec<RouteChange> {
     let spns: Vec<String> = spns.collect();
-    let removals = spns.iter().map(|spn| on_account(from, AccountChange::RemoveSpn(spn.clone())));
-    removals.chain(spns.iter().map(|spn| on_account(to, AccountChange::AddSpn(spn.clone())))).collect()
+    let removals = spns.iter().map(|spn| account_change(from, AccountChange::RemoveSpn(spn.clone())));
+    removals.chain(spns.iter().map(|spn| account_change(to, AccountChange::AddSpn(spn.clone())))).collect()
 }
 
-/// An SPN, and the same with the short or the full host name if callers can ask for either.
-fn spellings(spn: &str, target: Endpoint<'_>) -> Vec<String> {
+/// Returns an SPN and, if callers can request either form, its variant with the short or the full host name.
+fn spn_variants(spn: &str, target: Endpoint<'_>) -> Vec<String> {
     let mut all = vec![spn.to_owned()];
-    if let Some((class, rest)) = spn.split_once('/').filter(|_| target.row().spn_host != SpnHost::FullName) {
+    if let Some((class, rest)) =
+        spn.split_once('/').filter(|_| target.type_info().spn_host != SpnHost::FullName)
+    {
         let (host, suffix) = rest.split_at(rest.find(':').unwrap_or(rest.len()));
-        let (short, full) = (short_name(host), full_name(short_name(host), target.dns_name));
+        let (short, full) = (short_host_name(host), full_name(short_host_name(host), target.dns_name));
         if full.eq_ignore_ascii_case(host) && short != host {
             all.push(format!("{class}/{short}{suffix}"));
         } else if short == host && full != host {

@@ -1,20 +1,20 @@
 //! The conditions of automatic, planned and forced failover (`ag:AG-10`, `AG-50` to `AG-52`, `AG-62`).
 
-use super::GroupView;
+use super::AvailabilityGroupView;
 use crate::decisions::eligibility::Eligibility;
 use crate::model::availability_group::FailoverKind;
 use crate::model::ids::{NodeId, ReplicaId};
 use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
 
-impl GroupView<'_> {
-    fn request_for(self, replica: ReplicaId) -> Option<FailoverRequest> {
+impl AvailabilityGroupView<'_> {
+    fn failover_request_for(self, replica: ReplicaId) -> Option<FailoverRequest> {
         self.world.availability_group(self.group.resource).request.filter(|request| request.to == replica)
     }
 
-    /// The kind of failover that brings a replica online; `None` if it is already the primary.
+    /// Returns the kind of failover that brings a replica online; `None` if it is already the primary.
     pub(crate) fn failover_kind(self, replica: ReplicaId) -> Option<FailoverKind> {
-        match self.request_for(replica) {
+        match self.failover_request_for(replica) {
             Some(request) if request.is_forced => Some(FailoverKind::Forced),
             _ if replica == self.primary() => None,
             Some(_) => Some(FailoverKind::Planned),
@@ -22,17 +22,18 @@ impl GroupView<'_> {
         }
     }
 
-    /// Checks whether SQL Server lets the cluster bring the group online on a node.
-    pub fn may_come_online(self, node: NodeId) -> Result<ReplicaId, Reason> {
-        let replica = self.replica_at(node).ok_or(Reason::NoReplica)?;
-        if !self.runs(replica) {
+    /// Checks whether SQL Server lets the cluster bring the availability group online on a node, and returns
+    /// the replica there.
+    pub(crate) fn check_online_on(self, node: NodeId) -> Result<ReplicaId, Reason> {
+        let replica = self.replica_on_node(node).ok_or(Reason::NoReplica)?;
+        if !self.is_instance_running(replica) {
             return Err(Reason::InstanceDoesNotRun);
         }
-        if !self.estate.replicas[replica].admits_cluster(&self.estate.assumptions) {
+        if !self.estate.replicas[replica].grants_cluster_permissions(&self.estate.assumptions) {
             return Err(Reason::SystemLacksPermissions);
         }
         let kind = self.failover_kind(replica);
-        self.may_take_over(replica, kind)?;
+        self.check_takeover(replica, kind)?;
         match kind == Some(FailoverKind::Automatic) && !self.is_automatic_partner(replica) {
             true => Err(Reason::FailoverModeIsManual),
             false => Ok(replica),
@@ -40,7 +41,7 @@ impl GroupView<'_> {
     }
 
     /// Checks the quorum and synchronization conditions that only a forced failover skips.
-    fn may_take_over(self, replica: ReplicaId, kind: Option<FailoverKind>) -> Result<(), Reason> {
+    fn check_takeover(self, replica: ReplicaId, kind: Option<FailoverKind>) -> Result<(), Reason> {
         match kind {
             Some(FailoverKind::Forced) => Ok(()),
             _ if self.world.availability_group(self.group.resource).needs_forced_failover => {
@@ -54,21 +55,21 @@ impl GroupView<'_> {
     }
 
     /// Checks whether SQL Server accepts a manual failover that is run on a replica.
-    pub fn may_fail_over(self, replica: ReplicaId, is_forced: bool) -> Result<(), Reason> {
-        let (node, role) = (self.node_of(replica), self.estate.resources[self.group.resource].group);
-        if !self.responds(replica) {
+    pub fn check_manual_failover(self, replica: ReplicaId, is_forced: bool) -> Result<(), Reason> {
+        let (node, role) = (self.replica_node(replica), self.estate.resources[self.group.resource].group);
+        if !self.is_instance_responding(replica) {
             return Err(Reason::InstanceDoesNotRun);
         }
         if self.is_in_second_cluster(replica) {
             return if is_forced { Ok(()) } else { Err(Reason::QuorumWasForced) };
         }
-        if !self.is_up(replica) {
+        if !self.is_replica_up(replica) {
             return Err(Reason::ReplicaLacksQuorum);
         }
         if replica == self.primary() && self.has_active_primary() {
             return Err(Reason::AlreadyPrimary);
         }
-        self.may_take_over(
+        self.check_takeover(
             replica,
             Some(if is_forced { FailoverKind::Forced } else { FailoverKind::Planned }),
         )?;
@@ -78,7 +79,7 @@ impl GroupView<'_> {
         if self.world.groups[role].moving.is_some() {
             return Err(Reason::AlreadyMoving);
         }
-        if !super::listener::has_address_on(self.estate, self.group.resource, node) {
+        if !super::listener::has_listener_address_on(self.estate, self.group.resource, node) {
             return Err(Reason::NoListenerAddress);
         }
         match Eligibility::for_sql_server_failover(self.estate, self.world, role).nodes().contains(node) {
@@ -87,16 +88,17 @@ impl GroupView<'_> {
         }
     }
 
-    /// Whether a replica is on a node that was started with forced quorum while the cluster runs elsewhere
-    /// (`wsfc:W-Q-21`).
+    /// Returns whether a replica is on a node that was started with forced quorum while the cluster runs
+    /// elsewhere (`wsfc:W-Q-21`).
     pub(crate) fn is_in_second_cluster(self, replica: ReplicaId) -> bool {
-        let node = self.node_of(replica);
+        let node = self.replica_node(replica);
         self.world.others.iter().any(|side| side.forced && side.nodes.contains(node))
     }
 
-    /// The default target of a planned failover: the first ready secondary, preferring automatic ones.
-    pub fn planned_target(self) -> Option<ReplicaId> {
-        let ready = self.secondaries().filter(|replica| self.may_fail_over(*replica, false).is_ok());
+    /// Returns the default target of a planned failover: the first ready secondary, preferring automatic
+    /// ones.
+    pub(crate) fn default_failover_target(self) -> Option<ReplicaId> {
+        let ready = self.secondaries().filter(|replica| self.check_manual_failover(*replica, false).is_ok());
         ready.min_by_key(|replica| !self.world.replica(*replica).modes.is_automatic())
     }
 }

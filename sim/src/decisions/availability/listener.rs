@@ -8,24 +8,26 @@ use crate::model::resource::ResourceKind;
 use crate::model::time::Millis;
 use crate::world::{ResourceState, World};
 
-/// How long a client without `MultiSubnetFailover` waits for an address that is offline (`ag:AG-84`).
+/// How long a client without `MultiSubnetFailover` waits for a listener's IP address that is offline
+/// (`ag:AG-84`).
 pub const OFFLINE_ADDRESS_TIMEOUT: Millis = Millis::seconds(21);
 
-/// The addresses that a listener depends on.
-pub fn addresses(estate: &Estate, listener: ResourceId) -> impl Iterator<Item = ResourceId> {
+/// Returns the IP address resources that an availability group listener depends on.
+pub fn listener_addresses(estate: &Estate, listener: ResourceId) -> impl Iterator<Item = ResourceId> {
     let providers = estate.resources[listener].depends_on.providers();
     providers.filter(|provider| matches!(estate.resources[*provider].kind, ResourceKind::IpAddress { .. }))
 }
 
-/// The addresses of a listener that are online.
-pub fn online_addresses(estate: &Estate, world: &World, listener: ResourceId) -> Vec<ResourceId> {
-    addresses(estate, listener)
+/// Returns the IP address resources of an availability group listener that are online.
+fn online_addresses(estate: &Estate, world: &World, listener: ResourceId) -> Vec<ResourceId> {
+    listener_addresses(estate, listener)
         .filter(|address| world.resources[*address].state == ResourceState::Online)
         .collect()
 }
 
-/// Whether each listener of an availability group has an address for the subnet of a node (`ag:AG-80`).
-pub fn has_address_on(estate: &Estate, availability_group: ResourceId, node: NodeId) -> bool {
+/// Returns whether each listener of an availability group has an address for the subnet of a node
+/// (`ag:AG-80`).
+pub(crate) fn has_listener_address_on(estate: &Estate, availability_group: ResourceId, node: NodeId) -> bool {
     let fits = |resource: ResourceId| match estate.resources[resource].kind {
         ResourceKind::IpAddress { network: Some(network) } => {
             estate.cluster.networks[network].nodes.contains(node)
@@ -37,34 +39,36 @@ pub fn has_address_on(estate: &Estate, availability_group: ResourceId, node: Nod
     listeners.all(|listener| estate.resources[listener.resource].depends_on.satisfied(fits))
 }
 
-/// The DNS registration that a listener made when it last came online.
+/// The DNS registration that an availability group listener made when it last came online.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Registration {
-    /// The listener, with the settings that it had then (`ag:AG-86`).
+pub struct DnsRegistration {
+    /// The listener, with the settings that it had when it registered in DNS (`ag:AG-86`).
     pub listener: Listener,
-    /// The addresses that are registered in DNS (`ag:AG-81`).
-    pub registered: Vec<ResourceId>,
-    /// The addresses that are online.
-    pub online: Vec<ResourceId>,
+    /// The listener's IP addresses that are registered in DNS (`ag:AG-81`).
+    pub registered_addresses: Vec<ResourceId>,
+    /// The listener's IP addresses that were online when it registered in DNS.
+    pub online_addresses: Vec<ResourceId>,
 }
 
-impl Registration {
-    /// The registration of a listener that comes online now.
-    pub fn of(estate: &Estate, world: &World, listener: Listener) -> Registration {
+impl DnsRegistration {
+    /// Creates the DNS registration of a listener that comes online now.
+    pub fn new(estate: &Estate, world: &World, listener: Listener) -> DnsRegistration {
         let online = online_addresses(estate, world, listener.resource);
         let registered = match listener.register_all_providers_ip {
-            true => addresses(estate, listener.resource).collect(),
+            true => listener_addresses(estate, listener.resource).collect(),
             false => online.clone(),
         };
-        Registration { listener, registered, online }
+        DnsRegistration { listener, registered_addresses: registered, online_addresses: online }
     }
 
-    /// The delay for a client that cached the addresses of `earlier`, which may be this same registration.
-    pub fn delay(&self, earlier: &Registration, multi_subnet_failover: bool) -> ClientDelay {
-        if !self.online.is_empty() && !earlier.registered.iter().any(|address| self.online.contains(address))
+    /// Returns the connection delay of a client that cached the addresses of the DNS registration `earlier`,
+    /// which may be this same one.
+    pub fn client_delay(&self, earlier: &DnsRegistration, multi_subnet_failover: bool) -> ClientDelay {
+        if !self.online_addresses.is_empty()
+            && !earlier.registered_addresses.iter().any(|address| self.online_addresses.contains(address))
         {
             ClientDelay::KeepsOldAddress { up_to: earlier.listener.host_record_ttl }
-        } else if !multi_subnet_failover && self.registered != self.online {
+        } else if !multi_subnet_failover && self.registered_addresses != self.online_addresses {
             ClientDelay::TriesOfflineAddress
         } else {
             ClientDelay::None
@@ -75,14 +79,15 @@ impl Registration {
 /// A delay that a client has when it connects to an online listener.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClientDelay {
-    /// No delay (`ag:AG-83`).
+    /// The client connects to the listener without delay (`ag:AG-83`).
     None,
-    /// The client tries the addresses in turn, and waits [`OFFLINE_ADDRESS_TIMEOUT`] whenever an offline one
-    /// comes first. This happens at any time, not only after a failover (`ag:AG-84`).
+    /// The client tries the listener's addresses in turn, and waits [`OFFLINE_ADDRESS_TIMEOUT`] whenever an
+    /// offline one comes first. This happens at any time, not only after a failover (`ag:AG-84`).
     TriesOfflineAddress,
-    /// The client has cached only addresses that are now offline (`ag:AG-85`).
+    /// The client has cached only listener addresses that are now offline (`ag:AG-85`).
     KeepsOldAddress {
-        /// `HostRecordTTL`. Replication between DNS servers adds to it.
+        /// The longest time that the client keeps the old address: `HostRecordTTL`. Replication between DNS
+        /// servers adds to it.
         up_to: Millis,
     },
 }

@@ -1,27 +1,29 @@
 //! Manual recovery of an availability group that is down (`ag:AG-13`, `AG-32`, `AG-50`, `AG-51`, `AG-61` to
 //! `AG-63`).
 
-use super::GroupView;
+use super::AvailabilityGroupView;
 use crate::model::ids::ReplicaId;
 use crate::world::ResourceState;
 
-/// The way to bring an availability group online with the instances that run now.
+/// The manual steps that bring an availability group online with the SQL Server instances that are running
+/// now.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Recovery {
+pub struct RecoveryProcedure {
     /// The replica to make primary: one without data loss, if there is one.
     pub replica: ReplicaId,
-    /// Whether quorum must be forced on its node first.
+    /// Whether quorum must first be forced on the node of the new primary replica.
     pub forces_quorum: bool,
-    /// The command to run.
+    /// The command that brings the availability group online.
     pub action: RecoveryAction,
-    /// Whether committed transactions can be lost. Bringing the primary back instead loses none.
+    /// Whether the recovery can lose committed transactions. Bringing the old primary back instead loses
+    /// none.
     pub can_lose_data: bool,
 }
 
 /// The command that brings an availability group online.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryAction {
-    /// Start the role, on the node of its primary.
+    /// Starting the availability group's role on the node of its primary replica.
     StartRole,
     /// A failover without data loss: `ALTER AVAILABILITY GROUP ... FAILOVER`.
     PlannedFailover,
@@ -29,22 +31,23 @@ pub enum RecoveryAction {
     ForcedFailover,
 }
 
-impl GroupView<'_> {
-    /// The way to bring the group online; `None` if it is online already, or if no instance could take it.
-    pub fn recovery(self) -> Option<Recovery> {
+impl AvailabilityGroupView<'_> {
+    /// Returns the manual steps that bring the availability group online; `None` if it is online already, or
+    /// if no instance could take it.
+    pub fn recovery_procedure(self) -> Option<RecoveryProcedure> {
         let is_online = self.world.resources[self.group.resource].state == ResourceState::Online;
-        if is_online && self.world.is_alive(self.owner()) {
+        if is_online && self.world.is_alive(self.owner_node()) {
             return None;
         }
         let forces_quorum = self.world.working_members().is_empty();
         let is_usable = |replica: &ReplicaId| {
-            let (info, node) = (&self.estate.replicas[*replica], self.node_of(*replica));
+            let (info, node) = (&self.estate.replicas[*replica], self.replica_node(*replica));
             let has_quorum =
-                if forces_quorum { !self.world.nodes[node].cut_off } else { self.is_up(*replica) };
-            self.responds(*replica)
+                if forces_quorum { !self.world.nodes[node].cut_off } else { self.is_replica_up(*replica) };
+            self.is_instance_responding(*replica)
                 && has_quorum
-                && info.admits_cluster(&self.estate.assumptions)
-                && super::listener::has_address_on(self.estate, self.group.resource, node)
+                && info.grants_cluster_permissions(&self.estate.assumptions)
+                && super::listener::has_listener_address_on(self.estate, self.group.resource, node)
         };
         let risk = |replica: &ReplicaId| {
             let lag = self.estate.replicas[*replica].estimated_data_loss;
@@ -56,11 +59,11 @@ impl GroupView<'_> {
         let was_forced = self.world.availability_group(self.group.resource).needs_forced_failover;
         let action = if forces_quorum || was_forced || can_lose_data {
             RecoveryAction::ForcedFailover
-        } else if replica == self.primary() && self.node_of(replica) == self.owner() {
+        } else if replica == self.primary() && self.replica_node(replica) == self.owner_node() {
             RecoveryAction::StartRole
         } else {
             RecoveryAction::PlannedFailover
         };
-        Some(Recovery { replica, forces_quorum, action, can_lose_data })
+        Some(RecoveryProcedure { replica, forces_quorum, action, can_lose_data })
     }
 }

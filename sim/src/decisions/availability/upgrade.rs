@@ -1,7 +1,7 @@
 //! The steps of a rolling upgrade, in Microsoft's order (`ag:AG-100`).
 
-use super::GroupView;
-use crate::model::availability_group::{AvailabilityMode, FailoverMode, Instance, ModeChange};
+use super::AvailabilityGroupView;
+use crate::model::availability_group::{AvailabilityMode, FailoverMode, ModeChange, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
 use crate::world::World;
@@ -9,38 +9,39 @@ use crate::world::World;
 /// One step of patching a cluster that has availability groups.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum UpgradeStep {
-    /// T-SQL on the primary: `MODIFY REPLICA`.
+    /// Changing a replica's mode, with `MODIFY REPLICA` on the primary.
     SetMode(ReplicaId, ModeChange),
-    /// T-SQL on this replica, once it is synchronized: a planned `FAILOVER`.
+    /// A planned `FAILOVER` to this replica, once it is synchronized.
     FailOver(ReplicaId),
-    /// The cluster moves the role of a failover cluster instance that is the primary.
+    /// Moving the role of the failover cluster instance that hosts the primary replica to this node.
     MoveInstance(GroupId, NodeId),
-    /// Drain, update, restart and resume a node.
+    /// Draining, updating, restarting and resuming a node.
     Patch(NodeId),
 }
 
-/// The steps to patch `nodes` in the given order. If `nodes` is empty, all nodes are patched in the
+/// Returns the steps to patch `nodes` in the given order. If `nodes` is empty, all nodes are patched in the
 /// recommended order.
 pub fn rolling_upgrade(estate: &Estate, world: &World, nodes: &[NodeId]) -> Vec<UpgradeStep> {
-    let mut groups: Vec<GroupUpgrade<'_>> = GroupView::all(estate, world).map(GroupUpgrade::new).collect();
+    let mut groups: Vec<GroupUpgrade<'_>> =
+        AvailabilityGroupView::all(estate, world).map(GroupUpgrade::new).collect();
     let mut nodes = nodes.to_vec();
     if nodes.is_empty() {
         nodes.extend(estate.cluster.nodes.ids());
         nodes.sort_by_key(|node| groups.iter().map(|group| group.patch_order_of(*node)).max());
     }
-    let set_automatic_ones = |groups: &[GroupUpgrade<'_>], mode| -> Vec<UpgradeStep> {
+    let set_automatic_replicas_to = |groups: &[GroupUpgrade<'_>], mode| -> Vec<UpgradeStep> {
         let replicas = groups.iter().flat_map(|group| &group.view.group.replicas).copied();
         let automatic = replicas.filter(|replica| world.replica(*replica).modes.is_automatic());
         automatic.map(|replica| UpgradeStep::SetMode(replica, ModeChange::Failover(mode))).collect()
     };
-    let (mut steps, mut patched) = (set_automatic_ones(&groups, FailoverMode::Manual), NodeSet::EMPTY);
+    let (mut steps, mut patched) = (set_automatic_replicas_to(&groups, FailoverMode::Manual), NodeSet::EMPTY);
     for node in nodes {
-        groups.iter_mut().for_each(|group| group.leave(node, patched, &mut steps));
+        groups.iter_mut().for_each(|group| group.move_primary_off(node, patched, &mut steps));
         steps.push(UpgradeStep::Patch(node));
         patched.insert(node);
     }
     groups.iter().for_each(|group| group.restore_asynchronous(&mut steps));
-    steps.extend(set_automatic_ones(&groups, FailoverMode::Automatic));
+    steps.extend(set_automatic_replicas_to(&groups, FailoverMode::Automatic));
     steps
 }
 
@@ -56,21 +57,21 @@ enum PatchOrder {
 
 /// The state of one availability group while the upgrade steps are planned.
 struct GroupUpgrade<'a> {
-    /// The group before the first step.
-    view: GroupView<'a>,
+    /// The availability group as it is before the first upgrade step.
+    view: AvailabilityGroupView<'a>,
     primary: ReplicaId,
     primary_node: NodeId,
-    /// The replicas that were made synchronous for a failover.
+    /// The asynchronous replicas that were switched to synchronous commit for a failover.
     made_synchronous: Vec<ReplicaId>,
 }
 
 impl<'a> GroupUpgrade<'a> {
-    fn new(view: GroupView<'a>) -> Self {
+    fn new(view: AvailabilityGroupView<'a>) -> Self {
         let primary = view.primary();
-        GroupUpgrade { view, primary, primary_node: view.node_of(primary), made_synchronous: Vec::new() }
+        GroupUpgrade { view, primary, primary_node: view.replica_node(primary), made_synchronous: Vec::new() }
     }
 
-    fn is_remote(&self, node: NodeId) -> bool {
+    fn is_remote_from_primary(&self, node: NodeId) -> bool {
         let nodes = &self.view.estate.cluster.nodes;
         let (one, other) = (&nodes[node], &nodes[self.primary_node]);
         (&one.site, &one.subnet) != (&other.site, &other.subnet)
@@ -81,17 +82,17 @@ impl<'a> GroupUpgrade<'a> {
     }
 
     fn patch_order_of(&self, node: NodeId) -> PatchOrder {
-        match self.view.replica_at(node) {
+        match self.view.replica_on_node(node) {
             None => PatchOrder::NoActiveReplica,
             Some(replica) if replica == self.primary => PatchOrder::Primary,
             Some(replica) if !self.is_synchronous(replica) => PatchOrder::Asynchronous,
-            Some(_) if self.is_remote(node) => PatchOrder::RemoteSynchronous,
+            Some(_) if self.is_remote_from_primary(node) => PatchOrder::RemoteSynchronous,
             Some(_) => PatchOrder::LocalSynchronous,
         }
     }
 
-    /// Adds the steps that take the primary off a node, to a patched one if possible.
-    fn leave(&mut self, node: NodeId, patched: NodeSet, steps: &mut Vec<UpgradeStep>) {
+    /// Adds the upgrade steps that move the primary replica off a node, to a patched one if possible.
+    fn move_primary_off(&mut self, node: NodeId, patched: NodeSet, steps: &mut Vec<UpgradeStep>) {
         let view = self.view;
         if node != self.primary_node {
             return;
@@ -99,7 +100,7 @@ impl<'a> GroupUpgrade<'a> {
         let passive = view.estate.replica_nodes(self.primary).intersection(view.world.working_members());
         let passive =
             passive.iter().filter(|other| *other != node).min_by_key(|other| !patched.contains(*other));
-        if let (Instance::Clustered(instance), Some(to)) =
+        if let (ReplicaInstance::Clustered(instance), Some(to)) =
             (view.estate.replicas[self.primary].instance, passive)
         {
             steps.push(UpgradeStep::MoveInstance(view.estate.resources[instance].group, to));
@@ -107,14 +108,14 @@ impl<'a> GroupUpgrade<'a> {
             return;
         }
         let drawbacks = |replica: &ReplicaId| {
-            let (state, node) = (view.world.replica(*replica), view.node_of(*replica));
-            let never_ready = state.is_suspended || state.stays_behind || !view.is_up(*replica);
+            let (state, node) = (view.world.replica(*replica), view.replica_node(*replica));
+            let never_ready = state.is_suspended || state.stays_behind || !view.is_replica_up(*replica);
             let is_manual = !state.modes.is_automatic();
             (
                 never_ready,
                 !self.is_synchronous(*replica),
                 !patched.contains(node),
-                self.is_remote(node),
+                self.is_remote_from_primary(node),
                 is_manual,
             )
         };
@@ -130,7 +131,7 @@ impl<'a> GroupUpgrade<'a> {
             }
         }
         steps.push(UpgradeStep::FailOver(target));
-        (self.primary, self.primary_node) = (target, view.node_of(target));
+        (self.primary, self.primary_node) = (target, view.replica_node(target));
     }
 
     /// Adds the steps that make replicas asynchronous again, failing back first if one of them is the

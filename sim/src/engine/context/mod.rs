@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 use crate::decisions::properties;
 use crate::decisions::transitions;
 use crate::history::record::WindowsEvent;
-use crate::history::record::{Detail, Record, RecordKind, Step};
+use crate::history::record::{Detail, Record, RecordKind, StepOutput};
 use crate::history::windows_events;
 use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
@@ -26,12 +26,14 @@ use crate::world::{ClusterService, GroupState, Machine, ResourceState, ResourceW
 
 pub(crate) use notifications::Notification;
 
+/// The state that event handlers work with during one simulation step. Its methods record each change in the
+/// trace.
 pub(crate) struct StepContext<'a> {
     pub(crate) scenario: &'a Scenario,
     pub(crate) estate: &'a Estate,
     pub(crate) world: &'a mut World,
     choices: &'a mut dyn Choices,
-    step: &'a mut Step,
+    step: &'a mut StepOutput,
     notifications: VecDeque<Notification>,
 }
 
@@ -40,13 +42,13 @@ impl<'a> StepContext<'a> {
         scenario: &'a Scenario,
         world: &'a mut World,
         choices: &'a mut dyn Choices,
-        step: &'a mut Step,
+        step: &'a mut StepOutput,
     ) -> Self {
-        let estate = scenario.in_force(world.estate);
+        let estate = scenario.estate_version(world.estate);
         StepContext { scenario, estate, world, choices, step, notifications: VecDeque::new() }
     }
 
-    /// The node that an object is currently on, if it is on one.
+    /// Returns the node that an object is currently on, if it is on one.
     pub(crate) fn node_of(&self, object: Object) -> Option<NodeId> {
         match object {
             Object::Node(node) => Some(node),
@@ -64,10 +66,11 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    /// Queues a notification for the higher layers, which handle it after the current handler returns.
-    pub(crate) fn report(&mut self, notifications: Notification) {
-        if notifications != Notification::PeersFellSilent || !self.notifications.contains(&notifications) {
-            self.notifications.push_back(notifications);
+    /// Queues a notification for the higher layers of the engine, which handle it after the current handler
+    /// returns.
+    pub(crate) fn notify_upper_layers(&mut self, notification: Notification) {
+        if notification != Notification::HeartbeatsStopped || !self.notifications.contains(&notification) {
+            self.notifications.push_back(notification);
         }
     }
 
@@ -87,28 +90,28 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    /// Records the new state of each group that has settled in this step.
+    /// Records the new state of each group whose resources have finished changing in this step.
     #[inline]
-    pub(crate) fn note_settled(&mut self) {
-        if self.step.touched.is_empty() {
+    pub(crate) fn record_settled_groups(&mut self) {
+        if self.step.changed_groups.is_empty() {
             return;
         }
-        let mut touched = std::mem::take(&mut self.step.touched);
+        let mut touched = std::mem::take(&mut self.step.changed_groups);
         for (group, from) in touched.drain(..) {
-            self.note(group, from);
+            self.record_group_state_change(group, from);
         }
-        self.step.touched = touched;
+        self.step.changed_groups = touched;
     }
 
-    /// Records the new state of one group now if it has settled, before something else changes it.
-    pub(crate) fn note_settled_group(&mut self, group: GroupId) {
-        if let Some(position) = self.step.touched.iter().position(|(touched, _)| *touched == group) {
-            let (_, from) = self.step.touched.remove(position);
-            self.note(group, from);
+    /// Records the new state of one group now if it is no longer pending, before something else changes it.
+    pub(crate) fn record_group_if_settled(&mut self, group: GroupId) {
+        if let Some(position) = self.step.changed_groups.iter().position(|(touched, _)| *touched == group) {
+            let (_, from) = self.step.changed_groups.remove(position);
+            self.record_group_state_change(group, from);
         }
     }
 
-    fn note(&mut self, group: GroupId, from: GroupState) {
+    fn record_group_state_change(&mut self, group: GroupId, from: GroupState) {
         let to = self.world.group_state(self.estate, group);
         let settled = to != GroupState::Pending && !self.world.groups[group].arriving;
         if from != to && settled {
@@ -117,18 +120,18 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    /// Switches to another version of the scenario's estate.
+    /// Switches to another version of the scenario's estate, as after a property change.
     pub(crate) fn switch_estate(&mut self, estate: EstateId) {
         self.world.estate = estate;
-        self.estate = self.scenario.in_force(estate);
+        self.estate = self.scenario.estate_version(estate);
     }
 
-    pub(crate) fn after(&mut self, wait: Millis, event: Event) -> Timer {
+    pub(crate) fn schedule_after(&mut self, wait: Millis, event: Event) -> Timer {
         self.world.queue.schedule(self.world.now + wait, event)
     }
 
     #[inline]
-    pub(crate) fn note_ended(&mut self, service: ServiceId, reason: Reason) {
+    pub(crate) fn note_service_ended(&mut self, service: ServiceId, reason: Reason) {
         self.step.services_ended.push((service, reason));
     }
 
@@ -141,107 +144,119 @@ impl<'a> StepContext<'a> {
     fn push_record(&mut self, node: Option<NodeId>, what: RecordKind, reason: Reason) {
         let events = match self.step.detail {
             Detail::Nothing | Detail::Facts => Vec::new(),
-            Detail::Everything => self.windows_events_of(node, &what, &reason),
+            Detail::Everything => self.windows_events_for_record(node, &what, &reason),
         };
         self.step.records.push(Record { at: self.world.now, node, what, reason, events });
     }
 
-    fn windows_events_of(
+    fn windows_events_for_record(
         &self,
         node: Option<NodeId>,
         what: &RecordKind,
         reason: &Reason,
     ) -> Vec<WindowsEvent> {
         let members = self.world.view.intersection(self.world.alive());
-        let mut events = windows_events::of(self.estate, what, reason, node, members);
-        events.extend(windows_events::of_sql_server(self.estate, what, reason, node));
-        events.retain(|event| self.can_log(event));
+        let mut events = windows_events::events_for_record(self.estate, what, reason, node, members);
+        events.extend(windows_events::sql_server_event(self.estate, what, reason, node));
+        events.retain(|event| self.can_log_event(event));
         events
     }
 
-    /// Whether a node can log an event. A machine without power logs nothing, nor does a Cluster service that
-    /// awaits its restart. One that waits for quorum logs only the events about that.
-    fn can_log(&self, event: &WindowsEvent) -> bool {
+    /// Returns whether a node can log an event. A machine without power logs nothing, nor does a Cluster
+    /// service that awaits its restart. One that waits for quorum logs only the events about that.
+    fn can_log_event(&self, event: &WindowsEvent) -> bool {
         let node = &self.world.nodes[event.node];
         let is_silent = || match node.cluster {
-            ClusterService::Waiting => !windows_events::WHILE_WAITING.contains(&event.id),
+            ClusterService::Waiting => !windows_events::EVENTS_BEFORE_JOINING.contains(&event.id),
             ClusterService::Stopped => {
                 self.world.queue.has(|due| due == Event::ClusterServiceRestartDue(event.node))
             }
             _ => false,
         };
-        node.machine == Machine::On && (event.source != windows_events::CLUSTER || !is_silent())
+        node.machine == Machine::On && (event.source != windows_events::CLUSTER_EVENT_SOURCE || !is_silent())
     }
 
-    /// Notes that this step depends on past failovers or membership losses, and whether there were any.
+    /// Notes that the current simulation step depends on past failovers or membership losses, and whether
+    /// there were any.
     pub(crate) fn note_history_used(&mut self, found_any: bool) {
         self.step.used_history = true;
         self.step.found_history |= found_any;
     }
 
-    /// Notes that an assumption affects this step: another value would give another result.
-    pub(crate) fn assume(&mut self, assumption: Assumption) {
+    /// Notes that an assumption affects the current simulation step: another value would give another result.
+    pub(crate) fn note_assumption(&mut self, assumption: Assumption) {
         self.step.assumptions.insert(assumption);
     }
 
-    /// Returns whether an assumption is set to `word`, and notes that it affects this step.
-    pub(crate) fn assumed(&mut self, assumption: Assumption, word: &str) -> bool {
-        self.assume(assumption);
+    /// Returns whether an assumption is set to `word`, and notes that it affects the current simulation step.
+    pub(crate) fn assumption_is(&mut self, assumption: Assumption, word: &str) -> bool {
+        self.note_assumption(assumption);
         self.estate.assumptions.is(assumption, word)
     }
 
-    /// Returns the duration of an assumption, and notes that it affects this step.
-    pub(crate) fn assumed_time(&mut self, assumption: Assumption) -> Millis {
-        self.assume(assumption);
+    /// Returns the value of an assumption that is a duration, and notes that it affects the current
+    /// simulation step.
+    pub(crate) fn assumed_duration(&mut self, assumption: Assumption) -> Millis {
+        self.note_assumption(assumption);
         self.estate.assumptions.time(assumption)
     }
 
-    pub(crate) fn pick(&mut self, site: ChoicePoint, options: usize) -> usize {
-        if options <= 1 { 0 } else { self.choices.pick(site, &vec![1; options]) }
+    pub(crate) fn pick_random_index(&mut self, point: ChoicePoint, options: usize) -> usize {
+        if options <= 1 { 0 } else { self.choices.pick(point, &vec![1; options]) }
     }
 
-    /// Makes a random pick that affects only one role. A sweep varies the picks of independent roles in the
-    /// same runs.
-    pub(crate) fn pick_for(&mut self, role: GroupId, site: ChoicePoint, options: usize) -> usize {
+    /// Picks one of several options at random, where the choice affects only one role. A sweep varies the
+    /// picks of independent roles in the same runs.
+    pub(crate) fn pick_random_index_for_role(
+        &mut self,
+        role: GroupId,
+        point: ChoicePoint,
+        options: usize,
+    ) -> usize {
         if options > 1 {
             self.choices.next_concerns(role);
         }
-        self.pick(site, options)
+        self.pick_random_index(point, options)
     }
 
-    /// Draws whether something succeeds for a role. Success is the typical outcome.
-    pub(crate) fn draw_likely_outcome(&mut self, role: GroupId, site: ChoicePoint, chance: Chance) -> bool {
+    /// Draws whether an operation on a role succeeds, given its probability. Success is the typical outcome.
+    pub(crate) fn draw_success(&mut self, role: GroupId, point: ChoicePoint, chance: Chance) -> bool {
         chance == Chance::CERTAIN || {
             self.choices.next_concerns(role);
-            self.choices.pick(site, &chance.weights()) == 0
+            self.choices.pick(point, &chance.weights()) == 0
         }
     }
 
-    /// Draws a duration that affects only one role.
-    pub(crate) fn timing_for(&mut self, role: GroupId, site: ChoicePoint, timing: Timing) -> Millis {
+    /// Draws a random duration that affects only one role.
+    pub(crate) fn draw_duration_for_role(
+        &mut self,
+        role: GroupId,
+        point: ChoicePoint,
+        timing: Timing,
+    ) -> Millis {
         match timing {
             Timing::Fixed(value) => value,
             Timing::Uniform(low, high) if low >= high => low,
             Timing::Uniform(..) | Timing::Exponential(_) => {
                 self.choices.next_concerns(role);
-                self.timing(site, timing)
+                self.draw_duration(point, timing)
             }
         }
     }
 
-    pub(crate) fn duration(&mut self, site: ChoicePoint, nominal: Millis, low: Millis) -> Millis {
-        if low >= nominal { nominal } else { self.choices.duration(site, nominal, low..=nominal) }
+    pub(crate) fn draw_duration_up_to(&mut self, point: ChoicePoint, nominal: Millis, low: Millis) -> Millis {
+        if low >= nominal { nominal } else { self.choices.duration(point, nominal, low..=nominal) }
     }
 
     /// Draws a duration from the distribution that the estate gives.
-    pub(crate) fn timing(&mut self, site: ChoicePoint, timing: Timing) -> Millis {
+    pub(crate) fn draw_duration(&mut self, point: ChoicePoint, timing: Timing) -> Millis {
         match timing {
             Timing::Fixed(value) => value,
             Timing::Uniform(low, high) if low < high => {
-                self.choices.duration(site, timing.nominal(), low..=high)
+                self.choices.duration(point, timing.nominal(), low..=high)
             }
             Timing::Uniform(value, _) => value,
-            Timing::Exponential(mean) => self.choices.exponential(site, mean),
+            Timing::Exponential(mean) => self.choices.exponential(point, mean),
         }
     }
 
@@ -256,16 +271,16 @@ impl<'a> StepContext<'a> {
     /// Schedules `event` as the timer of a resource, replacing the previous one.
     pub(crate) fn set_timer(&mut self, resource: ResourceId, wait: Millis, event: Event) {
         self.cancel_timer(resource);
-        let timer = self.after(wait, event);
+        let timer = self.schedule_after(wait, event);
         self.world.resources[resource].timer = Some(timer);
     }
 
     pub(crate) fn set_resource_state(&mut self, resource: ResourceId, to: ResourceState, reason: Reason) {
-        self.change_resource(resource, to, reason, |_| ());
+        self.set_resource_state_with(resource, to, reason, |_| ());
     }
 
     /// Moves a resource to a new state, applies `change` to its other fields, and records the transition.
-    pub(crate) fn change_resource(
+    pub(crate) fn set_resource_state_with(
         &mut self,
         resource: ResourceId,
         to: ResourceState,
@@ -273,15 +288,18 @@ impl<'a> StepContext<'a> {
         change: impl FnOnce(&mut ResourceWorld),
     ) {
         let group = self.estate.resources[resource].group;
-        if self.step.touched.iter().all(|(touched, _)| *touched != group) {
-            self.step.touched.push((group, self.world.group_state(self.estate, group)));
+        if self.step.changed_groups.iter().all(|(touched, _)| *touched != group) {
+            self.step.changed_groups.push((group, self.world.group_state(self.estate, group)));
         }
         let from = self.world.resources[resource].state;
         if from == to {
             return change(&mut self.world.resources[resource]);
         }
         let name = &self.estate.resources[resource].name;
-        assert!(transitions::may_go(from, to, reason), "`{name}` went from {from:?} to {to:?}: {reason}");
+        assert!(
+            transitions::is_legal_transition(from, to, reason),
+            "`{name}` went from {from:?} to {to:?}: {reason}"
+        );
         let now = self.world.now;
         let state = &mut self.world.resources[resource];
         (state.state, state.since) = (to, now);

@@ -14,10 +14,11 @@ pub(crate) enum Notification {
     WitnessChanged,
     /// A stopping node has no running resources left.
     NodeEmpty(NodeId),
-    /// Members have stopped, or have removed others, without notifying them.
-    PeersFellSilent,
-    /// The witness resource has failed.
+    /// Cluster members have stopped, or have removed other members, without notifying them.
+    HeartbeatsStopped,
+    /// The resource of the quorum witness has failed.
     WitnessFailed,
-    /// An older cluster database has become current. The field is the estate version until then.
+    /// An older copy of the cluster database has become current. The field is the estate version that applied
+    /// until then.
     SettingsRestored(EstateId),
 }

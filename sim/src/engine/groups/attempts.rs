@@ -10,21 +10,21 @@ use crate::world::reason::Reason;
 
 /// Starts every resource of the group that is meant to be online, unless anti-affinity forbids it on this
 /// node.
-pub(crate) fn come_online(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
+pub(crate) fn attempt_group_online(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     let resources = &cx.estate.groups[group].resources;
     if !resources.iter().any(|resource| online::may_start(cx, *resource)) {
         return;
     }
     if anti_affinity::forbids_online(cx, group) {
-        return anti_affinity::block_here(cx, group);
+        return anti_affinity::block_on_owner(cx, group);
     }
     let owner = cx.world.groups[group].owner;
     cx.record(Some(owner), RecordKind::OnlineAttempted { group }, Reason::GroupAttempt);
-    online::bring_group_online(cx, group, reason);
+    online::start_group_resources(cx, group, reason);
 }
 
 /// Takes every resource of the group offline, dependents first.
-pub(crate) fn go_offline(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
+pub(crate) fn attempt_group_offline(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     let runs = |resource: &ResourceId| cx.world.resources[*resource].state != ResourceState::Offline;
     if cx.estate.groups[group].resources.iter().any(runs) {
         let owner = cx.world.groups[group].owner;

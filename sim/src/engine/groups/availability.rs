@@ -1,63 +1,69 @@
-//! SQL Server asks the cluster to move the role of an availability group: for a manual failover (`ag:AG-50`, `AG-51`),
-//! and when the primary is back (`ag:AG-13`, `AG-92`).
+//! SQL Server asks the cluster to move the role of an availability group: for a manual failover (`ag:AG-50`,
+//! `AG-51`), and when the primary is back (`ag:AG-13`, `AG-92`).
 
 use super::{attempts, moves, ownership, start_order};
 use crate::engine::context::StepContext;
-use crate::engine::resources::replicas::{self, view};
+use crate::engine::resources::replicas::{self, availability_group_view};
 use crate::model::availability_group::AvailabilityGroup;
 use crate::model::ids::{GroupId, NodeId};
 use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
 use crate::world::{MoveCause, ResourceState};
 
-/// Updates the replicas, and starts the role moves that they require. Returns whether one started.
+/// Updates the replicas of all availability groups, and starts the role moves that they require. Returns
+/// whether a move started.
 #[inline]
-pub(super) fn follow_up(cx: &mut StepContext<'_>) -> bool {
-    !cx.world.replication.is_empty() && follow_up_all_groups(cx)
+pub(super) fn advance_availability_groups(cx: &mut StepContext<'_>) -> bool {
+    !cx.world.replication.is_empty() && update_replicas_and_move_roles(cx)
 }
 
-fn follow_up_all_groups(cx: &mut StepContext<'_>) -> bool {
-    replicas::follow_up(cx);
+fn update_replicas_and_move_roles(cx: &mut StepContext<'_>) -> bool {
+    replicas::update_replicas(cx);
     let mut began = false;
     for group in &cx.estate.availability_groups {
-        note_return_of_primary(cx, group);
+        update_primary_availability(cx, group);
         began |= match cx.world.availability_group(group.resource).request {
-            Some(request) => follow_request(cx, group, request),
-            None => return_to_primary(cx, group),
+            Some(request) => advance_failover_request(cx, group, request),
+            None => move_role_to_primary(cx, group),
         };
     }
     began
 }
 
-/// Whether the role can accept a move or online command. Its owner may be lost without the cluster knowing
-/// yet.
+/// Returns whether a role can accept a move or online command. Its owner may be lost without the cluster
+/// knowing yet.
 fn accepts_commands(cx: &StepContext<'_>, role: GroupId) -> bool {
     let state = &cx.world.groups[role];
-    ownership::owner_works(cx, role)
+    ownership::is_owner_running(cx, role)
         && !cx.world.links.frozen.contains(state.owner)
         && state.moving.is_none()
         && !state.arriving
 }
 
-/// Whether the role has settled and no restart is pending. A much later retry may still be scheduled.
-fn is_idle(cx: &StepContext<'_>, role: GroupId) -> bool {
+/// Returns whether a role is not moving, starting or stopping, and has no restart pending. A much later retry
+/// may still be scheduled.
+fn is_role_idle(cx: &StepContext<'_>, role: GroupId) -> bool {
     let restarts = |resource: &_| {
         let state = &cx.world.resources[*resource];
         state.state == ResourceState::Failed && !state.parked && state.timer.is_some()
     };
-    ownership::has_settled(cx, role)
+    ownership::has_group_settled(cx, role)
         && !cx.world.waiting.has(role)
         && !cx.estate.groups[role].resources.iter().any(restarts)
 }
 
-fn follow_request(cx: &mut StepContext<'_>, group: &AvailabilityGroup, request: FailoverRequest) -> bool {
-    let (view, role) = (view(cx, group), cx.estate.resources[group.resource].group);
+fn advance_failover_request(
+    cx: &mut StepContext<'_>,
+    group: &AvailabilityGroup,
+    request: FailoverRequest,
+) -> bool {
+    let (view, role) = (availability_group_view(cx, group), cx.estate.resources[group.resource].group);
     if view.is_in_second_cluster(request.to) {
         return false;
     }
-    let (target, is_up) = (view.node_of(request.to), view.is_up(request.to));
-    let destination = cx.world.groups[role].moving.map_or(view.owner(), |moving| moving.to);
-    let is_over = request.has_begun && (destination != target || is_idle(cx, role));
+    let (target, is_up) = (view.replica_node(request.to), view.is_replica_up(request.to));
+    let destination = cx.world.groups[role].moving.map_or(view.owner_node(), |moving| moving.to);
+    let is_over = request.has_begun && (destination != target || is_role_idle(cx, role));
     if is_over || !is_up {
         cx.world.availability_group_mut(group.resource).request = None;
         return false;
@@ -67,59 +73,65 @@ fn follow_request(cx: &mut StepContext<'_>, group: &AvailabilityGroup, request: 
     }
     cx.world.availability_group_mut(group.resource).request =
         Some(FailoverRequest { has_begun: true, ..request });
-    start_order::cancel_wait(cx, role);
-    start_order::include_in_start(cx, role);
+    start_order::dequeue_group(cx, role);
+    start_order::enable_auto_start(cx, role);
     cx.world.groups[role].persistent = true;
     let was_online = cx.world.resources[group.resource].state == ResourceState::Online;
     for resource in &cx.estate.groups[role].resources {
         let is_needed = *resource == group.resource || !cx.estate.resources[*resource].dependents.is_empty();
         cx.world.resources[*resource].wanted |= is_needed && !was_online;
     }
-    bring_online_on(cx, role, target, MoveCause::Operator, Reason::ManualFailover);
+    bring_role_online_on(cx, role, target, MoveCause::Operator, Reason::ManualFailover);
     true
 }
 
 /// Schedules an availability group's role to return to its primary, if that is available. Returns whether it
 /// will.
-pub(crate) fn send_to_primary(cx: &mut StepContext<'_>, role: GroupId) -> bool {
-    let Some(group) = cx.estate.availability_group_in(role) else { return false };
-    let view = view(cx, group);
-    let goes = view.is_primary_available()
-        && super::drain::may_take(cx, role, view.node_of(view.primary()))
+pub(crate) fn request_return_to_primary(cx: &mut StepContext<'_>, role: GroupId) -> bool {
+    let Some(group) = cx.estate.availability_group_in_role(role) else { return false };
+    let view = availability_group_view(cx, group);
+    let will_return = view.is_primary_available()
+        && super::drain::can_take_group(cx, role, view.replica_node(view.primary()))
         && !cx.world.availability_group(group.resource).needs_forced_failover;
-    cx.world.availability_group_mut(group.resource).returns_to_primary |= goes;
-    goes
+    cx.world.availability_group_mut(group.resource).returns_to_primary |= will_return;
+    will_return
 }
 
-fn note_return_of_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
-    let is_available = view(cx, group).is_primary_available();
+fn update_primary_availability(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+    let is_available = availability_group_view(cx, group).is_primary_available();
     let state = cx.world.availability_group_mut(group.resource);
     state.returns_to_primary = is_available && (state.returns_to_primary || !state.primary_was_available);
     state.primary_was_available = is_available;
 }
 
-/// Moves an offline role to its primary as soon as that is back, without waiting for the next retry. Returns
-/// whether it did.
-fn return_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
+/// Moves the offline role of an availability group to its primary replica as soon as that is back, without
+/// waiting for the next retry. Returns whether it did.
+fn move_role_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
     let (state, role) =
         (cx.world.availability_group(group.resource), cx.estate.resources[group.resource].group);
-    if !state.returns_to_primary || !accepts_commands(cx, role) || !is_idle(cx, role) {
+    if !state.returns_to_primary || !accepts_commands(cx, role) || !is_role_idle(cx, role) {
         return false;
     }
-    let (view, resource) = (view(cx, group), &cx.world.resources[group.resource]);
-    let node = view.node_of(view.primary());
-    let is_online_there = resource.state == ResourceState::Online && view.owner() == node;
+    let (view, resource) = (availability_group_view(cx, group), &cx.world.resources[group.resource]);
+    let node = view.replica_node(view.primary());
+    let is_online_there = resource.state == ResourceState::Online && view.owner_node() == node;
     let returns = !is_online_there && resource.wanted && !resource.held && !state.needs_forced_failover;
-    let may_own = view.owner() == node || super::drain::may_take(cx, role, node);
+    let may_own = view.owner_node() == node || super::drain::can_take_group(cx, role, node);
     cx.world.availability_group_mut(group.resource).returns_to_primary = false;
     if returns && may_own {
-        bring_online_on(cx, role, node, MoveCause::Failback, Reason::PrimaryIsBack);
+        bring_role_online_on(cx, role, node, MoveCause::Failback, Reason::PrimaryIsBack);
     }
     returns && may_own
 }
 
 /// Brings a role online on a node, resetting the restart counts of its failed resources.
-fn bring_online_on(cx: &mut StepContext<'_>, role: GroupId, node: NodeId, cause: MoveCause, reason: Reason) {
+fn bring_role_online_on(
+    cx: &mut StepContext<'_>,
+    role: GroupId,
+    node: NodeId,
+    cause: MoveCause,
+    reason: Reason,
+) {
     if cx.world.groups[role].owner != node {
         return moves::begin_move(cx, role, node, cause, reason);
     }
@@ -130,5 +142,5 @@ fn bring_online_on(cx: &mut StepContext<'_>, role: GroupId, node: NodeId, cause:
         }
         cx.world.resources[*resource].parked = false;
     }
-    attempts::come_online(cx, role, reason);
+    attempts::attempt_group_online(cx, role, reason);
 }

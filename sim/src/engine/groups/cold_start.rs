@@ -10,27 +10,28 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, StartStage};
 
-/// Starts the core group, and makes every other group that should start wait for it.
-pub(crate) fn start_cold(cx: &mut StepContext<'_>) {
+/// Starts the core group of a newly formed cluster, and makes every other group that should start wait for
+/// it.
+pub(crate) fn begin_cold_start(cx: &mut StepContext<'_>) {
     let all = cx.world.groups.ids().collect();
-    for group in ownership::in_start_order(cx, all) {
+    for group in ownership::sort_in_start_order(cx, all) {
         reset_start_state(cx, group);
-        match stays_offline(cx, group) {
-            None if cx.estate.groups[group].core => start_core(cx, group),
+        match reason_to_stay_offline(cx, group) {
+            None if cx.estate.groups[group].core => start_core_group(cx, group),
             None => {
-                start_order::include_in_start(cx, group);
-                start_order::enter(cx, group, StartStage::Core);
+                start_order::enable_auto_start(cx, group);
+                start_order::enter_start_stage(cx, group, StartStage::Core);
             }
-            Some(why) => {
+            Some(reason) => {
                 ensure_member_owner(cx, group);
-                start_order::exclude_from_start(cx, group, why);
+                start_order::disable_auto_start(cx, group, reason);
             }
         }
     }
 }
 
 fn reset_start_state(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::cancel_wait(cx, group);
+    start_order::dequeue_group(cx, group);
     cx.world.queue.cancel_all(|event| event == Event::HelpArrived(group));
     cx.world.blocked.take(group);
     cx.world.failbacks.take(group);
@@ -39,8 +40,9 @@ fn reset_start_state(cx: &mut StepContext<'_>, group: GroupId) {
     state.queued = false;
 }
 
-/// Why a cold start leaves a group offline, if it does (`wsfc:W-START-03`, `W-START-06`).
-fn stays_offline(cx: &StepContext<'_>, group: GroupId) -> Option<Reason> {
+/// Returns the reason, if any, why a group stays offline when the cluster starts (`wsfc:W-START-03`,
+/// `W-START-06`).
+fn reason_to_stay_offline(cx: &StepContext<'_>, group: GroupId) -> Option<Reason> {
     let info = &cx.estate.groups[group];
     if info.core {
         None
@@ -57,52 +59,52 @@ fn stays_offline(cx: &StepContext<'_>, group: GroupId) -> Option<Reason> {
     }
 }
 
-fn start_core(cx: &mut StepContext<'_>, group: GroupId) {
+fn start_core_group(cx: &mut StepContext<'_>, group: GroupId) {
     let owner = cx.world.groups[group].owner;
-    let owner_may = placement::eligible(cx.estate, cx.world, group).contains(owner);
-    match (owner_may, ownership::choose(cx, group, MoveCause::NodeDown)) {
+    let is_owner_eligible = placement::eligible(cx.estate, cx.world, group).contains(owner);
+    match (is_owner_eligible, ownership::choose_next_owner(cx, group, MoveCause::NodeDown)) {
         (false, Some(to)) => {
-            moves::take_over(cx, group, to, MoveCause::ColdStart, Reason::PlacedAtColdStart);
-            start_order::cancel_wait(cx, group);
+            moves::transfer_ownership(cx, group, to, MoveCause::ColdStart, Reason::PlacedAtColdStart);
+            start_order::dequeue_group(cx, group);
         }
         (false, None) if !cx.world.view.contains(owner) => failover::assign_offline_owner(cx, group),
-        _ => attempts::come_online(cx, group, Reason::GroupComesOnline),
+        _ => attempts::attempt_group_online(cx, group, Reason::GroupComesOnline),
     }
 }
 
-/// Whether the core group has finished starting: it is online, has failed, or does not exist.
-pub(super) fn core_has_settled(cx: &StepContext<'_>) -> bool {
+/// Returns whether the core group has finished starting: it is online, has failed, or does not exist.
+pub(super) fn has_core_group_settled(cx: &StepContext<'_>) -> bool {
     !cx.world.forming
 }
 
 /// Places a group on its DefaultOwner, else its first preferred owner, else any eligible node.
-pub(super) fn place(cx: &mut StepContext<'_>, group: GroupId) {
-    match placement::cold(cx.estate, cx.world, group) {
-        ColdPlacement::At(node) => place_on(cx, group, node),
-        ColdPlacement::Anywhere => place_anywhere(cx, group),
+pub(super) fn place_group(cx: &mut StepContext<'_>, group: GroupId) {
+    match placement::choose_at_cold_start(cx.estate, cx.world, group) {
+        ColdPlacement::At(node) => place_group_on(cx, group, node),
+        ColdPlacement::Anywhere => place_group_anywhere(cx, group),
         ColdPlacement::WaitFor(node) => {
             ensure_member_owner(cx, group);
-            start_order::enter(cx, group, StartStage::Owner(node));
+            start_order::enter_start_stage(cx, group, StartStage::Owner(node));
         }
     }
 }
 
 /// Makes `to` the group's owner, and queues the group to start there.
-pub(super) fn place_on(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
+pub(super) fn place_group_on(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     if cx.world.groups[group].owner == to {
-        start_order::enter(cx, group, StartStage::Sets);
+        start_order::enter_start_stage(cx, group, StartStage::Sets);
     } else {
-        moves::take_over(cx, group, to, MoveCause::ColdStart, Reason::PlacedAtColdStart);
+        moves::transfer_ownership(cx, group, to, MoveCause::ColdStart, Reason::PlacedAtColdStart);
     }
 }
 
-/// Places a group on the first node in its node list that may run it.
-pub(super) fn place_anywhere(cx: &mut StepContext<'_>, group: GroupId) {
-    if ownership::is_blocked(cx, group, MoveCause::ColdStart) {
+/// Places a group on the first node that may run it, in the order of preferred owners and then NodeIDs.
+pub(super) fn place_group_anywhere(cx: &mut StepContext<'_>, group: GroupId) {
+    if ownership::is_blocked_by_anti_affinity(cx, group, MoveCause::ColdStart) {
         return anti_affinity::block_on_remaining_node(cx, group);
     }
-    match ownership::choose(cx, group, MoveCause::ColdStart) {
-        Some(to) => place_on(cx, group, to),
+    match ownership::choose_next_owner(cx, group, MoveCause::ColdStart) {
+        Some(to) => place_group_on(cx, group, to),
         None => failover::assign_offline_owner(cx, group),
     }
 }

@@ -13,17 +13,18 @@ use crate::model::verb::Verb;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Drain, GroupWorld, Machine, MoveCause, ResourceState, UndrainableGroup};
 
-fn refuse(cx: &mut StepContext<'_>, verb: Verb, node: NodeId, reason: Reason) {
+fn record_refusal(cx: &mut StepContext<'_>, verb: Verb, node: NodeId, reason: Reason) {
     cx.record(Some(node), RecordKind::Refused { verb, object: Object::Node(node) }, reason);
 }
 
-/// The reason why a node cannot be paused, drained or resumed, if any.
+/// Returns the reason why a node cannot be paused, drained or resumed, if any.
 fn refusal_reason(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
     match cx.world.nodes[node].cluster {
         ClusterService::Member if cx.world.view.contains(node) => None,
         ClusterService::Stopping(_) => Some(Reason::AlreadyStopping),
         ClusterService::Stopped
-            if cx.world.nodes[node].machine == Machine::On && status::is_started_by_hand(cx.estate, node) =>
+            if cx.world.nodes[node].machine == Machine::On
+                && status::has_manual_cluster_service(cx.estate, node) =>
         {
             Some(Reason::ClusterServiceManual)
         }
@@ -32,12 +33,12 @@ fn refusal_reason(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
 }
 
 /// Pauses a node. It keeps its vote and its groups, but accepts no other groups.
-pub(crate) fn pause(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn pause_node(cx: &mut StepContext<'_>, node: NodeId) {
     if let Some(reason) = refusal_reason(cx, node) {
-        return refuse(cx, Verb::Pause, node, reason);
+        return record_refusal(cx, Verb::Pause, node, reason);
     }
     if cx.world.nodes[node].paused {
-        return refuse(cx, Verb::Pause, node, Reason::AlreadyInThatState);
+        return record_refusal(cx, Verb::Pause, node, Reason::AlreadyInThatState);
     }
     set_paused(cx, node, true, Reason::OperatorPauses);
 }
@@ -52,89 +53,89 @@ fn set_paused(cx: &mut StepContext<'_>, node: NodeId, paused: bool, reason: Reas
 }
 
 /// Pauses a node and moves its groups away, high priorities first.
-pub(crate) fn drain(cx: &mut StepContext<'_>, node: NodeId, to: Option<NodeId>, force: bool) {
+pub(crate) fn drain_node(cx: &mut StepContext<'_>, node: NodeId, to: Option<NodeId>, force: bool) {
     if !cx.estate.cluster.windows.has_priorities() {
-        return refuse(cx, Verb::Drain, node, Reason::NotInThisRelease);
+        return record_refusal(cx, Verb::Drain, node, Reason::NotInThisRelease);
     }
     if let Some(reason) = refusal_reason(cx, node) {
-        return refuse(cx, Verb::Drain, node, reason);
+        return record_refusal(cx, Verb::Drain, node, reason);
     }
     if cx.world.drains.has(node) {
-        return refuse(cx, Verb::Drain, node, Reason::AlreadyInThatState);
+        return record_refusal(cx, Verb::Drain, node, Reason::AlreadyInThatState);
     }
     set_paused(cx, node, true, Reason::OperatorDrains);
     let stuck = if force { UndrainableGroup::Forced } else { UndrainableGroup::Stays };
-    begin(cx, node, Drain { to, stuck, failed: false, told: false });
+    begin_drain(cx, node, Drain { to, stuck, failed: false, told: false });
 }
 
 /// Moves every group off a stopping node, or takes it offline if it cannot move.
-pub(crate) fn evacuate(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn evacuate_stopping_node(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.estate.cluster.drain_on_shutdown {
-        begin(cx, node, Drain { to: None, stuck: UndrainableGroup::Stops, failed: false, told: false });
+        begin_drain(cx, node, Drain { to: None, stuck: UndrainableGroup::Stops, failed: false, told: false });
     } else {
         cx.world.drains.take(node);
-        for group in owned_by(cx, node) {
+        for group in groups_owned_by(cx, node) {
             cx.world.groups[group].queued = false;
-            attempts::go_offline(cx, group, Reason::NodeShutsDown);
+            attempts::attempt_group_offline(cx, group, Reason::NodeShutsDown);
         }
     }
-    leave_when_empty(cx, node);
+    leave_cluster_if_empty(cx, node);
 }
 
-fn begin(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
+fn begin_drain(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
     let reason =
         if drain.stuck == UndrainableGroup::Stops { Reason::NodeShutsDown } else { Reason::OperatorDrains };
     cx.set_node_status(node, NodeStatus::DrainInProgress, reason);
     cx.world.drains.set(node, drain);
-    for group in owned_by(cx, node) {
+    for group in groups_owned_by(cx, node) {
         let state = &mut cx.world.groups[group];
         state.queued = state.moving.is_none();
     }
-    advance(cx, node);
+    advance_drain(cx, node);
 }
 
-fn owned_by(cx: &mut StepContext<'_>, node: NodeId) -> Vec<GroupId> {
-    ownership::in_start_order(cx, cx.world.groups_of(NodeSet::of(node)))
+fn groups_owned_by(cx: &mut StepContext<'_>, node: NodeId) -> Vec<GroupId> {
+    ownership::sort_in_start_order(cx, cx.world.groups_of(NodeSet::of(node)))
 }
 
-/// Continues every drain in progress. Returns whether a group moved.
-pub(super) fn advance_all(cx: &mut StepContext<'_>) -> bool {
+/// Continues every node drain in progress. Returns whether a group moved.
+pub(super) fn advance_all_drains(cx: &mut StepContext<'_>) -> bool {
     let nodes: Vec<NodeId> = cx.world.drains.ids().collect();
     let mut advanced = false;
     for node in nodes {
-        advanced |= advance(cx, node);
-        leave_when_empty(cx, node);
+        advanced |= advance_drain(cx, node);
+        leave_cluster_if_empty(cx, node);
     }
     advanced
 }
 
-/// Moves each queued group off the node, unless it must wait for a higher priority. Returns whether one
-/// moved.
-fn advance(cx: &mut StepContext<'_>, node: NodeId) -> bool {
+/// Moves each queued group off a draining node, unless it must wait for a higher priority. Returns whether
+/// one moved.
+fn advance_drain(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     if !cx.world.is_alive(node) || !cx.world.view.contains(node) {
-        abort(cx, node);
+        abort_drain(cx, node);
         return false;
     }
     let mut advanced = false;
-    for group in owned_by(cx, node) {
+    for group in groups_owned_by(cx, node) {
         let Some(drain) = cx.world.drains.get(node).copied() else { return advanced };
         if !cx.world.groups[group].queued || cx.world.groups[group].arriving {
             continue;
         }
-        if start_order::is_held_back(cx, group) {
+        if start_order::waits_for_higher_priority(cx, group) {
             record_priority_wait(cx, node, drain);
             continue;
         }
         cx.world.groups[group].queued = false;
         advanced = true;
-        move_off(cx, group, drain);
+        move_group_off_node(cx, group, drain);
     }
-    finish_when_empty(cx, node);
+    finish_drain_if_done(cx, node);
     advanced
 }
 
 /// Aborts the drain of a node that has left the cluster. Its groups fail over as usual.
-pub(crate) fn abort(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn abort_drain(cx: &mut StepContext<'_>, node: NodeId) {
     let in_progress = cx.world.nodes[node].status == NodeStatus::DrainInProgress;
     if cx.world.drains.take(node).is_some() || in_progress {
         let paused = cx.world.nodes[node].paused;
@@ -143,37 +144,38 @@ pub(crate) fn abort(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// Records, once per drain, that lower priorities wait for the higher ones (`wsfc:W-START-01`).
+/// Records, once per drain, that groups of lower priority wait for those of higher priority
+/// (`wsfc:W-START-01`).
 fn record_priority_wait(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
     if !drain.told {
-        cx.assume(Assumption::PriorityRelease);
+        cx.note_assumption(Assumption::PriorityRelease);
         cx.record(Some(node), RecordKind::LowerPrioritiesWait, Reason::WaitsForPriority);
         cx.world.drains.set(node, Drain { told: true, ..drain });
     }
 }
 
-fn move_off(cx: &mut StepContext<'_>, group: GroupId, drain: Drain) {
+fn move_group_off_node(cx: &mut StepContext<'_>, group: GroupId, drain: Drain) {
     let node = cx.world.groups[group].owner;
     let target = match drain.to {
-        _ if ownership::refuses_moves(cx, group) && drain.stuck == UndrainableGroup::Stays => None,
-        Some(to) => may_take(cx, group, to).then_some(to),
-        None => ownership::choose(cx, group, MoveCause::Drain),
+        _ if ownership::is_locked_or_vetoed(cx, group) && drain.stuck == UndrainableGroup::Stays => None,
+        Some(to) => can_take_group(cx, group, to).then_some(to),
+        None => ownership::choose_next_owner(cx, group, MoveCause::Drain),
     };
-    let reason = reason(cx, node);
+    let reason = drain_reason(cx, node);
     match (target, drain.stuck) {
         (Some(to), _) => moves::begin_move(cx, group, to, MoveCause::Drain, reason),
-        (None, UndrainableGroup::Stops) => attempts::go_offline(cx, group, reason),
+        (None, UndrainableGroup::Stops) => attempts::attempt_group_offline(cx, group, reason),
         (None, UndrainableGroup::Stays) => on_move_failed(cx, group),
         (None, UndrainableGroup::Forced) => {
             on_move_failed(cx, group);
-            let anybody = cx.world.view.iter().find(|other| *other != node);
-            moves::begin_move(cx, group, anybody.unwrap_or(node), MoveCause::Drain, Reason::ForcedOff);
+            let other_member = cx.world.view.iter().find(|other| *other != node);
+            moves::begin_move(cx, group, other_member.unwrap_or(node), MoveCause::Drain, Reason::ForcedOff);
         }
     }
 }
 
-/// Whether a node could bring the group online now.
-pub(super) fn may_take(cx: &StepContext<'_>, group: GroupId, to: NodeId) -> bool {
+/// Returns whether a node other than the current owner could bring a group online now.
+pub(super) fn can_take_group(cx: &StepContext<'_>, group: GroupId, to: NodeId) -> bool {
     to != cx.world.groups[group].owner
         && placement::eligible(cx.estate, cx.world, group).contains(to)
         && !placement::forbidden(cx.estate, cx.world, group, to)
@@ -187,48 +189,50 @@ pub(super) fn on_move_failed(cx: &mut StepContext<'_>, group: GroupId) {
     {
         drain.failed = true;
         let drain = *drain;
-        let reason = why_not_moved(cx, group, drain);
+        let reason = move_failure_reason(cx, group, drain);
         cx.record(Some(node), RecordKind::DrainMoveFailed { group }, reason);
     }
 }
 
 /// Returns the reason why a drain cannot move a group.
-fn why_not_moved(cx: &StepContext<'_>, group: GroupId, drain: Drain) -> Reason {
-    let refuses = drain.stuck == UndrainableGroup::Stays && ownership::refuses_moves(cx, group);
+fn move_failure_reason(cx: &StepContext<'_>, group: GroupId, drain: Drain) -> Reason {
+    let refuses = drain.stuck == UndrainableGroup::Stays && ownership::is_locked_or_vetoed(cx, group);
     match drain.to {
-        _ if refuses && ownership::vetoes_moves(cx, group) => Reason::Vetoed { targeted: drain.to.is_some() },
+        _ if refuses && ownership::has_move_veto(cx, group) => {
+            Reason::Vetoed { targeted: drain.to.is_some() }
+        }
         _ if refuses => Reason::HasLockedResource,
         Some(to) if placement::forbidden(cx.estate, cx.world, group, to) => Reason::AntiAffinity,
         Some(_) => Reason::TargetNotEligible,
-        None => placement::why_no_node(cx.estate, cx.world, group),
+        None => placement::reason_for_no_target(cx.estate, cx.world, group),
     }
 }
 
-/// Why groups leave a node: it shuts down, or an operator drains it.
-pub(super) fn reason(cx: &StepContext<'_>, node: NodeId) -> Reason {
+/// Returns why groups are leaving a node: it shuts down, or an administrator drains it.
+pub(super) fn drain_reason(cx: &StepContext<'_>, node: NodeId) -> Reason {
     match cx.world.nodes[node].cluster {
         ClusterService::Stopping(_) => Reason::NodeShutsDown,
         _ => Reason::OperatorDrains,
     }
 }
 
-/// Whether a node is being drained with `-ForceDrain`.
-pub(super) fn is_forced(cx: &StepContext<'_>, node: NodeId) -> bool {
+/// Returns whether a node is being drained with `-ForceDrain`.
+pub(super) fn is_drain_forced(cx: &StepContext<'_>, node: NodeId) -> bool {
     cx.world.drains.get(node).is_some_and(|drain| drain.stuck == UndrainableGroup::Forced)
 }
 
 /// Gives a stopped group to another member that cannot bring it online, as `-ForceDrain` does.
-pub(super) fn move_as_failed(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
+pub(super) fn force_move_offline(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     let from = cx.world.groups[group].owner;
     let mut others = cx.world.working_members();
     others.remove(from);
     let to = if others.contains(to) { Some(to) } else { others.iter().next() };
-    let Some(to) = to else { return attempts::come_online(cx, group, Reason::TargetGone) };
+    let Some(to) = to else { return attempts::attempt_group_online(cx, group, Reason::TargetGone) };
     moves::assign_without_starting(cx, group, to, MoveCause::Drain);
     cx.world.groups[group].drained_from = Some(from);
 }
 
-fn finish_when_empty(cx: &mut StepContext<'_>, node: NodeId) {
+fn finish_drain_if_done(cx: &mut StepContext<'_>, node: NodeId) {
     let leaves = |group: &GroupWorld| group.owner == node && (group.queued || group.moving.is_some());
     let drain = cx.world.drains.get(node).copied();
     let Some(drain) = drain.filter(|drain| drain.stuck != UndrainableGroup::Stops) else { return };
@@ -240,12 +244,12 @@ fn finish_when_empty(cx: &mut StepContext<'_>, node: NodeId) {
 }
 
 /// Resumes a paused node, and fails the drained groups back if that is requested.
-pub(crate) fn resume(cx: &mut StepContext<'_>, node: NodeId, asked: Option<ResumeFailback>) {
+pub(crate) fn resume_node(cx: &mut StepContext<'_>, node: NodeId, asked: Option<ResumeFailback>) {
     if let Some(reason) = refusal_reason(cx, node) {
-        return refuse(cx, Verb::Resume, node, reason);
+        return record_refusal(cx, Verb::Resume, node, reason);
     }
     if !cx.world.nodes[node].paused {
-        return refuse(cx, Verb::Resume, node, Reason::NotPaused);
+        return record_refusal(cx, Verb::Resume, node, Reason::NotPaused);
     }
     cx.world.drains.take(node);
     set_paused(cx, node, false, Reason::OperatorResumes);
@@ -267,18 +271,18 @@ pub(crate) fn resume(cx: &mut StepContext<'_>, node: NodeId, asked: Option<Resum
 }
 
 fn default_failback_mode(cx: &mut StepContext<'_>) -> ResumeFailback {
-    cx.assume(Assumption::ResumeFailback);
+    cx.note_assumption(Assumption::ResumeFailback);
     let word = cx.estate.assumptions.text(Assumption::ResumeFailback);
     let known = ResumeFailback::NAMED.iter().find(|(name, _)| *name == word);
     known.expect("the assumption takes the words of the verb").1
 }
 
 pub(crate) fn on_shutdown_timeout_expired(cx: &mut StepContext<'_>, node: NodeId) {
-    leave(cx, node);
+    finish_evacuation(cx, node);
 }
 
 /// Lets a stopping node leave the cluster once nothing on it is running, pending or still to be moved.
-pub(crate) fn leave_when_empty(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn leave_cluster_if_empty(cx: &mut StepContext<'_>, node: NodeId) {
     if !matches!(cx.world.nodes[node].cluster, ClusterService::Stopping(_)) {
         return;
     }
@@ -289,15 +293,15 @@ pub(crate) fn leave_when_empty(cx: &mut StepContext<'_>, node: NodeId) {
         active && cx.world.owner_of(cx.estate, resource) == node
     });
     if !busy && !queued {
-        leave(cx, node);
+        finish_evacuation(cx, node);
     }
 }
 
-fn leave(cx: &mut StepContext<'_>, node: NodeId) {
+fn finish_evacuation(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.drains.take(node).is_some() {
         let status =
             if cx.world.nodes[node].paused { NodeStatus::DrainCompleted } else { NodeStatus::Normal };
         cx.world.nodes[node].status = status;
     }
-    cx.report(Notification::NodeEmpty(node));
+    cx.notify_upper_layers(Notification::NodeEmpty(node));
 }

@@ -15,16 +15,16 @@ use crate::world::{DAY, Failback, MoveCause};
 
 const HOUR: Millis = Millis::hours(1);
 
-/// The failback window of a group, if AutoFailbackType allows failback.
-fn policy(cx: &StepContext<'_>, group: GroupId) -> Option<FailbackWindow> {
+/// Returns the failback window of a group, if AutoFailbackType allows failback.
+fn failback_window(cx: &StepContext<'_>, group: GroupId) -> Option<FailbackWindow> {
     cx.estate.groups[group].failback
 }
 
-/// Preferred owners that rank above the current owner, best first. Without a list there are none, and failback does
-/// nothing (`wsfc:W-FB-01`).
+/// Returns the preferred owners of a group that rank above its current owner, best first. Without a list
+/// there are none, and failback does nothing (`wsfc:W-FB-01`).
 fn more_preferred_owners<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [NodeId] {
     // Once SQL Server has set the preferred owners, the primary is first, so nothing fails back (`ag:AG-15`).
-    if !owners::keeps_stated_preferred(cx.estate, cx.world, group) {
+    if !owners::has_stated_preferred_owners(cx.estate, cx.world, group) {
         return &[];
     }
     let preferred = &cx.estate.groups[group].preferred_owners;
@@ -36,7 +36,7 @@ fn more_preferred_owners<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [NodeI
 /// Fails back the groups that prefer a node which has just come up, now or when their window opens.
 pub(super) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
     for group in cx.world.groups.ids() {
-        if policy(cx, group).is_some() && more_preferred_owners(cx, group).contains(&node) {
+        if failback_window(cx, group).is_some() && more_preferred_owners(cx, group).contains(&node) {
             queue_if_window_open(cx, group);
         }
     }
@@ -44,44 +44,44 @@ pub(super) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
 
 /// Queues a group's failback if its window is open, and schedules the window's next opening.
 fn queue_if_window_open(cx: &mut StepContext<'_>, group: GroupId) {
-    let Some(window) = policy(cx, group) else { return };
-    if is_open(cx, window) {
+    let Some(window) = failback_window(cx, group) else { return };
+    if is_window_open(cx, window) {
         cx.world.failbacks.set(group, Failback::Policy);
     }
-    schedule_window(cx, group);
+    schedule_window_opening(cx, group);
 }
 
 /// Schedules the next opening of a group's failback window, if the group is not on its most preferred owner.
-pub(super) fn schedule_window(cx: &mut StepContext<'_>, group: GroupId) {
+pub(super) fn schedule_window_opening(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.queue.cancel_all(|event| event == Event::FailbackWindowOpened(group));
-    let Some(FailbackWindow::Hours { start, .. }) = policy(cx, group) else { return };
-    if !more_preferred_owners(cx, group).is_empty() && opens_at_all(cx, group) {
+    let Some(FailbackWindow::Hours { start, .. }) = failback_window(cx, group) else { return };
+    if !more_preferred_owners(cx, group).is_empty() && does_window_ever_open(cx, group) {
         let start = HOUR.times(u64::from(start)).0;
         let now = cx.world.time_of_day().0;
         let wait = if start > now { start - now } else { start + DAY.0 - now };
-        cx.after(Millis(wait), Event::FailbackWindowOpened(group));
+        cx.schedule_after(Millis(wait), Event::FailbackWindowOpened(group));
     }
 }
 
-/// Whether a failback window ever opens. With start = end it is empty, unless the end hour is inclusive
-/// (`wsfc:W-FB-05`).
-fn opens_at_all(cx: &mut StepContext<'_>, group: GroupId) -> bool {
-    match policy(cx, group) {
+/// Returns whether a failback window ever opens. With start = end it is empty, unless the end hour is
+/// inclusive (`wsfc:W-FB-05`).
+fn does_window_ever_open(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+    match failback_window(cx, group) {
         Some(FailbackWindow::Hours { start, end }) => {
-            start != end || cx.assumed(Assumption::FailbackEndInclusive, "true")
+            start != end || cx.assumption_is(Assumption::FailbackEndInclusive, "true")
         }
         Some(FailbackWindow::Always) | None => false,
     }
 }
 
-/// Whether a failback window is open now (`wsfc:W-FB-03` to `W-FB-06`).
-fn is_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> bool {
+/// Returns whether a failback window is open now (`wsfc:W-FB-03` to `W-FB-06`).
+fn is_window_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> bool {
     let FailbackWindow::Hours { start, end } = window else { return true };
     let hour = cx.world.time_of_day().0 / HOUR.0;
     let (start, end) = (u64::from(start), u64::from(end));
     let is_within = |end: u64| (hour + 24 - start) % 24 < (end + 24 - start) % 24;
     let last_hour = hour == end;
-    if last_hour && !is_within(end) && cx.assumed(Assumption::FailbackEndInclusive, "true") {
+    if last_hour && !is_within(end) && cx.assumption_is(Assumption::FailbackEndInclusive, "true") {
         return true;
     }
     is_within(end)
@@ -94,7 +94,7 @@ pub(crate) fn on_window_opened(cx: &mut StepContext<'_>, group: GroupId) {
 
 /// Schedules the first opening of each group's failback window.
 pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
-    cx.world.groups.ids().for_each(|group| schedule_window(cx, group));
+    cx.world.groups.ids().for_each(|group| schedule_window_opening(cx, group));
 }
 
 /// Sets the cluster's local time of day, and re-evaluates the failback windows.
@@ -102,7 +102,7 @@ pub(crate) fn set_clock(cx: &mut StepContext<'_>, time_of_day: Millis) {
     cx.world.clock = Millis((time_of_day.0 + DAY.0 - cx.world.now.0 % DAY.0) % DAY.0);
     cx.record(None, RecordKind::ClockSet { time_of_day }, Reason::Script);
     for group in cx.world.groups.ids() {
-        match policy(cx, group) {
+        match failback_window(cx, group) {
             Some(FailbackWindow::Hours { .. }) => queue_if_window_open(cx, group),
             Some(FailbackWindow::Always) | None => {}
         }
@@ -118,25 +118,28 @@ pub(super) fn queue_drained_groups(cx: &mut StepContext<'_>, node: NodeId, drain
     }
 }
 
-/// Starts the queued failbacks whose groups have settled. Returns whether one started.
-pub(super) fn begin_due(cx: &mut StepContext<'_>) -> bool {
+/// Starts the queued failbacks of groups that are not moving, starting or stopping. Returns whether one
+/// started.
+pub(super) fn begin_queued_failbacks(cx: &mut StepContext<'_>) -> bool {
     if cx.world.failbacks.is_empty() {
         return false;
     }
     let due = cx.world.failbacks.ids().collect();
     let mut began = false;
-    for group in ownership::in_start_order(cx, due) {
-        if ownership::has_settled(cx, group) && ownership::owner_works(cx, group) {
-            began |= begin(cx, group);
+    for group in ownership::sort_in_start_order(cx, due) {
+        if ownership::has_group_settled(cx, group) && ownership::is_owner_running(cx, group) {
+            began |= begin_failback(cx, group);
         }
     }
     began
 }
 
-fn begin(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+fn begin_failback(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let target = match cx.world.failbacks.take(group) {
-        Some(Failback::To(node)) => Some(node).filter(|node| drain::may_take(cx, group, *node)),
-        Some(Failback::Policy) => policy(cx, group).and_then(|window| best_owner(cx, group, window)),
+        Some(Failback::To(node)) => Some(node).filter(|node| drain::can_take_group(cx, group, *node)),
+        Some(Failback::Policy) => {
+            failback_window(cx, group).and_then(|window| failback_target(cx, group, window))
+        }
         None => None,
     };
     if let Some(to) = target {
@@ -145,9 +148,9 @@ fn begin(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     target.is_some()
 }
 
-/// The highest-ranked preferred owner that is available, while the window is open.
-fn best_owner(cx: &mut StepContext<'_>, group: GroupId, window: FailbackWindow) -> Option<NodeId> {
+/// Returns the highest-ranked preferred owner that can take a group back, if the failback window is open.
+fn failback_target(cx: &mut StepContext<'_>, group: GroupId, window: FailbackWindow) -> Option<NodeId> {
     let best =
-        more_preferred_owners(cx, group).iter().copied().find(|node| drain::may_take(cx, group, *node));
-    best.filter(|_| is_open(cx, window))
+        more_preferred_owners(cx, group).iter().copied().find(|node| drain::can_take_group(cx, group, *node));
+    best.filter(|_| is_window_open(cx, window))
 }

@@ -17,7 +17,7 @@ use crate::world::{MoveCause, ResourceState, StartStage};
 pub(crate) fn assign_new_owners(cx: &mut StepContext<'_>, lost: NodeSet) {
     let mut ownerless = cx.world.groups_of(lost);
     ownerless.retain(|group| !cx.world.groups[*group].unmonitored);
-    for group in ownership::in_start_order(cx, ownerless) {
+    for group in ownership::sort_in_start_order(cx, ownerless) {
         assign_new_owner(cx, group);
     }
 }
@@ -25,11 +25,11 @@ pub(crate) fn assign_new_owners(cx: &mut StepContext<'_>, lost: NodeSet) {
 /// Fails over one group whose owner is lost.
 pub(crate) fn assign_new_owner(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.groups[group].moving = None;
-    let waits_for_its_place = cx.world.waiting.get(group).is_some_and(|wait| wait.stage < StartStage::Sets);
-    match ownership::choose(cx, group, MoveCause::NodeDown) {
-        Some(to) if waits_for_its_place => moves::assign_without_starting(cx, group, to, MoveCause::NodeDown),
+    let awaits_placement = cx.world.waiting.get(group).is_some_and(|wait| wait.stage < StartStage::Sets);
+    match ownership::choose_next_owner(cx, group, MoveCause::NodeDown) {
+        Some(to) if awaits_placement => moves::assign_without_starting(cx, group, to, MoveCause::NodeDown),
         Some(to) => fail_over_to(cx, group, to),
-        None if ownership::is_blocked(cx, group, MoveCause::NodeDown) => {
+        None if ownership::is_blocked_by_anti_affinity(cx, group, MoveCause::NodeDown) => {
             anti_affinity::block_on_remaining_node(cx, group);
         }
         None => assign_offline_owner(cx, group),
@@ -39,33 +39,33 @@ pub(crate) fn assign_new_owner(cx: &mut StepContext<'_>, group: GroupId) {
 /// Gives a group to its new owner. A group with priority 0 moves but is not brought online
 /// (`wsfc:W-START-03`).
 fn fail_over_to(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
-    moves::take_over(cx, group, to, MoveCause::NodeDown, Reason::OwnerLeft);
+    moves::transfer_ownership(cx, group, to, MoveCause::NodeDown, Reason::OwnerLeft);
     if cx.estate.groups[group].priority == Priority::NoAutoStart {
-        start_order::exclude_from_start(cx, group, Reason::AutoStartOff);
+        start_order::disable_auto_start(cx, group, Reason::AutoStartOff);
     } else if !cx.estate.groups[group].core && needs_administrator(cx, group) {
-        start_order::exclude_from_start(cx, group, Reason::NotCovered);
+        start_order::disable_auto_start(cx, group, Reason::NotCovered);
     }
 }
 
 /// Draws whether a failover needs an administrator (`coverage` in the estate's rates), and if so schedules
-/// that help.
+/// the administrator's action.
 fn needs_administrator(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let rates = &cx.estate.rates;
     if cx.world.queue.has(|event| event == Event::HelpArrived(group)) {
         return true;
     }
-    let covered = cx.draw_likely_outcome(group, ChoicePoint::Failover, rates.coverage);
+    let covered = cx.draw_success(group, ChoicePoint::Failover, rates.coverage);
     if !covered {
-        let wait = cx.timing_for(group, ChoicePoint::ManualRestart, rates.manual_restart);
-        cx.after(wait, Event::HelpArrived(group));
+        let wait = cx.draw_duration_for_role(group, ChoicePoint::ManualRestart, rates.manual_restart);
+        cx.schedule_after(wait, Event::HelpArrived(group));
     }
     !covered
 }
 
 /// Gives a group that no remaining node may run to one of them, where it stays offline (`wsfc:W-PLC-07`).
 pub(super) fn assign_offline_owner(cx: &mut StepContext<'_>, group: GroupId) {
-    cx.assume(Assumption::DeadOwnerGroup);
-    start_order::cancel_wait(cx, group);
+    cx.note_assumption(Assumption::DeadOwnerGroup);
+    start_order::dequeue_group(cx, group);
     let from = cx.world.groups[group].owner;
     cx.record(Some(from), RecordKind::NowhereToGo { group }, Reason::NoEligibleNode);
     if let Some(to) = cx.world.view.intersection(cx.world.alive()).iter().next() {
@@ -76,38 +76,38 @@ pub(super) fn assign_offline_owner(cx: &mut StepContext<'_>, group: GroupId) {
 /// Starts the groups that had no eligible node, after a node has joined or was resumed.
 pub(crate) fn start_stranded_groups(cx: &mut StepContext<'_>) {
     let stranded = cx.world.groups.ids().filter(|group| is_stranded(cx, *group)).collect();
-    for group in ownership::in_start_order(cx, stranded) {
+    for group in ownership::sort_in_start_order(cx, stranded) {
         let owner = cx.world.groups[group].owner;
         if placement::eligible(cx.estate, cx.world, group).contains(owner) {
-            start_order::enter(cx, group, StartStage::Sets);
-        } else if let Some(to) = ownership::choose(cx, group, MoveCause::NodeDown) {
-            moves::take_over(cx, group, to, MoveCause::NodeDown, Reason::EligibleNodeJoined);
+            start_order::enter_start_stage(cx, group, StartStage::Sets);
+        } else if let Some(to) = ownership::choose_next_owner(cx, group, MoveCause::NodeDown) {
+            moves::transfer_ownership(cx, group, to, MoveCause::NodeDown, Reason::EligibleNodeJoined);
         }
     }
 }
 
-/// Whether a group is meant to be online, but is offline on an owner that could not run it.
+/// Returns whether a group is meant to be online, but is offline on an owner that could not run it.
 fn is_stranded(cx: &StepContext<'_>, group: GroupId) -> bool {
     let state = &cx.world.groups[group];
     let members = || cx.estate.groups[group].resources.iter().map(|resource| &cx.world.resources[*resource]);
-    let at_rest = state.moving.is_none()
+    let is_idle = state.moving.is_none()
         && !state.arriving
         && !cx.world.waiting.has(group)
         && !cx.world.blocked.has(group);
-    at_rest
+    is_idle
         && members().all(|resource| resource.state == ResourceState::Offline && !resource.going_down)
         && members().any(|resource| resource.wanted && !resource.held && !resource.parked)
 }
 
 /// Fails a group over because a resource reached its restart threshold, unless the failover threshold forbids
 /// it (`wsfc:W-FO-04` to `W-FO-07`).
-pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn fail_over_group(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
     let owner = cx.world.groups[group].owner;
     let limit = cx.estate.groups[group]
         .failover_threshold
         .unwrap_or_else(|| u32::try_from(cx.estate.cluster.nodes.len() - 1).expect("at most 64 nodes"));
-    let count = failovers_in_period(cx, group, limit) + 1;
+    let count = count_recent_failovers(cx, group, limit) + 1;
     if count > limit {
         cx.record(
             Some(owner),
@@ -117,10 +117,10 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId) {
         restart::leave_failed(cx, resource, Reason::BudgetSpent { limit });
         return handle_healthy_resources(cx, group, resource);
     }
-    match ownership::choose(cx, group, MoveCause::ResourceFailure) {
+    match ownership::choose_next_owner(cx, group, MoveCause::ResourceFailure) {
         Some(to) => moves::begin_move(cx, group, to, MoveCause::ResourceFailure, Reason::ResourceGaveUp),
-        None if ownership::is_blocked(cx, group, MoveCause::ResourceFailure) => {
-            anti_affinity::block_elsewhere(cx, group);
+        None if ownership::is_blocked_by_anti_affinity(cx, group, MoveCause::ResourceFailure) => {
+            anti_affinity::block_and_take_offline(cx, group);
         }
         None => {
             cx.record(Some(owner), RecordKind::NowhereToGo { group }, Reason::NoEligibleNode);
@@ -130,9 +130,9 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
 }
 
-/// Counts the failovers that currently count toward the threshold. An assumption is noted only if it changes
-/// whether the threshold is reached.
-fn failovers_in_period(cx: &mut StepContext<'_>, group: GroupId, limit: u32) -> u32 {
+/// Counts a group's failovers that currently count toward its failover threshold. An assumption is noted only
+/// if it changes whether the threshold is reached.
+fn count_recent_failovers(cx: &mut StepContext<'_>, group: GroupId, limit: u32) -> u32 {
     cx.note_history_used(cx.world.failovers.has(group));
     let period = cx.estate.groups[group].failover_period;
     let now = cx.world.now;
@@ -143,20 +143,24 @@ fn failovers_in_period(cx: &mut StepContext<'_>, group: GroupId, limit: u32) -> 
     let failed_back = within(MoveCause::Failback);
     let chained = failovers.chained(now, period);
     let assumptions = &cx.estate.assumptions;
-    let others = [
+    let optional_counts = [
         (Assumption::CountNodeDown, lost),
         (Assumption::CountOperatorMoves, moved),
         (Assumption::FailbackCounts, failed_back),
     ];
     let count = |flipped: Option<Assumption>| {
-        let holds = |assumption, word| assumptions.is(assumption, word) != (flipped == Some(assumption));
-        let counted =
-            others.iter().filter(|(assumption, _)| holds(*assumption, "true")).map(|(_, more)| more);
-        counted.sum::<u32>() + if holds(Assumption::FailoverWindow, "sliding") { failures } else { chained }
+        let is_set = |assumption, word| assumptions.is(assumption, word) != (flipped == Some(assumption));
+        let counted = optional_counts
+            .iter()
+            .filter(|(assumption, _)| is_set(*assumption, "true"))
+            .map(|(_, extra)| extra);
+        counted.sum::<u32>() + if is_set(Assumption::FailoverWindow, "sliding") { failures } else { chained }
     };
-    for assumption in others.iter().map(|(assumption, _)| *assumption).chain([Assumption::FailoverWindow]) {
+    for assumption in
+        optional_counts.iter().map(|(assumption, _)| *assumption).chain([Assumption::FailoverWindow])
+    {
         if (count(Some(assumption)) >= limit) != (count(None) >= limit) {
-            cx.assume(assumption);
+            cx.note_assumption(assumption);
         }
     }
     count(None)
@@ -175,14 +179,14 @@ fn handle_healthy_resources(cx: &mut StepContext<'_>, group: GroupId, failed: Re
         })
         .collect();
     let collides = competes_for_service(cx, failed);
-    if others.is_empty() || (!collides && cx.assumed(Assumption::ThresholdExceededOthers, "keep")) {
+    if others.is_empty() || (!collides && cx.assumption_is(Assumption::ThresholdExceededOthers, "keep")) {
         return;
     }
     let reason = if collides { Reason::GroupFailsWithService } else { Reason::OthersGoOffline };
     for resource in &others {
         cx.world.resources[*resource].parked = true;
     }
-    offline::take_these_offline(cx, group, &others, reason);
+    offline::take_resources_offline(cx, group, &others, reason);
 }
 
 fn competes_for_service(cx: &StepContext<'_>, resource: ResourceId) -> bool {

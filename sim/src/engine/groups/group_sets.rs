@@ -9,7 +9,8 @@ use crate::model::ids::*;
 use crate::world::event::Event;
 use crate::world::{GroupState, ResourceState, StartStage, World};
 
-/// Marks the sets that are already running at the start of a scenario as ready, without their startup delay.
+/// Marks the group sets that are already running at the start of a scenario as ready, without their startup
+/// delay.
 pub(crate) fn mark_initially_ready(estate: &Estate, world: &mut World) {
     for (set, info) in estate.group_sets.pairs() {
         let reached = has_reached_startup_setting(estate, world, info);
@@ -18,8 +19,9 @@ pub(crate) fn mark_initially_ready(estate: &Estate, world: &mut World) {
     }
 }
 
-/// Updates which sets have reached their StartupSetting, and starts or cancels their startup delay.
-pub(super) fn observe(cx: &mut StepContext<'_>) {
+/// Updates which group sets have enough started groups (`StartupSetting`), and starts or cancels their
+/// startup delay.
+pub(super) fn update_group_set_readiness(cx: &mut StepContext<'_>) {
     for set in cx.estate.group_sets.ids() {
         let info = &cx.estate.group_sets[set];
         let reached = has_reached_startup_setting(cx.estate, cx.world, info);
@@ -29,7 +31,7 @@ pub(super) fn observe(cx: &mut StepContext<'_>) {
         if let Some(timer) = cx.world.group_sets[set].timer.take() {
             cx.world.queue.cancel(timer);
         }
-        let timer = reached.then(|| cx.after(info.startup_delay, Event::GroupSetReady(set)));
+        let timer = reached.then(|| cx.schedule_after(info.startup_delay, Event::GroupSetReady(set)));
         let state = &mut cx.world.group_sets[set];
         state.reached = reached;
         state.ready = false;
@@ -49,7 +51,9 @@ fn has_reached_startup_setting(estate: &Estate, world: &World, set: &GroupSet) -
         };
         match set.startup_setting {
             StartupSetting::Online => match world.group_state(estate, **group) {
-                GroupState::PartialOnline => estate.needed_in(**group).all(|one| world.serving(estate, one)),
+                GroupState::PartialOnline => {
+                    estate.required_resources(**group).all(|one| world.serving(estate, one))
+                }
                 state => state == GroupState::Online,
             },
             StartupSetting::Delay => estate.groups[**group].resources.iter().any(begun),
@@ -58,31 +62,31 @@ fn has_reached_startup_setting(estate: &Estate, world: &World, set: &GroupSet) -
     set.groups.iter().filter(reached).count() >= set.startup_count
 }
 
-fn providers<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [GroupSetId] {
+fn provider_sets<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [GroupSetId] {
     cx.estate.groups[group].set.map_or(&[], |set| &cx.estate.group_sets[set].providers)
 }
 
-/// Whether every set that a group's set depends on is ready.
-pub(crate) fn providers_ready(cx: &StepContext<'_>, group: GroupId) -> bool {
-    providers(cx, group).iter().all(|set| cx.world.group_sets[*set].ready)
+/// Returns whether every group set that a group's own set depends on is ready.
+pub(crate) fn are_provider_sets_ready(cx: &StepContext<'_>, group: GroupId) -> bool {
+    provider_sets(cx, group).iter().all(|set| cx.world.group_sets[*set].ready)
 }
 
-/// Starts the groups of the sets that a group's set depends on, which in turn start theirs. Returns whether
-/// one started.
-pub(super) fn start_providers(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+/// Starts the groups of the group sets that a group's own set depends on, which in turn start theirs. Returns
+/// whether one started.
+pub(super) fn start_provider_sets(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let mut started = false;
-    for set in providers(cx, group) {
+    for set in provider_sets(cx, group) {
         for provider in &cx.estate.group_sets[*set].groups {
-            let rests = ownership::has_settled(cx, *provider)
+            let is_idle_offline = ownership::has_group_settled(cx, *provider)
                 && !cx.world.waiting.has(*provider)
                 && cx.world.group_state(cx.estate, *provider) == GroupState::Offline;
             // A group whose owner is lost waits for its next owner.
-            if rests {
+            if is_idle_offline {
                 for resource in &cx.estate.groups[*provider].resources {
                     cx.world.resources[*resource].wanted = true;
                 }
-                start_order::include_in_start(cx, *provider);
-                start_order::enter(cx, *provider, StartStage::Sets);
+                start_order::enable_auto_start(cx, *provider);
+                start_order::enter_start_stage(cx, *provider, StartStage::Sets);
                 started = true;
             }
         }

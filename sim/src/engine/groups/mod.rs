@@ -15,20 +15,20 @@ pub(crate) mod start_order;
 use crate::engine::context::StepContext;
 use crate::model::ids::NodeId;
 
-/// Handles a member that has come up or was resumed: stranded groups may start on it, and others fail back to
-/// it.
+/// Handles a node that has joined the cluster or was resumed: groups that had no eligible node may start on
+/// it, and others fail back to it.
 pub(crate) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
     failover::start_stranded_groups(cx);
     failback::on_node_up(cx, node);
 }
 
-/// Continues whatever this step has unblocked: waiting groups, drains and failbacks. Returns whether anything
-/// progressed.
-pub(crate) fn follow_up(cx: &mut StepContext<'_>) -> bool {
-    let requested = availability::follow_up(cx);
-    group_sets::observe(cx);
+/// Continues whatever the current simulation step has unblocked: waiting groups, drains and failbacks.
+/// Returns whether anything progressed.
+pub(crate) fn advance_groups(cx: &mut StepContext<'_>) -> bool {
+    let requested = availability::advance_availability_groups(cx);
+    group_sets::update_group_set_readiness(cx);
     let started = start_order::advance_waiting_groups(cx);
-    let drained = drain::advance_all(cx);
-    let freed = anti_affinity::retry(cx);
-    requested || started || drained || freed || failback::begin_due(cx)
+    let drained = drain::advance_all_drains(cx);
+    let freed = anti_affinity::retry_blocked_groups(cx);
+    requested || started || drained || freed || failback::begin_queued_failbacks(cx)
 }

@@ -12,7 +12,8 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, MoveCause, Moving, ResourceState, StartStage};
 
-/// Starts a move by taking the group's resources offline, dependents first. `to` takes over afterwards.
+/// Starts to move a group by taking its resources offline, dependents first. The node `to` takes over
+/// afterwards.
 pub(crate) fn begin_move(
     cx: &mut StepContext<'_>,
     group: GroupId,
@@ -25,7 +26,7 @@ pub(crate) fn begin_move(
     cx.world.groups[group].queued = false;
     cx.world.failbacks.take(group);
     cx.record(Some(owner), RecordKind::MoveStarted { group, to, cause }, reason);
-    attempts::go_offline(cx, group, Reason::OfflineWithGroup);
+    attempts::attempt_group_offline(cx, group, Reason::OfflineWithGroup);
 }
 
 /// Continues after the last stopping resource of a group is offline, by completing its move if it has one.
@@ -34,11 +35,11 @@ pub(crate) fn on_group_down(cx: &mut StepContext<'_>, group: GroupId) {
     match cx.world.groups[group].moving.take() {
         Some(moving) => complete_move(cx, group, moving),
         None if cx.world.nodes[owner].cluster == ClusterService::Member => {
-            crate::engine::resources::online::bring_group_online(cx, group, Reason::ProvidersOnline);
+            crate::engine::resources::online::start_group_resources(cx, group, Reason::ProvidersOnline);
         }
         None => {}
     }
-    drain::leave_when_empty(cx, owner);
+    drain::leave_cluster_if_empty(cx, owner);
 }
 
 fn complete_move(cx: &mut StepContext<'_>, group: GroupId, moving: Moving) {
@@ -46,40 +47,44 @@ fn complete_move(cx: &mut StepContext<'_>, group: GroupId, moving: Moving) {
     let eligible = placement::eligible(cx.estate, cx.world, group);
     let reason = match moving.cause {
         MoveCause::Operator => Reason::OperatorMove,
-        MoveCause::Drain => drain::reason(cx, from),
+        MoveCause::Drain => drain::drain_reason(cx, from),
         MoveCause::ResourceFailure => Reason::ResourceGaveUp,
         MoveCause::NodeDown => Reason::OwnerLeft,
         MoveCause::Failback => Reason::FailsBack,
         MoveCause::ColdStart => Reason::PlacedAtColdStart,
         MoveCause::WitnessFailure => Reason::WitnessMoved,
     };
-    cx.note_settled_group(group);
+    cx.record_group_if_settled(group);
     if eligible.contains(moving.to) {
-        return take_over(cx, group, moving.to, moving.cause, reason);
+        return transfer_ownership(cx, group, moving.to, moving.cause, reason);
     }
-    let asked_for = matches!(moving.cause, MoveCause::Operator | MoveCause::Failback);
+    let has_explicit_target = matches!(moving.cause, MoveCause::Operator | MoveCause::Failback);
     let may_return = eligible.contains(from);
-    let elsewhere = if asked_for && may_return { None } else { ownership::choose(cx, group, moving.cause) };
+    let elsewhere = if has_explicit_target && may_return {
+        None
+    } else {
+        ownership::choose_next_owner(cx, group, moving.cause)
+    };
     match elsewhere {
-        Some(to) => take_over(cx, group, to, moving.cause, reason),
-        None if drain::is_forced(cx, from) => drain::move_as_failed(cx, group, moving.to),
-        None => fail_move(cx, group, moving.to),
+        Some(to) => transfer_ownership(cx, group, to, moving.cause, reason),
+        None if drain::is_drain_forced(cx, from) => drain::force_move_offline(cx, group, moving.to),
+        None => roll_back_move(cx, group, moving.to),
     }
 }
 
 /// Brings a group online again on its source node, because no node can take it (`wsfc:W-MOVE-03`).
-fn fail_move(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
+fn roll_back_move(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     let owner = cx.world.groups[group].owner;
     cx.record(Some(owner), RecordKind::MoveNotCompleted { group, to }, Reason::TargetGone);
     drain::on_move_failed(cx, group);
     for resource in &cx.estate.groups[group].resources {
         cx.world.resources[*resource].parked = false;
     }
-    attempts::come_online(cx, group, Reason::TargetGone);
+    attempts::attempt_group_online(cx, group, Reason::TargetGone);
 }
 
 /// Gives a group a new owner, resets its restart counts, and schedules it to come online there.
-pub(super) fn take_over(
+pub(super) fn transfer_ownership(
     cx: &mut StepContext<'_>,
     group: GroupId,
     to: NodeId,
@@ -94,13 +99,13 @@ pub(super) fn take_over(
         reset_on_new_owner(cx, *resource);
     }
     cx.record(Some(to), RecordKind::GroupMoved { group, from, to, cause }, reason);
-    record_new_owner(cx, group, from, cause);
+    update_after_owner_change(cx, group, from, cause);
     cx.world.groups[group].arriving = true;
-    cx.after(Millis::ZERO, Event::GroupArrived(group));
+    cx.schedule_after(Millis::ZERO, Event::GroupArrived(group));
 }
 
 fn reset_on_new_owner(cx: &mut StepContext<'_>, resource: ResourceId) {
-    if cx.world.restarts.has(resource) && cx.assumed(Assumption::ResetRestartCountOnMove, "true") {
+    if cx.world.restarts.has(resource) && cx.assumption_is(Assumption::ResetRestartCountOnMove, "true") {
         cx.world.restarts.take(resource);
     }
     let state = &cx.world.resources[resource];
@@ -115,7 +120,7 @@ fn reset_on_new_owner(cx: &mut StepContext<'_>, resource: ResourceId) {
 }
 
 /// Updates a group's default owner, drain origin and start order after its owner has changed.
-fn record_new_owner(cx: &mut StepContext<'_>, group: GroupId, from: NodeId, cause: MoveCause) {
+fn update_after_owner_change(cx: &mut StepContext<'_>, group: GroupId, from: NodeId, cause: MoveCause) {
     cx.world.blocked.take(group);
     let state = &mut cx.world.groups[group];
     state.queued = false;
@@ -124,14 +129,16 @@ fn record_new_owner(cx: &mut StepContext<'_>, group: GroupId, from: NodeId, caus
             state.default_owner = Some(state.owner);
             state.drained_from = None;
             if cx.world.waiting.get(group).is_some_and(|wait| wait.stage < StartStage::Sets) {
-                start_order::enter(cx, group, StartStage::Sets);
+                start_order::enter_start_stage(cx, group, StartStage::Sets);
             }
         }
         MoveCause::Drain if cx.world.nodes[from].paused => state.drained_from = Some(from),
-        MoveCause::NodeDown | MoveCause::ColdStart => start_order::enter(cx, group, StartStage::Sets),
+        MoveCause::NodeDown | MoveCause::ColdStart => {
+            start_order::enter_start_stage(cx, group, StartStage::Sets)
+        }
         MoveCause::Drain | MoveCause::Failback | MoveCause::ResourceFailure | MoveCause::WitnessFailure => {}
     }
-    failback::schedule_window(cx, group);
+    failback::schedule_window_opening(cx, group);
 }
 
 /// Gives a group a new owner without bringing it online (`wsfc:W-PLC-07`).
@@ -150,6 +157,6 @@ pub(super) fn assign_without_starting(
 pub(crate) fn on_group_arrived(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.groups[group].arriving = false;
     if !cx.world.waiting.has(group) {
-        attempts::come_online(cx, group, Reason::GroupComesOnline);
+        attempts::attempt_group_online(cx, group, Reason::GroupComesOnline);
     }
 }

@@ -12,31 +12,31 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{GroupState, StartStage, StartWait};
 
-/// Queues a group to come online, beginning at `stage`.
-pub(crate) fn enter(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
-    cancel_wait(cx, group);
+/// Queues a group to come online, beginning at the given stage of the start order.
+pub(crate) fn enter_start_stage(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
+    dequeue_group(cx, group);
     cx.world.waiting.set(group, StartWait { stage, told: false, timer: None, over: false });
 }
 
 /// Removes a group from the start queue, and cancels its timeout.
-pub(crate) fn cancel_wait(cx: &mut StepContext<'_>, group: GroupId) {
+pub(crate) fn dequeue_group(cx: &mut StepContext<'_>, group: GroupId) {
     if let Some(timer) = cx.world.waiting.take(group).and_then(|wait| wait.timer) {
         cx.world.queue.cancel(timer);
     }
 }
 
 /// Keeps a group offline until an administrator brings it online.
-pub(super) fn exclude_from_start(cx: &mut StepContext<'_>, group: GroupId, why: Reason) {
-    cancel_wait(cx, group);
+pub(super) fn disable_auto_start(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
+    dequeue_group(cx, group);
     for resource in &cx.estate.groups[group].resources {
         cx.world.resources[*resource].held = true;
     }
     let owner = cx.world.groups[group].owner;
-    cx.record(Some(owner), RecordKind::GroupHeld { group }, why);
+    cx.record(Some(owner), RecordKind::GroupHeld { group }, reason);
 }
 
 /// Allows a group to start automatically again.
-pub(crate) fn include_in_start(cx: &mut StepContext<'_>, group: GroupId) {
+pub(crate) fn enable_auto_start(cx: &mut StepContext<'_>, group: GroupId) {
     for resource in &cx.estate.groups[group].resources {
         cx.world.resources[*resource].held = false;
     }
@@ -49,7 +49,8 @@ pub(crate) fn on_group_wait_over(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-/// Advances every waiting group through the stages that it can pass. Returns whether one advanced.
+/// Advances every waiting group through the stages of the start order that it can pass. Returns whether one
+/// advanced.
 pub(super) fn advance_waiting_groups(cx: &mut StepContext<'_>) -> bool {
     if cx.world.waiting.is_empty() {
         return false;
@@ -60,26 +61,26 @@ pub(super) fn advance_waiting_groups(cx: &mut StepContext<'_>) -> bool {
     };
     let waiting: Vec<GroupId> = cx.world.waiting.ids().filter(ready).collect();
     if cx.world.view.is_empty() {
-        waiting.iter().for_each(|group| cancel_wait(cx, *group));
+        waiting.iter().for_each(|group| dequeue_group(cx, *group));
         return false;
     }
     let mut advanced = false;
-    for group in ownership::in_start_order(cx, waiting) {
-        advanced |= advance(cx, group);
+    for group in ownership::sort_in_start_order(cx, waiting) {
+        advanced |= advance_waiting_group(cx, group);
     }
     advanced
 }
 
-fn advance(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+fn advance_waiting_group(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let mut advanced = false;
     while let Some(wait) = cx.world.waiting.get(group).copied()
         && !cx.world.groups[group].arriving
-        && (wait.stage < StartStage::Sets || ownership::owner_works(cx, group))
+        && (wait.stage < StartStage::Sets || ownership::is_owner_running(cx, group))
     {
         if !wait.over && !is_stage_satisfied(cx, group, wait.stage) {
             if !wait.told {
-                begin_to_wait(cx, group, wait.stage);
-                advanced |= wait.stage == StartStage::Sets && group_sets::start_providers(cx, group);
+                begin_stage_wait(cx, group, wait.stage);
+                advanced |= wait.stage == StartStage::Sets && group_sets::start_provider_sets(cx, group);
             }
             return advanced;
         }
@@ -91,33 +92,33 @@ fn advance(cx: &mut StepContext<'_>, group: GroupId) -> bool {
 
 fn is_stage_satisfied(cx: &StepContext<'_>, group: GroupId, stage: StartStage) -> bool {
     match stage {
-        StartStage::Core => cold_start::core_has_settled(cx),
+        StartStage::Core => cold_start::has_core_group_settled(cx),
         StartStage::Owner(node) => placement::eligible(cx.estate, cx.world, group).contains(node),
-        StartStage::Sets => group_sets::providers_ready(cx, group),
-        StartStage::Priority => !is_held_back(cx, group),
+        StartStage::Sets => group_sets::are_provider_sets_ready(cx, group),
+        StartStage::Priority => !waits_for_higher_priority(cx, group),
         StartStage::Delay => cx.estate.groups[group].group_start_delay == Millis::ZERO,
     }
 }
 
 fn complete_stage(cx: &mut StepContext<'_>, group: GroupId, wait: StartWait) {
     match wait.stage {
-        StartStage::Core => cold_start::place(cx, group),
-        StartStage::Owner(_) if wait.over => cold_start::place_anywhere(cx, group),
-        StartStage::Owner(node) => cold_start::place_on(cx, group, node),
-        StartStage::Sets => enter(cx, group, StartStage::Priority),
-        StartStage::Priority => enter(cx, group, StartStage::Delay),
+        StartStage::Core => cold_start::place_group(cx, group),
+        StartStage::Owner(_) if wait.over => cold_start::place_group_anywhere(cx, group),
+        StartStage::Owner(node) => cold_start::place_group_on(cx, group, node),
+        StartStage::Sets => enter_start_stage(cx, group, StartStage::Priority),
+        StartStage::Priority => enter_start_stage(cx, group, StartStage::Delay),
         StartStage::Delay => {
-            cancel_wait(cx, group);
-            attempts::come_online(cx, group, Reason::GroupComesOnline);
+            dequeue_group(cx, group);
+            attempts::attempt_group_online(cx, group, Reason::GroupComesOnline);
         }
     }
 }
 
-/// Records that a group waits at a stage, and schedules the stage's timeout.
-fn begin_to_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
+/// Records that a group waits at a stage of the start order, and schedules the stage's timeout.
+fn begin_stage_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
     let owner = cx.world.groups[group].owner;
     let cluster = &cx.estate.cluster;
-    let (reason, longest) = match stage {
+    let (reason, timeout) = match stage {
         StartStage::Core => (Reason::WaitsForCoreGroup, None),
         StartStage::Owner(_) => {
             let wait = cluster.group_wait_delay;
@@ -128,7 +129,7 @@ fn begin_to_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
             (Reason::WaitsForSets { wait }, Some(wait))
         }
         StartStage::Priority => {
-            cx.assume(Assumption::PriorityRelease);
+            cx.note_assumption(Assumption::PriorityRelease);
             record_lower_priorities_wait(cx, owner);
             (Reason::WaitsForPriority, None)
         }
@@ -138,33 +139,36 @@ fn begin_to_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
         }
     };
     cx.record(Some(owner), RecordKind::StartWaits { group, stage }, reason);
-    let timer = longest.map(|longest| cx.after(longest, Event::GroupWaitOver(group)));
+    let timer = timeout.map(|timeout| cx.schedule_after(timeout, Event::GroupWaitOver(group)));
     cx.world.waiting.set(group, StartWait { stage, told: true, timer, over: false });
 }
 
-/// Records that lower priorities wait, unless another waiting group has already done so (`wsfc:W-START-01`).
+/// Records that groups of lower priority wait for those of higher priority, unless another waiting group has
+/// already done so (`wsfc:W-START-01`).
 fn record_lower_priorities_wait(cx: &mut StepContext<'_>, owner: NodeId) {
-    let told = |wait: &StartWait| wait.stage == StartStage::Priority && wait.told;
-    if cx.world.waiting.values().any(told) {
+    let is_recorded = |wait: &StartWait| wait.stage == StartStage::Priority && wait.told;
+    if cx.world.waiting.values().any(is_recorded) {
         return;
     }
     cx.record(Some(owner), RecordKind::LowerPrioritiesWait, Reason::WaitsForPriority);
 }
 
-/// Whether some group of a higher priority is still pending (`wsfc:W-START-02`).
-pub(super) fn is_held_back(cx: &StepContext<'_>, group: GroupId) -> bool {
+/// Returns whether a group must wait because a group of higher priority is still starting or moving
+/// (`wsfc:W-START-02`).
+pub(super) fn waits_for_higher_priority(cx: &StepContext<'_>, group: GroupId) -> bool {
     let own = &cx.estate.groups[group];
     let above =
         cx.estate.by_priority.iter().take_while(|other| cx.estate.groups[**other].priority > own.priority);
-    !own.core && above.copied().any(|other| is_pending(cx, other))
+    !own.core && above.copied().any(|other| is_group_pending(cx, other))
 }
 
-fn is_pending(cx: &StepContext<'_>, group: GroupId) -> bool {
+fn is_group_pending(cx: &StepContext<'_>, group: GroupId) -> bool {
     let state = &cx.world.groups[group];
-    let takes_its_turn = cx.world.waiting.get(group).is_some_and(|wait| wait.stage == StartStage::Priority);
+    let waits_for_priority =
+        cx.world.waiting.get(group).is_some_and(|wait| wait.stage == StartStage::Priority);
     state.moving.is_some()
         || state.arriving
         || state.queued
-        || takes_its_turn
+        || waits_for_priority
         || cx.world.group_state(cx.estate, group) == GroupState::Pending
 }

@@ -13,8 +13,9 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{Partition, ResourceState};
 
-/// Counts the votes of `members`, given that a failed witness can't be won until it is back (`wsfc:W-Q-11`).
-pub(super) fn count(cx: &StepContext<'_>, partition: Partition, members: NodeSet) -> VoteResult {
+/// Counts the quorum votes of `members`, given that a failed witness cannot be won in arbitration until it is
+/// back (`wsfc:W-Q-11`).
+pub(super) fn count_votes(cx: &StepContext<'_>, partition: Partition, members: NodeSet) -> VoteResult {
     match quorum::count(cx.estate, cx.world, partition, members) {
         VoteResult::OneShort
             if cx.estate.cluster.witness.is_some_and(|witness| {
@@ -29,9 +30,9 @@ pub(super) fn count(cx: &StepContext<'_>, partition: Partition, members: NodeSet
 
 /// Starts arbitration for the witness. Members that can't reach it keep trying until
 /// QuorumArbitrationTimeMax.
-pub(super) fn begin(cx: &mut StepContext<'_>, leader: NodeId) {
+pub(super) fn begin_arbitration(cx: &mut StepContext<'_>, leader: NodeId) {
     let Some(witness) = cx.estate.cluster.witness else { return };
-    let members = regroup::component(cx, leader);
+    let members = regroup::reachable_members(cx, leader);
     let core = cx.estate.resources[witness.resource].group;
     if members.iter().any(|node| cx.world.nodes[node].stale_roles.contains(&core)) {
         // They believe that they own the witness, so they don't wait, and find its vote gone
@@ -39,51 +40,52 @@ pub(super) fn begin(cx: &mut StepContext<'_>, leader: NodeId) {
         return votes::lose_quorum(cx, members, Reason::WitnessDefended);
     }
     let limit = cx.estate.cluster.quorum_arbitration_time_max;
-    let wait = match quorum::reach_witness(cx.estate, cx.world, members) {
+    let wait = match quorum::can_reach_witness(cx.estate, cx.world, members) {
         false => limit,
         true if quorum::holds_witness(cx.estate, cx.world, members) => Millis::ZERO,
-        true => challenge_wait(cx, witness).min(limit),
+        true => arbitration_duration(cx, witness).min(limit),
     };
     cx.record(Some(leader), RecordKind::ArbitrationStarted { wait }, Reason::OneVoteShort);
-    cx.after(wait, Event::WitnessArbitrated(leader));
+    cx.schedule_after(wait, Event::WitnessArbitrated(leader));
 }
 
 /// Restarts a node's arbitration for a share or cloud witness, because the node has a working adapter again.
-pub(super) fn resume(cx: &mut StepContext<'_>, node: NodeId) {
-    let is_its_own = |event| event == Event::WitnessArbitrated(node);
+pub(super) fn restart_arbitration(cx: &mut StepContext<'_>, node: NodeId) {
+    let is_own_arbitration = |event| event == Event::WitnessArbitrated(node);
     if cx.estate.cluster.witness.is_some_and(|witness| witness.kind != WitnessKind::Disk)
-        && cx.world.queue.has(is_its_own)
+        && cx.world.queue.has(is_own_arbitration)
     {
-        cx.world.queue.cancel_all(is_its_own);
+        cx.world.queue.cancel_all(is_own_arbitration);
         if cx.world.is_alive(node) {
-            begin(cx, node);
+            begin_arbitration(cx, node);
         }
     }
 }
 
-fn challenge_wait(cx: &mut StepContext<'_>, witness: Witness) -> Millis {
+fn arbitration_duration(cx: &mut StepContext<'_>, witness: Witness) -> Millis {
     if witness.kind == WitnessKind::Disk {
-        cx.assume(Assumption::DiskChallengeWait);
+        cx.note_assumption(Assumption::DiskChallengeWait);
     }
     witness.challenge
 }
 
 pub(crate) fn on_witness_arbitrated(cx: &mut StepContext<'_>, leader: NodeId) {
-    let members = regroup::component(cx, leader);
+    let members = regroup::reachable_members(cx, leader);
     let (Some(partition), Some(witness)) = (cx.world.partition_of(leader), cx.estate.cluster.witness) else {
         return;
     };
-    let wait = challenge_wait(cx, witness);
+    let wait = arbitration_duration(cx, witness);
     let in_time = wait <= cx.estate.cluster.quorum_arbitration_time_max
-        && quorum::reach_witness(cx.estate, cx.world, members);
+        && quorum::can_reach_witness(cx.estate, cx.world, members);
     if !cx.world.view.contains(leader) {
         return votes::lose_quorum(cx, members, Reason::WitnessDefended);
     }
-    // The owner of a disk renews its reservation all the time. A share is defended only by an owner that knows of the split.
+    // The owner of a disk renews its reservation all the time. A share is defended only by an owner that
+    // knows of the split.
     let is_defended =
         witness.kind == WitnessKind::Disk && quorum::holds_witness(cx.estate, cx.world, partition.nodes);
-    match count(cx, partition, members) {
-        VoteResult::Held => regroup::commit(cx, partition, members, Reason::OtherSideHasQuorum),
+    match count_votes(cx, partition, members) {
+        VoteResult::Held => regroup::commit_membership(cx, partition, members, Reason::OtherSideHasQuorum),
         VoteResult::OneShort if is_defended => votes::lose_quorum(cx, members, Reason::WitnessDefended),
         VoteResult::OneShort if in_time => {
             cx.record(Some(leader), RecordKind::WitnessTaken, Reason::ArbitrationWon { wait });
@@ -92,11 +94,11 @@ pub(crate) fn on_witness_arbitrated(cx: &mut StepContext<'_>, leader: NodeId) {
             } else {
                 NodeSet::EMPTY
             };
-            let theirs: Vec<_> =
+            let lost_owners_resources: Vec<_> =
                 waited_for.iter().flat_map(|node| cx.world.resources_on(cx.estate, node)).collect();
-            regroup::commit(cx, partition, members, Reason::OtherSideHasQuorum);
+            regroup::commit_membership(cx, partition, members, Reason::OtherSideHasQuorum);
             // The wait for a lost owner's disks counts once (measured: github.com/harvester/harvester/issues/11834).
-            for resource in theirs {
+            for resource in lost_owners_resources {
                 cx.world.resources[resource].seized = false;
             }
         }

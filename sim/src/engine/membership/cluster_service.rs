@@ -16,11 +16,12 @@ use crate::world::reason::Reason;
 /// Starts the Cluster service at boot, unless its startup type is Manual. A start with options was requested
 /// explicitly, so it always happens.
 pub(super) fn start_at_boot(cx: &mut StepContext<'_>, node: NodeId) {
-    if cx.world.nodes[node].start == StartKind::Normal && status::is_started_by_hand(cx.estate, node) {
+    if cx.world.nodes[node].start == StartKind::Normal && status::has_manual_cluster_service(cx.estate, node)
+    {
         let what = RecordKind::ClusterServiceNotStarted { node };
         return cx.record(Some(node), what, Reason::ClusterServiceManual);
     }
-    start(cx, node);
+    start_cluster_service(cx, node);
 }
 
 /// Schedules the Service Control Manager's restart of a Cluster service that has ended unexpectedly
@@ -28,13 +29,13 @@ pub(super) fn start_at_boot(cx: &mut StepContext<'_>, node: NodeId) {
 pub(super) fn schedule_restart(cx: &mut StepContext<'_>, node: NodeId) {
     let wait = status::cluster_service(cx.estate, node)
         .and_then(|service| service.recovery)
-        .unwrap_or_else(|| cx.assumed_time(Assumption::ClusterServiceRestart));
-    cx.after(wait, Event::ClusterServiceRestartDue(node));
+        .unwrap_or_else(|| cx.assumed_duration(Assumption::ClusterServiceRestart));
+    cx.schedule_after(wait, Event::ClusterServiceRestartDue(node));
 }
 
 /// Restarts the Cluster service. A node that reaches no cluster waits, and stays Down for the others.
 pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
-    start(cx, node);
+    start_cluster_service(cx, node);
     if cx.world.nodes[node].cluster == ClusterService::Joining
         && joining::reachable_partition(cx, node).is_none()
     {
@@ -44,7 +45,7 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
 
 /// Starts the Cluster service. A node that can reach a cluster with forced quorum may only join it
 /// (`wsfc:W-Q-22`).
-pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn start_cluster_service(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
     let how = std::mem::take(&mut cx.world.nodes[node].start);
     if status::cluster_service(cx.estate, node)
@@ -53,8 +54,9 @@ pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId) {
         let what = RecordKind::Refused { verb: Verb::NodeStart, object: Object::Node(node) };
         return cx.record(Some(node), what, Reason::ClusterServiceDisabled);
     }
-    let knows_of_force = joining::reachable_partition(cx, node).is_some_and(|partition| partition.forced);
-    cx.world.nodes[node].prevent_quorum = how == StartKind::PreventQuorum || knows_of_force;
+    let reaches_forced_cluster =
+        joining::reachable_partition(cx, node).is_some_and(|partition| partition.forced);
+    cx.world.nodes[node].prevent_quorum = how == StartKind::PreventQuorum || reaches_forced_cluster;
     cx.world.set_cluster_service(node, ClusterService::Joining);
     match how {
         StartKind::ForceQuorum => forced::start_with_forced_quorum(cx, node),
@@ -62,23 +64,28 @@ pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-pub(crate) fn kill(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn kill_cluster_service(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.nodes[node].cluster == ClusterService::Stopped {
         let what = RecordKind::Refused { verb: Verb::ServiceKill, object: Object::Node(node) };
         return cx.record(Some(node), what, Reason::ServiceDoesNotRun);
     }
     cx.record(Some(node), RecordKind::ClusterServiceStopped { node }, Reason::ClusterServiceEnded);
-    end(cx, node, Reason::ClusterServiceEnded, Reason::ConnectionClosed);
+    terminate_cluster_service(cx, node, Reason::ClusterServiceEnded, Reason::ConnectionClosed);
 }
 
 /// Ends the Cluster service process and schedules its restart. Its connections close, so reachable members
 /// notice without waiting for heartbeats (`observed:O-014`, `O-015`).
-pub(super) fn end(cx: &mut StepContext<'_>, node: NodeId, cause: Reason, noticed: Reason) {
+pub(super) fn terminate_cluster_service(
+    cx: &mut StepContext<'_>,
+    node: NodeId,
+    cause: Reason,
+    reason_for_peers: Reason,
+) {
     let (was_member, heard_by) = (cx.world.is_alive(node), heartbeats::connected_peers(cx, node));
     nodes::cancel_timers_on(cx, node);
     regroup::end_membership(cx, node, cause);
     for observer in heard_by.iter() {
-        heartbeats::notice_stopped_peer(cx, observer, node, noticed);
+        heartbeats::notice_stopped_peer(cx, observer, node, reason_for_peers);
     }
     if was_member {
         heartbeats::on_node_silent(cx, node, NodeSet::EMPTY);

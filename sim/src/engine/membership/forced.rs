@@ -32,7 +32,8 @@ pub(super) fn retry_waiting_nodes(cx: &mut StepContext<'_>) {
     }
 }
 
-/// Makes a second cluster the running cluster, and fails the groups of the `lost` nodes over to it.
+/// Makes a second cluster, which was started alongside the first, the running cluster, and fails the groups
+/// of the `lost` nodes over to it.
 fn promote_second_cluster(cx: &mut StepContext<'_>, partition: Partition, lost: NodeSet) {
     cx.world.view = partition.view;
     cx.world.forced = partition.forced;
@@ -41,8 +42,8 @@ fn promote_second_cluster(cx: &mut StepContext<'_>, partition: Partition, lost: 
         cx.world.nodes[node].stale_roles.clear();
         mark_aware_of_forced_start(cx, node);
     }
-    forming::take_database_of(cx, partition.view, false);
-    votes::assign(cx, partition.view, Reason::MembershipChanged);
+    forming::adopt_cluster_database(cx, partition.view, false);
+    votes::reassign_votes(cx, partition.view, Reason::MembershipChanged);
     failover::assign_new_owners(cx, lost.difference(partition.view));
 }
 
@@ -50,7 +51,7 @@ fn promote_second_cluster(cx: &mut StepContext<'_>, partition: Partition, lost: 
 /// cluster runs but is unreachable, the node starts a second cluster, and owns no group until the two
 /// reconnect.
 pub(crate) fn start_with_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
-    if joining::lacks_network(cx, node) {
+    if joining::wait_if_no_network(cx, node) {
         return;
     }
     if joining::reachable_partition(cx, node).is_some() {
@@ -61,7 +62,7 @@ pub(crate) fn start_with_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
         cx.world.before_force = Some((cx.world.database, cx.world.votes));
         mark_aware_of_forced_start(cx, node);
         cx.world.forced = true;
-        return forming::form(cx, members, Reason::Forced);
+        return forming::form_cluster(cx, members, Reason::Forced);
     }
     let votes = quorum::static_votes(cx.estate);
     start_second_cluster(
@@ -71,8 +72,8 @@ pub(crate) fn start_with_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
     );
 }
 
-/// Starts a second cluster. The roles keep their owners in the first, but the second believes that it owns
-/// them too.
+/// Starts a second cluster alongside the running one (a split brain). The roles keep their owners in the
+/// first, but the second believes that it owns them too.
 fn start_second_cluster(cx: &mut StepContext<'_>, partition: Partition, reason: Reason) {
     cx.world.others.push(partition);
     heartbeats::cancel_timeouts_between(cx, partition.nodes, partition.nodes);
@@ -89,7 +90,7 @@ fn start_second_cluster(cx: &mut StepContext<'_>, partition: Partition, reason: 
             })
         };
         // After a forced start an availability group waits for a forced failover (`ag:AG-62`).
-        let waits = partition.forced && cx.estate.availability_group_in(role).is_some();
+        let waits = partition.forced && cx.estate.availability_group_in_role(role).is_some();
         if let Some(node) = partition.nodes.iter().find(may_own).filter(|_| !waits) {
             cx.world.nodes[node].stale_roles.push(role);
         }
@@ -97,7 +98,7 @@ fn start_second_cluster(cx: &mut StepContext<'_>, partition: Partition, reason: 
     joining::retry_joins(cx, cx.world.nodes.ids().collect());
 }
 
-/// Records that a node now knows of the forced start.
+/// Records that a node now knows that the cluster was started with forced quorum.
 pub(super) fn mark_aware_of_forced_start(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.before_force = cx
         .world
@@ -106,12 +107,13 @@ pub(super) fn mark_aware_of_forced_start(cx: &mut StepContext<'_>, node: NodeId)
         .filter(|(newest, _)| !newest.is_empty());
 }
 
-/// Lets nodes that do not know of the forced start form their own cluster, if they have a majority of the
-/// earlier votes.
+/// Lets nodes that do not know of a start with forced quorum form their own cluster, if they have a majority
+/// of the earlier votes.
 pub(super) fn form_unaware_cluster(cx: &mut StepContext<'_>, waiting: NodeSet) {
     let Some((newest, votes)) = cx.world.before_force else { return };
     let partition = Partition { nodes: waiting, view: waiting, votes, forced: false, unaware: true };
-    let is_outside = waiting.intersection(cx.world.view).is_empty() && !meets_the_cluster(cx, &partition);
+    let is_outside =
+        waiting.intersection(cx.world.view).is_empty() && !reaches_running_cluster(cx, &partition);
     // A witness that the forced cluster holds knows of the forced start (`wsfc:W-Q-16`).
     let is_witness_free = !quorum::holds_witness(cx.estate, cx.world, cx.world.view);
     if is_outside
@@ -121,26 +123,26 @@ pub(super) fn form_unaware_cluster(cx: &mut StepContext<'_>, waiting: NodeSet) {
     }
 }
 
-/// Whether a partition has a majority, counting the witness only if `with_witness` and it is reachable. A
-/// witness that both clusters reach knows of the forced start, and denies the other cluster its vote
-/// (`wsfc:W-Q-16`).
+/// Returns whether a partition has a majority of the votes, counting the witness only if `with_witness` and
+/// it is reachable. A witness that both clusters reach knows of the forced start, and denies the other
+/// cluster its vote (`wsfc:W-Q-16`).
 fn has_majority(cx: &StepContext<'_>, partition: &Partition, with_witness: bool) -> bool {
-    let with_witness = with_witness && quorum::reach_witness(cx.estate, cx.world, partition.nodes);
+    let with_witness = with_witness && quorum::can_reach_witness(cx.estate, cx.world, partition.nodes);
     partition.votes.held_by(partition.nodes, with_witness) >= partition.votes.needed()
 }
 
-fn meets_the_cluster(cx: &StepContext<'_>, partition: &Partition) -> bool {
+fn reaches_running_cluster(cx: &StepContext<'_>, partition: &Partition) -> bool {
     partition
         .nodes
         .iter()
         .any(|node| !cx.world.links.reached(&cx.estate.cluster, node, cx.world.working_members()).is_empty())
 }
 
-/// Stops a cluster that formed without knowing of a forced start, once it reconnects to the forced one
-/// (`wsfc:W-Q-23`) or loses its majority.
-pub(crate) fn check_unaware_cluster(cx: &mut StepContext<'_>) {
+/// Stops a cluster that formed without knowing of a start with forced quorum, once it reconnects to the
+/// forced one (`wsfc:W-Q-23`) or loses its majority.
+pub(crate) fn stop_unaware_cluster_if_due(cx: &mut StepContext<'_>) {
     let Some(partition) = cx.world.others.iter().copied().find(|partition| partition.unaware) else { return };
-    if meets_the_cluster(cx, &partition) && cx.estate.cluster.windows.resolves_forced_partitions() {
+    if reaches_running_cluster(cx, &partition) && cx.estate.cluster.windows.resolves_forced_partitions() {
         yield_to_forced_cluster(cx, partition.nodes);
     } else if !has_majority(cx, &partition, true) {
         votes::lose_quorum(cx, partition.nodes, Reason::NoMajority);
@@ -156,10 +158,10 @@ fn yield_to_forced_cluster(cx: &mut StepContext<'_>, nodes: NodeSet) {
 
 /// Resolves two clusters that reconnect: the one that was not forced stops and joins the other
 /// (`wsfc:W-Q-23`).
-pub(super) fn forced_partition_wins(cx: &mut StepContext<'_>) {
+pub(super) fn resolve_forced_partition(cx: &mut StepContext<'_>) {
     let running = cx.world.working_members();
     let cluster = &cx.estate.cluster;
-    let meets = |partition: &Partition| partition.forced && meets_the_cluster(cx, partition);
+    let meets = |partition: &Partition| partition.forced && reaches_running_cluster(cx, partition);
     let Some(position) = cx.world.others.iter().position(meets) else { return };
     if !cluster.windows.resolves_forced_partitions() {
         return;
@@ -168,7 +170,7 @@ pub(super) fn forced_partition_wins(cx: &mut StepContext<'_>) {
     yield_to_forced_cluster(cx, running);
     let lost = std::mem::replace(&mut cx.world.view, winner.view);
     for node in lost.iter() {
-        votes::lose_resources(cx, node, Reason::ForcedPartitionWins);
+        votes::mark_node_resources_offline(cx, node, Reason::ForcedPartitionWins);
     }
     promote_second_cluster(cx, winner, lost);
 }

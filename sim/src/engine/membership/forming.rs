@@ -22,7 +22,7 @@ use crate::world::{ClusterService, NodeState, ResourceState};
 
 /// Records that a node may not form the cluster because its database is out of date, unless a disk witness
 /// holds a newer copy (`wsfc:W-Q-18`).
-pub(super) fn refuse_stale_database(cx: &mut StepContext<'_>, node: NodeId) {
+pub(super) fn record_stale_database(cx: &mut StepContext<'_>, node: NodeId) {
     let is_unaware = cx.world.before_force.is_some_and(|(newest, _)| newest.contains(node));
     if !cx.world.database.contains(node) && !is_unaware && !witness_has_database(cx) {
         cx.record(Some(node), RecordKind::StaleDatabase { node }, Reason::NewerDatabaseElsewhere);
@@ -31,7 +31,7 @@ pub(super) fn refuse_stale_database(cx: &mut StepContext<'_>, node: NodeId) {
 
 fn witness_has_database(cx: &StepContext<'_>) -> bool {
     let disk = cx.estate.cluster.witness.is_some_and(|witness| witness.kind == WitnessKind::Disk);
-    disk && quorum::reach_witness(cx.estate, cx.world, cx.estate.cluster.all_nodes())
+    disk && quorum::can_reach_witness(cx.estate, cx.world, cx.estate.cluster.all_nodes())
 }
 
 /// Records why a node cannot form the cluster, with the votes present and needed (`wsfc:W-Q-19`).
@@ -46,18 +46,18 @@ pub(super) fn record_missing_votes(cx: &mut StepContext<'_>, node: NodeId) {
     }
     let (_, waiting) = waiting_nodes_reached_by(cx, node, waiting_nodes(cx));
     let votes = cx.world.votes;
-    let held = votes.held_by(waiting, witness_can_vote(cx, waiting));
+    let held = votes.held_by(waiting, can_witness_vote(cx, waiting));
     if held >= votes.needed() {
         return;
     }
     let with_witness = votes.held_by(waiting, true) >= votes.needed();
-    let reason = if with_witness { quorum::why_witness_is_lost(cx.world) } else { Reason::TooFewVotesToForm };
+    let reason = if with_witness { quorum::witness_loss_reason(cx.world) } else { Reason::TooFewVotesToForm };
     cx.record(Some(node), RecordKind::FormingRefused { node, held, votes }, reason);
 }
 
-fn witness_can_vote(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
+fn can_witness_vote(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
     let in_time = |witness: Witness| witness.challenge <= cx.estate.cluster.quorum_arbitration_time_max;
-    quorum::reach_witness(cx.estate, cx.world, nodes)
+    quorum::can_reach_witness(cx.estate, cx.world, nodes)
         && cx
             .estate
             .cluster
@@ -65,19 +65,21 @@ fn witness_can_vote(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
             .is_some_and(|witness| in_time(witness) && cx.world.resources[witness.resource].wanted)
 }
 
-/// Notes the assumed time of disk arbitration where nodes need the disk to form and the time is near its limit.
-fn note_challenge_wait(cx: &mut StepContext<'_>, nodes: NodeSet) {
+/// Notes that the assumed duration of disk arbitration matters, if the nodes need the disk witness to form
+/// the cluster and that duration is near its limit.
+fn note_arbitration_assumption(cx: &mut StepContext<'_>, nodes: NodeSet) {
     let cluster = &cx.estate.cluster;
-    let is_tight = |witness: Witness| {
+    let is_near_limit = |witness: Witness| {
         witness.kind == WitnessKind::Disk && witness.challenge.times(2) > cluster.quorum_arbitration_time_max
     };
-    if cluster.witness.is_some_and(is_tight) && cx.world.votes.held_by(nodes, false) < cx.world.votes.needed()
+    if cluster.witness.is_some_and(is_near_limit)
+        && cx.world.votes.held_by(nodes, false) < cx.world.votes.needed()
     {
-        cx.assume(Assumption::DiskChallengeWait);
+        cx.note_assumption(Assumption::DiskChallengeWait);
     }
 }
 
-/// The reachable nodes that are waiting for quorum, except those started with `-PreventQuorum`.
+/// Returns the reachable nodes that are waiting for quorum, except those started with `-PreventQuorum`.
 fn waiting_nodes(cx: &StepContext<'_>) -> NodeSet {
     let waits = |node: &NodeId| {
         cx.world.nodes[*node].cluster == ClusterService::Waiting
@@ -104,28 +106,29 @@ fn waiting_nodes_reached_by(cx: &StepContext<'_>, node: NodeId, waiting: NodeSet
 }
 
 /// Forms the cluster if enough waiting nodes have a majority of the last committed votes (`wsfc:W-Q-19`).
-pub(crate) fn try_to_form(cx: &mut StepContext<'_>) {
-    let mut left = waiting_nodes(cx);
+pub(crate) fn try_form_cluster(cx: &mut StepContext<'_>) {
+    let mut remaining = waiting_nodes(cx);
     while let Some(node) =
-        left.iter().next().filter(|_| cx.world.view.is_empty() || cx.world.before_force.is_some())
+        remaining.iter().next().filter(|_| cx.world.view.is_empty() || cx.world.before_force.is_some())
     {
-        let (reached, waiting) = waiting_nodes_reached_by(cx, node, left);
-        left = left.difference(reached);
+        let (reached, waiting) = waiting_nodes_reached_by(cx, node, remaining);
+        remaining = remaining.difference(reached);
         if !cx.world.view.is_empty() {
             forced::form_unaware_cluster(cx, waiting);
             continue;
         }
-        note_challenge_wait(cx, waiting);
-        let held = cx.world.votes.held_by(waiting, witness_can_vote(cx, waiting));
-        let newest = !waiting.intersection(cx.world.database).is_empty() || witness_has_database(cx);
-        if newest && held >= cx.world.votes.needed() {
-            form(cx, waiting, Reason::QuorumReached);
+        note_arbitration_assumption(cx, waiting);
+        let held = cx.world.votes.held_by(waiting, can_witness_vote(cx, waiting));
+        let has_newest_database =
+            !waiting.intersection(cx.world.database).is_empty() || witness_has_database(cx);
+        if has_newest_database && held >= cx.world.votes.needed() {
+            form_cluster(cx, waiting, Reason::QuorumReached);
         }
     }
 }
 
 /// Makes the cluster database of `members` authoritative, however old it is (`wsfc:W-Q-21`).
-pub(super) fn take_database_of(cx: &mut StepContext<'_>, members: NodeSet, from_witness: bool) {
+pub(super) fn adopt_cluster_database(cx: &mut StepContext<'_>, members: NodeSet, from_witness: bool) {
     let has_newest = !members.intersection(cx.world.database).is_empty() || from_witness;
     let mut copies = members.iter().filter_map(|node| cx.world.nodes[node].old_copies.clone());
     if let (false, Some(old)) = (has_newest, copies.next()) {
@@ -133,7 +136,7 @@ pub(super) fn take_database_of(cx: &mut StepContext<'_>, members: NodeSet, from_
     }
     let old_settings = members.iter().find_map(|node| cx.world.nodes[node].old_settings);
     if let Some(old) = old_settings.filter(|old| !has_newest && *old != cx.world.estate) {
-        cx.report(Notification::SettingsRestored(cx.world.estate));
+        cx.notify_upper_layers(Notification::SettingsRestored(cx.world.estate));
         cx.switch_estate(old);
     }
     for node in members.iter() {
@@ -143,10 +146,10 @@ pub(super) fn take_database_of(cx: &mut StepContext<'_>, members: NodeSet, from_
     cx.world.database = members;
 }
 
-pub(super) fn form(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
+pub(super) fn form_cluster(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
     cx.world.view = members;
     let from_witness = reason != Reason::Forced && witness_has_database(cx);
-    take_database_of(cx, members, from_witness);
+    adopt_cluster_database(cx, members, from_witness);
     cx.world.forming = true;
     primary::on_cluster_formed(cx, reason == Reason::Forced);
     heartbeats::cancel_timeouts_between(cx, members, members);
@@ -160,14 +163,14 @@ pub(super) fn form(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
         let to = cx.world.member_state(node);
         cx.record(Some(node), RecordKind::NodeStateChanged { node, from, to }, reason);
     }
-    votes::assign(cx, members, Reason::MembershipChanged);
-    cold_start::start_cold(cx);
+    votes::reassign_votes(cx, members, Reason::MembershipChanged);
+    cold_start::begin_cold_start(cx);
     joining::retry_joins(cx, cx.world.nodes.ids().collect());
 }
 
 /// Finishes forming the cluster once the core group has settled. Forming fails if the cluster's address or
 /// name fails, but not if only the witness does (`wsfc:W-GRP-05`).
-pub(crate) fn observe_core_group(cx: &mut StepContext<'_>) {
+pub(crate) fn finish_forming_if_settled(cx: &mut StepContext<'_>) {
     cx.world.forming &= !cx.world.view.is_empty();
     if !cx.world.forming {
         return;
@@ -176,7 +179,7 @@ pub(crate) fn observe_core_group(cx: &mut StepContext<'_>) {
         cx.world.forming = false;
         return;
     };
-    if !ownership::has_settled(cx, core) || cx.world.waiting.has(core) {
+    if !ownership::has_group_settled(cx, core) || cx.world.waiting.has(core) {
         return;
     }
     let resources = || cx.estate.groups[core].resources.iter().copied();
@@ -187,7 +190,7 @@ pub(crate) fn observe_core_group(cx: &mut StepContext<'_>) {
     }
     cx.world.forming = false;
     if resources().any(|resource| is_address_or_name(cx, resource) && has_failed(cx, resource)) {
-        votes::stop_forming(cx);
+        votes::abort_cluster_formation(cx);
     }
 }
 

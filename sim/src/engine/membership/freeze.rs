@@ -7,7 +7,7 @@ use crate::engine::resources::lease;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::world::event::Event;
 
-pub(crate) fn freeze(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn freeze_machine(cx: &mut StepContext<'_>, node: NodeId) {
     let before = cx.world.links.clone();
     cx.world.links.frozen.insert(node);
     // A frozen node decides nothing, and finds out only afterwards which peers it has lost.
@@ -17,12 +17,12 @@ pub(crate) fn freeze(cx: &mut StepContext<'_>, node: NodeId) {
     );
     network::on_links_lost(cx, &before, NodeSet::EMPTY);
     for resource in cx.world.resources_on(cx.estate, node) {
-        lease::stop_renewing(cx, resource);
+        lease::stop_lease_renewal(cx, resource);
     }
 }
 
 /// Ends the freeze of a machine, because it continues or has been restarted.
-pub(crate) fn thaw(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn unfreeze_machine(cx: &mut StepContext<'_>, node: NodeId) {
     if !cx.world.links.frozen.contains(node) {
         return;
     }
@@ -34,10 +34,10 @@ pub(crate) fn thaw(cx: &mut StepContext<'_>, node: NodeId) {
         heartbeats::on_peers_disconnected(cx, node, peer, Event::HeartbeatsMissed);
     }
     if cx.world.nodes[node].cut_off {
-        heartbeats::lose_all_peers(cx, node);
+        heartbeats::mark_all_peers_unreachable(cx, node);
     }
-    cx.report(Notification::PeersFellSilent);
+    cx.notify_upper_layers(Notification::HeartbeatsStopped);
     for resource in cx.world.resources_on(cx.estate, node) {
-        lease::renew(cx, resource);
+        lease::resume_lease_renewal(cx, resource);
     }
 }

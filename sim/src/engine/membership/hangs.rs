@@ -14,20 +14,20 @@ use crate::world::reason::Reason;
 
 /// Makes the Cluster service stop responding to the kernel and its peers. Heartbeats continue, because the
 /// kernel sends them.
-pub(crate) fn hang(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn hang_cluster_service(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.nodes[node].cluster != ClusterService::Member || cx.world.nodes[node].hung {
         let what = RecordKind::Refused { verb: Verb::ServiceHang, object: Object::Node(node) };
         return cx.record(Some(node), what, Reason::NotAMember);
     }
     cx.world.nodes[node].hung = true;
     let cluster = &cx.estate.cluster;
-    cx.after(cluster.clus_svc_hang_timeout, Event::ClusterServiceHangSeen(node));
-    cx.after(cluster.request_reply_timeout, Event::RepliesTimedOut(node));
+    cx.schedule_after(cluster.clus_svc_hang_timeout, Event::ClusterServiceHangSeen(node));
+    cx.schedule_after(cluster.request_reply_timeout, Event::RepliesTimedOut(node));
 }
 
 /// Takes the HangRecoveryAction after the Cluster service has not responded to the kernel for
 /// ClusSvcHangTimeout.
-pub(crate) fn on_hang_seen(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn on_hang_detected(cx: &mut StepContext<'_>, node: NodeId) {
     if !cx.world.nodes[node].hung {
         return;
     }
@@ -37,9 +37,14 @@ pub(crate) fn on_hang_seen(cx: &mut StepContext<'_>, node: NodeId) {
     match action {
         HangRecoveryAction::Nothing | HangRecoveryAction::Log => {}
         HangRecoveryAction::EndProcess => {
-            cluster_service::end(cx, node, Reason::HangRecovery, Reason::ConnectionClosed);
+            cluster_service::terminate_cluster_service(
+                cx,
+                node,
+                Reason::HangRecovery,
+                Reason::ConnectionClosed,
+            );
         }
-        HangRecoveryAction::Bugcheck => nodes::bugcheck(cx, node),
+        HangRecoveryAction::Bugcheck => nodes::bugcheck_and_reboot(cx, node),
     }
 }
 
@@ -50,7 +55,7 @@ pub(crate) fn on_replies_timed_out(cx: &mut StepContext<'_>, node: NodeId) {
         return;
     }
     let after = cx.estate.cluster.request_reply_timeout;
-    cluster_service::end(cx, node, Reason::HangRecovery, Reason::NoReplies { after });
+    cluster_service::terminate_cluster_service(cx, node, Reason::HangRecovery, Reason::NoReplies { after });
 }
 
 /// Ends the hang of a Cluster service, and cancels its timeouts.

@@ -18,17 +18,17 @@ use crate::world::reason::Reason;
 /// Handles the crash of a member. Each node in `heard_by` detects it according to its own thresholds, with
 /// the sender's heartbeat phase (`wsfc:W-HB-02`).
 pub(super) fn on_node_silent(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeSet) {
-    start_timeouts_for(cx, node, heard_by);
+    start_timeouts_for_node(cx, node, heard_by);
     if !cx.world.links.is_intact() {
-        cx.report(Notification::PeersFellSilent);
+        cx.notify_upper_layers(Notification::HeartbeatsStopped);
     }
     if cx.world.working_members().is_empty() {
-        votes::cluster_went_down(cx);
+        votes::mark_cluster_down(cx);
     }
 }
 
 /// Starts the heartbeat timeouts of the nodes that received `node`'s heartbeats until now.
-pub(super) fn start_timeouts_for(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeSet) {
+pub(super) fn start_timeouts_for_node(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeSet) {
     let heard_by = heard_by.difference(cx.world.links.frozen);
     let cluster = &cx.estate.cluster;
     let soonest = heard_by.iter().min_by_key(|peer| cluster.heartbeat_between(*peer, node).detection());
@@ -37,10 +37,10 @@ pub(super) fn start_timeouts_for(cx: &mut StepContext<'_>, node: NodeId, heard_b
         for observer in heard_by.iter() {
             let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
             let wait = heartbeat.detection().0 - phase.0.min(heartbeat.delay.0.saturating_sub(1));
-            let missed = cx.world.now + Millis(wait);
+            let timeout_at = cx.world.now + Millis(wait);
             match observer == soonest {
-                true => schedule_timeout(cx, (observer, node), missed, Event::HeartbeatsMissed),
-                false => drop(cx.world.queue.schedule(missed, Event::HeartbeatsMissed(observer, node))),
+                true => schedule_timeout(cx, (observer, node), timeout_at, Event::HeartbeatsMissed),
+                false => drop(cx.world.queue.schedule(timeout_at, Event::HeartbeatsMissed(observer, node))),
             }
         }
     }
@@ -50,23 +50,23 @@ pub(super) fn start_timeouts_for(cx: &mut StepContext<'_>, node: NodeId, heard_b
 /// used.
 pub(super) fn note_threshold_assumption(cx: &mut StepContext<'_>) {
     if cx.estate.cluster.thresholds_are_assumed {
-        cx.assume(Assumption::HeartbeatUpdate);
+        cx.note_assumption(Assumption::HeartbeatUpdate);
     }
 }
 
-/// Draws how long ago the last heartbeat was sent.
+/// Draws at random how long ago a node sent its last heartbeat.
 fn draw_heartbeat_phase(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId) -> Millis {
     let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
     note_threshold_assumption(cx);
     let earliest = Millis(heartbeat.delay.times(heartbeat.threshold.saturating_sub(1)).0 + 1);
-    let wait = cx.duration(ChoicePoint::HeartbeatPhase, heartbeat.detection(), earliest);
+    let wait = cx.draw_duration_up_to(ChoicePoint::HeartbeatPhase, heartbeat.detection(), earliest);
     Millis(heartbeat.detection().0 - wait.0)
 }
 
 /// The constructor of the event that fires once an observer has missed enough heartbeats of a node.
 type TimeoutEvent = fn(NodeId, NodeId) -> Event;
 
-/// Starts the timeout of `observer` for a running member whose heartbeats no longer reach it.
+/// Starts the heartbeat timeout of `observer` for a running member whose heartbeats no longer reach it.
 pub(super) fn on_peers_disconnected(
     cx: &mut StepContext<'_>,
     observer: NodeId,
@@ -80,7 +80,7 @@ pub(super) fn on_peers_disconnected(
 
 /// Makes a node without a working adapter mark all its peers unreachable at once. The peers wait for their
 /// timeouts (`observed:O-004`).
-pub(super) fn lose_all_peers(cx: &mut StepContext<'_>, node: NodeId) {
+pub(super) fn mark_all_peers_unreachable(cx: &mut StepContext<'_>, node: NodeId) {
     let Some(partition) = cx.world.partition_of(node).filter(|_| !cx.world.links.frozen.contains(node))
     else {
         return;
@@ -91,7 +91,7 @@ pub(super) fn lose_all_peers(cx: &mut StepContext<'_>, node: NodeId) {
         cx.record(Some(node), RecordKind::NodeUnreachable { node: peer }, Reason::OwnAdaptersLost);
     }
     if !peers.is_empty() {
-        regroup::begin(cx, node);
+        regroup::begin_regroup(cx, node);
     }
 }
 
@@ -116,7 +116,7 @@ pub(crate) fn start_heartbeat_timeouts(cx: &mut StepContext<'_>) {
             .difference(cx.world.missed(observer))
             .difference(awaited[observer.index()]);
         for node in expected.iter() {
-            if !partition.nodes.contains(node) || regroup::has_dropped(cx, node, observer) {
+            if !partition.nodes.contains(node) || regroup::has_removed_peer(cx, node, observer) {
                 let missed = cx.world.now + cx.estate.cluster.heartbeat_between(observer, node).detection();
                 schedule_timeout(cx, (observer, node), missed, Event::HeartbeatsMissed);
             }
@@ -126,7 +126,7 @@ pub(crate) fn start_heartbeat_timeouts(cx: &mut StepContext<'_>) {
 
 /// Handles two members that can exchange heartbeats again, whether or not they had detected the break.
 pub(super) fn on_peers_reconnected(cx: &mut StepContext<'_>, one: NodeId, other: NodeId) {
-    if regroup::has_dropped(cx, one, other) || regroup::has_dropped(cx, other, one) {
+    if regroup::has_removed_peer(cx, one, other) || regroup::has_removed_peer(cx, other, one) {
         return;
     }
     cancel_timeouts_between(cx, NodeSet::of(one), NodeSet::of(other));
@@ -134,20 +134,20 @@ pub(super) fn on_peers_reconnected(cx: &mut StepContext<'_>, one: NodeId, other:
     cx.world.hear(NodeSet::of(other), NodeSet::of(one));
 }
 
-/// Schedules the heartbeat timeout for `missed`, and the earlier warning (`wsfc:W-HB-04`).
+/// Schedules a heartbeat timeout at the time `timeout_at`, and the warning that precedes it (`wsfc:W-HB-04`).
 fn schedule_timeout(
     cx: &mut StepContext<'_>,
     (observer, node): (NodeId, NodeId),
-    missed: SimTime,
+    timeout_at: SimTime,
     event: TimeoutEvent,
 ) {
     note_threshold_assumption(cx);
     let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
-    let late = missed - heartbeat.delay.times(heartbeat.threshold - heartbeat.warning());
-    if late > cx.world.now {
-        cx.world.queue.schedule(late, Event::HeartbeatsLate(observer, node));
+    let warning_at = timeout_at - heartbeat.delay.times(heartbeat.threshold - heartbeat.warning());
+    if warning_at > cx.world.now {
+        cx.world.queue.schedule(warning_at, Event::HeartbeatsLate(observer, node));
     }
-    cx.world.queue.schedule(missed.max(cx.world.now), event(observer, node));
+    cx.world.queue.schedule(timeout_at.max(cx.world.now), event(observer, node));
 }
 
 /// Reschedules running heartbeat timeouts after a settings change. New settings apply at once, counted from
@@ -169,12 +169,12 @@ pub(crate) fn reschedule_timeouts(cx: &mut StepContext<'_>, before: &Cluster) {
     }
 }
 
-/// Records a warning after 40 % of the threshold of heartbeats were missed in a row.
+/// Records a warning once the heartbeats missed in a row reach 40 % of the threshold.
 pub(crate) fn on_heartbeats_late(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId) {
     let Some(partition) = cx.world.partition_of(observer) else { return };
-    let parted = !cx.world.links.connect(&cx.estate.cluster, observer, node);
+    let is_disconnected = !cx.world.links.connect(&cx.estate.cluster, observer, node);
     if partition.view.contains(node)
-        && (parted || !partition.nodes.contains(node) || cx.world.missed(node).contains(observer))
+        && (is_disconnected || !partition.nodes.contains(node) || cx.world.missed(node).contains(observer))
     {
         let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
         let reason = Reason::HeartbeatsLate { missed: heartbeat.warning(), threshold: heartbeat.threshold };
@@ -195,10 +195,11 @@ pub(crate) fn on_heartbeats_missed(cx: &mut StepContext<'_>, one: NodeId, other:
 /// it.
 pub(crate) fn notice_missed_peers(cx: &mut StepContext<'_>, pairs: &[(NodeId, NodeId)]) {
     let noticing = pairs.iter().filter(|(observer, node)| expects_heartbeats_from(cx, *observer, *node));
-    let noticing: Vec<_> =
-        noticing.map(|&(observer, node)| (observer, node, regroup::component(cx, observer))).collect();
-    for &(observer, node, with) in &noticing {
-        mark_unreachable(cx, observer, node, with);
+    let noticing: Vec<_> = noticing
+        .map(|&(observer, node)| (observer, node, regroup::reachable_members(cx, observer)))
+        .collect();
+    for &(observer, node, side) in &noticing {
+        mark_unreachable(cx, observer, node, side);
         // The node was included in the others' regroup while one of them still heard it, and has detected no
         // problem itself.
         if pairs.len() == 1 && cx.world.missed(node).is_empty() {
@@ -206,7 +207,7 @@ pub(crate) fn notice_missed_peers(cx: &mut StepContext<'_>, pairs: &[(NodeId, No
         }
     }
     for (observer, ..) in noticing {
-        regroup::begin(cx, observer);
+        regroup::begin_regroup(cx, observer);
     }
 }
 
@@ -229,23 +230,23 @@ pub(super) fn notice_stopped_peer(cx: &mut StepContext<'_>, observer: NodeId, no
         *member == observer
             || (links.connect(cluster, *member, observer) && links.connect(cluster, *member, node))
     };
-    let parted = !cx.world.links.connect(cluster, observer, node);
-    let with: NodeSet = regroup::component(cx, observer).iter().filter(heard_both).collect();
-    let with = if parted { NodeSet::of(observer) } else { with };
-    cx.world.miss(with, node);
+    let is_disconnected = !cx.world.links.connect(cluster, observer, node);
+    let side: NodeSet = regroup::reachable_members(cx, observer).iter().filter(heard_both).collect();
+    let side = if is_disconnected { NodeSet::of(observer) } else { side };
+    cx.world.miss(side, node);
     cx.world.queue.cancel_all(
-        |event| matches!(event, Event::HeartbeatsMissed(by, of) if of == node && with.contains(by)),
+        |event| matches!(event, Event::HeartbeatsMissed(by, of) if of == node && side.contains(by)),
     );
     cx.record(Some(observer), RecordKind::NodeUnreachable { node }, reason);
-    regroup::begin(cx, observer);
+    regroup::begin_regroup(cx, observer);
 }
 
-/// Marks a running peer as unreachable for the observer. Only the first node of the observer's side records
-/// it.
-fn mark_unreachable(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, with: NodeSet) {
-    let first = with.iter().all(|member| !cx.world.missed(member).contains(node));
+/// Marks a running peer as unreachable for the observing node. Only the first node of the observer's
+/// partition to notice writes a trace record.
+fn mark_unreachable(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, side: NodeSet) {
+    let first = side.iter().all(|member| !cx.world.missed(member).contains(node));
     cx.world.miss(
-        if cx.world.nodes[node].cut_off { with.difference(NodeSet::of(node)) } else { NodeSet::of(observer) },
+        if cx.world.nodes[node].cut_off { side.difference(NodeSet::of(node)) } else { NodeSet::of(observer) },
         node,
     );
     if first {
@@ -259,7 +260,7 @@ fn missed_heartbeats_reason(cx: &StepContext<'_>, observer: NodeId, node: NodeId
     Reason::HeartbeatsMissed { delay: heartbeat.delay, threshold: heartbeat.threshold }
 }
 
-/// The running members that currently receive a node's heartbeats.
+/// Returns the running members that currently receive a node's heartbeats.
 pub(super) fn connected_peers(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
     let mut others = partition.nodes;
@@ -276,7 +277,7 @@ pub(super) fn start_monitoring_peers(cx: &mut StepContext<'_>, node: NodeId, par
     for member in silent.iter() {
         note_threshold_assumption(cx);
         let wait = cx.estate.cluster.heartbeat_between(node, member).detection();
-        cx.after(wait, Event::HeartbeatsMissed(node, member));
+        cx.schedule_after(wait, Event::HeartbeatsMissed(node, member));
     }
 }
 

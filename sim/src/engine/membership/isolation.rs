@@ -12,7 +12,7 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{Machine, ResourceState, StartStage};
 
-/// Whether a group stays on an owner that loses membership, as running virtual machines do.
+/// Returns whether a group stays on an owner that loses membership, as running virtual machines do.
 pub(super) fn stays_on_lost_owner(cx: &StepContext<'_>, group: GroupId) -> bool {
     let info = &cx.estate.groups[group];
     let owner = cx.world.groups[group].owner;
@@ -30,7 +30,7 @@ pub(super) fn stays_on_lost_owner(cx: &StepContext<'_>, group: GroupId) -> bool 
 }
 
 /// Marks a removed node as Isolated if it has virtual machines that may still be running.
-pub(super) fn isolate(cx: &mut StepContext<'_>, node: NodeId) {
+pub(super) fn isolate_node(cx: &mut StepContext<'_>, node: NodeId) {
     let is_kept = |group: &GroupId| cx.world.groups[*group].owner == node && stays_on_lost_owner(cx, *group);
     let kept: Vec<GroupId> = cx.estate.virtual_machines.iter().copied().filter(is_kept).collect();
     if kept.is_empty() {
@@ -43,7 +43,7 @@ pub(super) fn isolate(cx: &mut StepContext<'_>, node: NodeId) {
         cx.world.groups[group].unmonitored = true;
         cx.world.groups[group].stopped_unseen = cx.world.nodes[node].machine != Machine::On;
         cx.record(Some(node), RecordKind::Unmonitored { group }, Reason::ResiliencyPeriod { period });
-        cx.after(period, Event::ResiliencyPeriodEnded(group));
+        cx.schedule_after(period, Event::ResiliencyPeriodEnded(group));
     }
 }
 
@@ -54,60 +54,61 @@ pub(crate) fn on_resiliency_period_ended(cx: &mut StepContext<'_>, group: GroupI
     }
     let node = cx.world.groups[group].owner;
     cx.world.groups[group].stopped_unseen = false;
-    votes::lose_group(cx, group, Reason::NodeLost);
+    votes::mark_group_resources_offline(cx, group, Reason::NodeLost);
     if !cx.world.view.is_empty() {
         failover::assign_new_owner(cx, group);
     }
-    end_when_nothing_is_left(cx, node);
+    end_isolation_if_empty(cx, node);
 }
 
-fn end_when_nothing_is_left(cx: &mut StepContext<'_>, node: NodeId) {
-    if unmonitored_on(cx, node).is_empty() && cx.world.nodes[node].status == NodeStatus::Isolated {
+fn end_isolation_if_empty(cx: &mut StepContext<'_>, node: NodeId) {
+    if unmonitored_groups_on(cx, node).is_empty() && cx.world.nodes[node].status == NodeStatus::Isolated {
         cx.set_node_status(node, NodeStatus::Normal, Reason::NothingUnmonitored);
     }
 }
 
 /// Handles an isolated node that rejoins in time: running virtual machines are monitored again, and stopped
 /// ones restart.
-pub(super) fn rejoined(cx: &mut StepContext<'_>, node: NodeId) {
-    for group in unmonitored_on(cx, node) {
+pub(super) fn on_node_rejoined(cx: &mut StepContext<'_>, node: NodeId) {
+    for group in unmonitored_groups_on(cx, node) {
         cx.world.groups[group].unmonitored = false;
         cx.world.queue.cancel_all(|event| event == Event::ResiliencyPeriodEnded(group));
         if std::mem::take(&mut cx.world.groups[group].stopped_unseen) {
-            votes::lose_group(cx, group, Reason::NodeLost);
-            start_order::enter(cx, group, StartStage::Sets);
+            votes::mark_group_resources_offline(cx, group, Reason::NodeLost);
+            start_order::enter_start_stage(cx, group, StartStage::Sets);
         } else {
             cx.record(Some(node), RecordKind::MonitoredAgain { group }, Reason::Joined);
         }
     }
-    end_when_nothing_is_left(cx, node);
+    end_isolation_if_empty(cx, node);
 }
 
 /// Records that the unmonitored virtual machines on a node have stopped with it.
-pub(super) fn machine_stopped(cx: &mut StepContext<'_>, node: NodeId) {
-    for group in unmonitored_on(cx, node) {
+pub(super) fn on_machine_stopped(cx: &mut StepContext<'_>, node: NodeId) {
+    for group in unmonitored_groups_on(cx, node) {
         cx.world.groups[group].stopped_unseen = true;
     }
 }
 
-fn unmonitored_on(cx: &StepContext<'_>, node: NodeId) -> Vec<GroupId> {
-    let is_one = |group: &GroupId| {
+fn unmonitored_groups_on(cx: &StepContext<'_>, node: NodeId) -> Vec<GroupId> {
+    let is_unmonitored_here = |group: &GroupId| {
         let state = &cx.world.groups[*group];
         state.owner == node && state.unmonitored
     };
-    cx.estate.virtual_machines.iter().copied().filter(is_one).collect()
+    cx.estate.virtual_machines.iter().copied().filter(is_unmonitored_here).collect()
 }
 
-/// Ends all isolation because the cluster has stopped.
-pub(super) fn end_all(cx: &mut StepContext<'_>) {
+/// Ends the isolation of all nodes, and marks their virtual machines as offline, because the cluster has
+/// stopped.
+pub(super) fn end_all_isolation(cx: &mut StepContext<'_>) {
     for group in &cx.estate.virtual_machines {
         let group = *group;
         let node = cx.world.groups[group].owner;
         if std::mem::take(&mut cx.world.groups[group].unmonitored) {
             cx.world.queue.cancel_all(|event| event == Event::ResiliencyPeriodEnded(group));
             cx.world.groups[group].stopped_unseen = false;
-            votes::lose_group(cx, group, Reason::NodeLost);
-            end_when_nothing_is_left(cx, node);
+            votes::mark_group_resources_offline(cx, group, Reason::NodeLost);
+            end_isolation_if_empty(cx, node);
         }
     }
 }

@@ -11,13 +11,13 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, NodeState, Partition};
 
-/// The duration of a join, in regroup ticks (`wsfc:W-RG-06`).
+/// The time that a node takes to join the cluster, in ticks of the membership protocol (`wsfc:W-RG-06`).
 const JOIN_TICKS: u64 = 3;
 
 /// Starts a node's attempt to join a cluster.
 pub(super) fn begin_join(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.queue.cancel_all(|event| event == Event::JoinSettled(node));
-    cx.after(cx.estate.cluster.regroup_tick.times(JOIN_TICKS), Event::JoinSettled(node));
+    cx.schedule_after(cx.estate.cluster.regroup_tick.times(JOIN_TICKS), Event::JoinSettled(node));
 }
 
 /// Starts a new join attempt for each waiting node that can now reach an active node (`wsfc:W-NODE-05`).
@@ -31,48 +31,50 @@ pub(super) fn retry_joins(cx: &mut StepContext<'_>, nodes: NodeSet) {
     }
 }
 
-/// The running cluster or a second cluster, if `node` can reach all of its running members.
+/// Returns the cluster that `node` could join: the running one or a second one beside it, if the node reaches
+/// all of its running members.
 pub(super) fn reachable_partition(cx: &StepContext<'_>, node: NodeId) -> Option<Partition> {
     let running = cx.world.working_members().iter().next().and_then(|member| cx.world.partition_of(member));
-    let beside = cx.world.others.iter().copied().filter(Partition::is_second_cluster);
+    let second_clusters = cx.world.others.iter().copied().filter(Partition::is_second_cluster);
     let reached = |partition: &Partition| {
         let cluster = &cx.estate.cluster;
         cx.world.links.reached(cluster, node, partition.nodes) == partition.nodes
     };
-    running.into_iter().chain(beside).find(reached)
+    running.into_iter().chain(second_clusters).find(reached)
 }
 
 /// Ends a join attempt: the node joins a reachable cluster, or tries to form one with the waiting nodes
 /// (`wsfc:W-NODE-03`).
 pub(crate) fn on_join_settled(cx: &mut StepContext<'_>, node: NodeId) {
-    let asks = matches!(cx.world.nodes[node].cluster, ClusterService::Joining | ClusterService::Waiting);
-    if !asks || quarantine::refuses(cx, node) {
+    let wants_to_join =
+        matches!(cx.world.nodes[node].cluster, ClusterService::Joining | ClusterService::Waiting);
+    if !wants_to_join || quarantine::refuse_join_if_quarantined(cx, node) {
         return;
     }
-    if lacks_network(cx, node) {
+    if wait_if_no_network(cx, node) {
         return;
     }
     if cx.world.view.contains(node)
         && !cx.world.working_members().difference(cx.world.links.frozen).is_empty()
     {
         // The other members have not yet noticed that the node was gone.
-        cx.after(cx.estate.cluster.regroup_tick, Event::JoinSettled(node));
+        cx.schedule_after(cx.estate.cluster.regroup_tick, Event::JoinSettled(node));
         return;
     }
     match reachable_partition(cx, node) {
-        Some(partition) => admit(cx, node, partition),
+        Some(partition) => admit_node(cx, node, partition),
         None => {
             cx.world.set_cluster_service(node, ClusterService::Waiting);
-            forming::refuse_stale_database(cx, node);
-            forming::try_to_form(cx);
+            forming::record_stale_database(cx, node);
+            forming::try_form_cluster(cx);
             forming::record_missing_votes(cx, node);
         }
     }
 }
 
-/// Returns whether a node has no working adapter. If so, it can neither join nor form, and is set to wait
-/// (`wsfc:W-NODE-14`).
-pub(super) fn lacks_network(cx: &mut StepContext<'_>, node: NodeId) -> bool {
+/// Returns whether a node has no working network adapter. If so, it can neither join nor form a cluster, and
+/// is set to wait (`wsfc:W-NODE-14`).
+pub(super) fn wait_if_no_network(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     let lacks = !cx.world.links.has_adapter(&cx.estate.cluster, node);
     if lacks {
         cx.world.set_cluster_service(node, ClusterService::Waiting);
@@ -81,16 +83,16 @@ pub(super) fn lacks_network(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     lacks
 }
 
-fn admit(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
+fn admit_node(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
     cx.world.set_cluster_service(node, ClusterService::Member);
     cx.world.nodes[node].prevent_quorum = false;
-    let runs = partition.view.intersection(cx.world.view) == partition.view;
+    let is_running_cluster = partition.view.intersection(cx.world.view) == partition.view;
     let to = cx.world.member_state(node);
     let what = RecordKind::NodeStateChanged { node, from: NodeState::Joining, to };
-    if !runs {
-        if let Some(beside) = cx.world.others.iter_mut().find(|other| **other == partition) {
-            beside.nodes.insert(node);
-            beside.view.insert(node);
+    if !is_running_cluster {
+        if let Some(second_cluster) = cx.world.others.iter_mut().find(|other| **other == partition) {
+            second_cluster.nodes.insert(node);
+            second_cluster.view.insert(node);
         }
         return cx.record(Some(node), what, Reason::Joined);
     }
@@ -101,7 +103,7 @@ fn admit(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
     cx.world.nodes[node].old_settings = None;
     forced::mark_aware_of_forced_start(cx, node);
     cx.record(Some(node), what, Reason::Joined);
-    votes::assign(cx, cx.world.view, Reason::MembershipChanged);
-    isolation::rejoined(cx, node);
+    votes::reassign_votes(cx, cx.world.view, Reason::MembershipChanged);
+    isolation::on_node_rejoined(cx, node);
     groups::on_node_up(cx, node);
 }

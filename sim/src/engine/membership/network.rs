@@ -9,7 +9,7 @@ use crate::model::cluster::Cluster;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::ids::{Id, ResourceId};
-use crate::model::network::Reach;
+use crate::model::network::LinkSelection;
 use crate::model::resource::ResourceKind;
 use crate::model::time::Millis;
 use crate::world::event::Event;
@@ -18,7 +18,7 @@ use crate::world::reason::Reason;
 
 /// Cuts network links. Members with no route left between them notice after the heartbeat delay times the
 /// threshold.
-pub(crate) fn cut(cx: &mut StepContext<'_>, reach: &Reach) {
+pub(crate) fn cut_links(cx: &mut StepContext<'_>, reach: &LinkSelection) {
     let before = cx.world.links.clone();
     cx.world.links.cut(&cx.estate.cluster, reach);
     on_links_lost(cx, &before, NodeSet::EMPTY);
@@ -26,13 +26,13 @@ pub(crate) fn cut(cx: &mut StepContext<'_>, reach: &Reach) {
 
 /// Cuts links in one direction. The second side still receives from the first, and notices only once the
 /// first has removed it or stopped.
-pub(crate) fn cut_one_way(cx: &mut StepContext<'_>, reach: &Reach) {
+pub(crate) fn cut_links_one_way(cx: &mut StepContext<'_>, reach: &LinkSelection) {
     let before = cx.world.links.clone();
     cx.world.links.cut(&cx.estate.cluster, reach);
     on_links_lost(
         cx,
         &before,
-        if let Reach::Between { those, .. } = *reach { those } else { NodeSet::EMPTY },
+        if let LinkSelection::Between { those, .. } = *reach { those } else { NodeSet::EMPTY },
     );
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn cut_one_way(cx: &mut StepContext<'_>, reach: &Reach) {
 /// previous link state.
 pub(super) fn on_links_lost(cx: &mut StepContext<'_>, before: &Links, still_hearing: NodeSet) {
     schedule_network_detection(cx, before);
-    let cut_off = note_cut_off(cx);
+    let cut_off = update_cut_off_nodes(cx);
     let mut heard_by = [NodeSet::EMPTY; NodeSet::CAPACITY];
     for (one, other) in member_pairs_where(cx, |links, cluster, a, b| {
         before.connect(cluster, a, b) && !links.connect(cluster, a, b)
@@ -56,8 +56,8 @@ pub(super) fn on_links_lost(cx: &mut StepContext<'_>, before: &Links, still_hear
         }
     }
     for node in cut_off.intersection(cx.world.alive()).iter() {
-        heartbeats::start_timeouts_for(cx, node, heard_by[node.index()]);
-        heartbeats::lose_all_peers(cx, node);
+        heartbeats::start_timeouts_for_node(cx, node, heard_by[node.index()]);
+        heartbeats::mark_all_peers_unreachable(cx, node);
     }
     fail_unplugged_interfaces(cx);
     if cx.world.links.frozen == before.frozen {
@@ -65,8 +65,9 @@ pub(super) fn on_links_lost(cx: &mut StepContext<'_>, before: &Links, still_hear
     }
 }
 
-/// Updates which nodes are unreachable, and returns those whose flag changed.
-fn note_cut_off(cx: &mut StepContext<'_>) -> NodeSet {
+/// Updates which nodes are cut off, because they are frozen or have no working adapter. Returns the nodes for
+/// which that changed.
+fn update_cut_off_nodes(cx: &mut StepContext<'_>) -> NodeSet {
     let links = &cx.world.links;
     let has_changed = |node: &NodeId| {
         cx.world.nodes[*node].cut_off
@@ -78,7 +79,7 @@ fn note_cut_off(cx: &mut StepContext<'_>) -> NodeSet {
 }
 
 /// Reconnects network links.
-pub(crate) fn heal(cx: &mut StepContext<'_>, reach: &Reach) {
+pub(crate) fn reconnect_links(cx: &mut StepContext<'_>, reach: &LinkSelection) {
     let before = cx.world.links.clone();
     cx.world.links.heal(&cx.estate.cluster, reach);
     on_links_restored(cx, &before);
@@ -88,8 +89,8 @@ pub(crate) fn heal(cx: &mut StepContext<'_>, reach: &Reach) {
 /// state.
 pub(super) fn on_links_restored(cx: &mut StepContext<'_>, before: &Links) {
     schedule_network_detection(cx, before);
-    for node in note_cut_off(cx).iter() {
-        arbitration::resume(cx, node);
+    for node in update_cut_off_nodes(cx).iter() {
+        arbitration::restart_arbitration(cx, node);
     }
     let met = member_pairs_where(cx, |links, cluster, a, b| {
         !before.connect(cluster, a, b) && links.connect(cluster, a, b)
@@ -100,12 +101,12 @@ pub(super) fn on_links_restored(cx: &mut StepContext<'_>, before: &Links) {
     restore_interfaces(cx);
     restart_regroups(cx);
     votes::on_links_changed(cx);
-    forced::forced_partition_wins(cx);
+    forced::resolve_forced_partition(cx);
     joining::retry_joins(cx, cx.world.nodes.ids().collect());
-    forming::try_to_form(cx);
+    forming::try_form_cluster(cx);
 }
 
-/// The pairs of running members in the same partition that satisfy a predicate.
+/// Returns the pairs of running members in the same partition that satisfy a predicate.
 fn member_pairs_where(
     cx: &StepContext<'_>,
     holds: impl Fn(&Links, &Cluster, NodeId, NodeId) -> bool,
@@ -129,9 +130,9 @@ fn fail_unplugged_interfaces(cx: &mut StepContext<'_>) {
     for network in cx.world.networks.ids() {
         let unplugged = cx.world.links.unplugged(&cx.estate.cluster, network);
         let failed = cx.world.networks[network].failed.union(unplugged);
-        set_failed(cx, network, failed);
+        set_failed_interfaces(cx, network, failed);
         let own = unplugged.iter().filter(|node| cx.world.links.is_adapter_cut(network, *node)).collect();
-        notify_addresses(cx, network, own);
+        report_interface_failures(cx, network, own);
     }
 }
 
@@ -142,7 +143,7 @@ pub(super) fn restore_interfaces(cx: &mut StepContext<'_>) {
     }
     for network in cx.world.networks.ids() {
         let failed = cx.world.networks[network].failed.intersection(failing_interfaces(cx, network));
-        set_failed(cx, network, failed);
+        set_failed_interfaces(cx, network, failed);
     }
 }
 
@@ -152,24 +153,24 @@ fn failing_interfaces(cx: &StepContext<'_>, network: NetworkId) -> NodeSet {
 
 /// Sets the failed interfaces of a network, and reschedules the health checks of its IP addresses
 /// (`wsfc:W-IP-02`).
-fn set_failed(cx: &mut StepContext<'_>, network: NetworkId, failed: NodeSet) {
+fn set_failed_interfaces(cx: &mut StepContext<'_>, network: NetworkId, failed: NodeSet) {
     if std::mem::replace(&mut cx.world.networks[network].failed, failed) == failed {
         return;
     }
-    for resource in addresses(cx.estate, network) {
-        health::recheck(cx, resource);
+    for resource in address_resources_in(cx.estate, network) {
+        health::reschedule_health_check(cx, resource);
     }
 }
 
-/// The IP address resources that are in a network, or whose network is unknown.
-fn addresses(estate: &Estate, network: NetworkId) -> impl Iterator<Item = ResourceId> {
+/// Returns the IP address resources that are in a network, or whose network is unknown.
+fn address_resources_in(estate: &Estate, network: NetworkId) -> impl Iterator<Item = ResourceId> {
     estate.resources.ids().filter(move |resource| matches!(estate.resources[*resource].kind, ResourceKind::IpAddress { network: of } if of.is_none_or(|of| of == network)))
 }
 
 /// Notifies the IP addresses on `nodes` that the cluster has marked their interface as failed
 /// (`observed:O-042`).
-fn notify_addresses(cx: &mut StepContext<'_>, network: NetworkId, nodes: NodeSet) {
-    for resource in addresses(cx.estate, network) {
+fn report_interface_failures(cx: &mut StepContext<'_>, network: NetworkId, nodes: NodeSet) {
+    for resource in address_resources_in(cx.estate, network) {
         if nodes.contains(cx.world.owner_of(cx.estate, resource))
             && cx.world.lacks_interface(cx.estate, resource)
         {
@@ -178,12 +179,13 @@ fn notify_addresses(cx: &mut StepContext<'_>, network: NetworkId, nodes: NodeSet
     }
 }
 
-/// Restarts each regroup in progress, because more members may reach each other now.
+/// Restarts each regroup (Windows' membership protocol) in progress, because more members may reach each
+/// other now.
 fn restart_regroups(cx: &mut StepContext<'_>) {
     let under_way = |node: &NodeId| cx.world.queue.has(|event| event == Event::RegroupSettled(*node));
     let leaders: Vec<NodeId> = cx.world.nodes.ids().filter(under_way).collect();
     for leader in leaders {
-        regroup::begin(cx, leader);
+        regroup::begin_regroup(cx, leader);
     }
 }
 
@@ -202,7 +204,7 @@ fn schedule_network_detection(cx: &mut StepContext<'_>, before: &Links) {
             heartbeats::note_threshold_assumption(cx);
         }
         cx.world.queue.cancel_all(|event| event == Event::NetworkNoticed(network));
-        cx.after(missed + regroup, Event::NetworkNoticed(network));
+        cx.schedule_after(missed + regroup, Event::NetworkNoticed(network));
     }
 }
 
@@ -214,15 +216,15 @@ pub(crate) fn on_network_noticed(cx: &mut StepContext<'_>, network: NetworkId) {
         cx.record(node, RecordKind::NetworkStateChanged { network, from, to }, Reason::RoutesChanged);
     }
     let failed = failing_interfaces(cx, network);
-    set_failed(cx, network, failed);
-    notify_addresses(cx, network, failed);
+    set_failed_interfaces(cx, network, failed);
+    report_interface_failures(cx, network, failed);
     for other in cx.world.networks.ids().filter(|other| *other != network) {
         let known = cx.world.networks[other].failed;
         let isolated =
-            cx.world.links.without_routed_peer(&cx.estate.cluster, other, cx.world.view).difference(known);
+            cx.world.links.isolated_sole_member(&cx.estate.cluster, other, cx.world.view).difference(known);
         if !isolated.is_empty() {
-            set_failed(cx, other, known.union(isolated));
-            notify_addresses(cx, other, isolated);
+            set_failed_interfaces(cx, other, known.union(isolated));
+            report_interface_failures(cx, other, isolated);
         }
     }
 }

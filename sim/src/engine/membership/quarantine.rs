@@ -14,7 +14,7 @@ use crate::world::{ClusterService, Machine};
 pub(crate) const QUARANTINE_WINDOW: Millis = Millis::hours(1);
 
 /// Records an unclean membership loss for each removed node, and quarantines those that reach the threshold.
-pub(super) fn count_losses(cx: &mut StepContext<'_>, removed: NodeSet) {
+pub(super) fn record_membership_losses(cx: &mut StepContext<'_>, removed: NodeSet) {
     let Some(threshold) = cx.estate.cluster.quarantine_threshold else { return };
     cx.note_history_used(removed.iter().any(|node| !cx.world.nodes[node].losses.is_empty()));
     let now = cx.world.now;
@@ -32,12 +32,12 @@ pub(super) fn count_losses(cx: &mut StepContext<'_>, removed: NodeSet) {
                 Reason::LostTooOften { count },
             );
             cx.set_node_status(node, NodeStatus::Quarantined, Reason::LostTooOften { count });
-            cx.after(cx.estate.cluster.quarantine_duration, Event::QuarantineEnded(node));
+            cx.schedule_after(cx.estate.cluster.quarantine_duration, Event::QuarantineEnded(node));
         }
     }
 }
 
-/// Whether another node may be quarantined. The limit is a quarter of the nodes, but at least one.
+/// Returns whether another node may be quarantined. The limit is a quarter of the nodes, but at least one.
 fn may_quarantine(cx: &StepContext<'_>) -> bool {
     let nodes = cx.world.nodes.len();
     let quarantined = cx.world.nodes.iter().filter(|node| node.quarantined_until.is_some()).count();
@@ -45,7 +45,7 @@ fn may_quarantine(cx: &StepContext<'_>) -> bool {
 }
 
 /// Refuses the join of a quarantined node and records that. Returns whether it did.
-pub(super) fn refuses(cx: &mut StepContext<'_>, node: NodeId) -> bool {
+pub(super) fn refuse_join_if_quarantined(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     let Some(until) = cx.world.nodes[node].quarantined_until else { return false };
     cx.world.set_cluster_service(node, ClusterService::Stopped);
     cx.record(Some(node), RecordKind::JoinRefused { node, until }, Reason::Quarantined);
@@ -54,7 +54,7 @@ pub(super) fn refuses(cx: &mut StepContext<'_>, node: NodeId) -> bool {
 
 /// Ends a node's quarantine, after which it rejoins automatically.
 pub(crate) fn on_quarantine_ended(cx: &mut StepContext<'_>, node: NodeId) {
-    clear(cx, node, Reason::QuarantineIsOver);
+    clear_quarantine(cx, node, Reason::QuarantineIsOver);
     if cx.world.nodes[node].machine == Machine::On && cx.world.nodes[node].cluster == ClusterService::Stopped
     {
         cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
@@ -64,7 +64,7 @@ pub(crate) fn on_quarantine_ended(cx: &mut StepContext<'_>, node: NodeId) {
 }
 
 /// Ends a node's quarantine, after its duration or through `Start-ClusterNode -ClearQuarantine`.
-pub(crate) fn clear(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
+pub(crate) fn clear_quarantine(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     if cx.world.nodes[node].quarantined_until.take().is_some() {
         cx.world.nodes[node].losses.clear();
         cx.world.queue.cancel_all(|event| event == Event::QuarantineEnded(node));

@@ -18,11 +18,12 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Partition};
 
-/// The duration in ticks of a regroup in which every member answers (`wsfc:W-RG-06`).
+/// The duration, in ticks, of a run of Windows' membership protocol (a regroup) in which every member answers
+/// (`wsfc:W-RG-06`).
 pub(super) const REGROUP_TICKS: u64 = 2;
 
-/// The working members that a member still reaches, directly or through others.
-pub(super) fn component(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
+/// Returns the running cluster members that a member still reaches, directly or through others.
+pub(super) fn reachable_members(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
     let members = partition.view.intersection(partition.nodes).difference(cx.world.links.frozen);
     if members.contains(node)
@@ -33,10 +34,11 @@ pub(super) fn component(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     connectivity::component(node, members, |member| cx.world.missed(member))
 }
 
-/// Starts a regroup. It takes two ticks if all reachable nodes answer. A silent member that is not yet marked
-/// unreachable adds the stage timeouts, and so does partial connectivity (`wsfc:W-RG-03`, `W-RG-06`).
-pub(super) fn begin(cx: &mut StepContext<'_>, node: NodeId) {
-    let component = component(cx, node);
+/// Starts a regroup, in which the nodes agree on a new cluster membership. It takes two ticks if all
+/// reachable nodes answer. A silent member that is not yet marked unreachable adds the stage timeouts, and so
+/// does partial connectivity (`wsfc:W-RG-03`, `W-RG-06`).
+pub(super) fn begin_regroup(cx: &mut StepContext<'_>, node: NodeId) {
+    let component = reachable_members(cx, node);
     let Some(leader) = component.iter().next() else { return };
     cx.world.queue.cancel_all(|event| match event {
         Event::RegroupSettled(of) | Event::WitnessArbitrated(of) => component.contains(of),
@@ -46,53 +48,55 @@ pub(super) fn begin(cx: &mut StepContext<'_>, node: NodeId) {
     let silent = silent_members(cx, leader);
     cx.world.waited_for = cx.world.waited_for.union(silent);
     let mut wait = cluster.regroup_tick.times(REGROUP_TICKS);
-    let partial = !hear_each_other(cx, component);
+    let partial = !are_fully_connected(cx, component);
     if partial || !silent.is_empty() {
         wait = wait + cluster.regroup_stage_limits;
     }
     if partial {
         wait = wait + cluster.regroup_pruning_timeout;
     }
-    cx.after(wait, Event::RegroupSettled(leader));
+    cx.schedule_after(wait, Event::RegroupSettled(leader));
 }
 
-/// Whether `member` has already removed `peer` and is arbitrating for the witness. Resumed heartbeats no
-/// longer help then.
-pub(super) fn has_dropped(cx: &StepContext<'_>, member: NodeId, peer: NodeId) -> bool {
+/// Returns whether `member` has already removed `peer` and is arbitrating for the witness. Resumed heartbeats
+/// no longer help then.
+pub(super) fn has_removed_peer(cx: &StepContext<'_>, member: NodeId, peer: NodeId) -> bool {
     cx.world.missed(member).contains(peer) && {
-        let side = component(cx, member);
+        let side = reachable_members(cx, member);
         cx.world.queue.has(|event| matches!(event, Event::WitnessArbitrated(leader) if side.contains(leader)))
     }
 }
 
-fn hear_each_other(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
+fn are_fully_connected(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
     nodes.iter().all(|node| cx.world.missed(node).intersection(nodes).is_empty())
 }
 
-/// The members that have stopped or frozen, but that `node` has not yet marked unreachable.
+/// Returns the members that have stopped or frozen, but that `node` has not yet marked unreachable.
 fn silent_members(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
     let working = partition.nodes.difference(cx.world.links.frozen).union(cx.world.leaving);
     partition.view.difference(working).difference(cx.world.missed(node))
 }
 
-/// Completes a regroup, or extends it by the stage timeouts if another member fell silent meanwhile.
+/// Completes a regroup (Windows' membership protocol), or extends it by the stage timeouts if another member
+/// fell silent meanwhile.
 pub(crate) fn on_regroup_settled(cx: &mut StepContext<'_>, leader: NodeId) {
-    let reached = component(cx, leader);
+    let reached = reachable_members(cx, leader);
     if reached.is_empty() {
         return;
     }
     let newly_silent = silent_members(cx, leader).difference(cx.world.waited_for);
     if !newly_silent.is_empty() {
         cx.world.waited_for = cx.world.waited_for.union(newly_silent);
-        cx.after(cx.estate.cluster.regroup_stage_limits, Event::RegroupSettled(leader));
+        cx.schedule_after(cx.estate.cluster.regroup_stage_limits, Event::RegroupSettled(leader));
         return;
     }
-    let members = prune(cx, reached);
-    settle(cx, members, Reason::RemovedFromView);
+    let members = prune_to_connected_members(cx, reached);
+    decide_membership(cx, members, Reason::RemovedFromView);
 }
 
-/// Starts a regroup for members that miss a peer but are in none, for example because theirs was interrupted.
+/// Starts a regroup (Windows' membership protocol) for members that miss a peer but are not regrouping, for
+/// example because their regroup was interrupted.
 pub(crate) fn start_missing_regroups(cx: &mut StepContext<'_>) {
     if cx.world.missed.is_empty() {
         return;
@@ -102,28 +106,28 @@ pub(crate) fn start_missing_regroups(cx: &mut StepContext<'_>) {
         Event::RegroupSettled(of) | Event::WitnessArbitrated(of) => Some(of),
         _ => None,
     };
-    let mut under_way: Option<NodeSet> = None;
-    let mut left = missing.intersection(cx.world.alive());
-    while let Some(node) = left.iter().next() {
-        left.remove(node);
+    let mut regroup_leaders: Option<NodeSet> = None;
+    let mut remaining = missing.intersection(cx.world.alive());
+    while let Some(node) = remaining.iter().next() {
+        remaining.remove(node);
         let Some(partition) = cx.world.partition_of(node) else { continue };
-        let reached = component(cx, node);
-        left = left.difference(reached);
+        let reached = reachable_members(cx, node);
+        remaining = remaining.difference(reached);
         let misses_one = |member| !cx.world.missed(member).intersection(partition.view).is_empty();
-        let open = missing.intersection(reached).iter().any(misses_one);
+        let needs_regroup = missing.intersection(reached).iter().any(misses_one);
         let leaders = || cx.world.queue.events().filter_map(leader).collect();
-        if open && under_way.get_or_insert_with(leaders).intersection(reached).is_empty() {
-            begin(cx, node);
+        if needs_regroup && regroup_leaders.get_or_insert_with(leaders).intersection(reached).is_empty() {
+            begin_regroup(cx, node);
         }
     }
 }
 
 /// Keeps the largest fully connected set of members, and stops the others (`wsfc:W-RG-04`, `W-RG-05`).
-fn prune(cx: &mut StepContext<'_>, reached: NodeSet) -> NodeSet {
-    if hear_each_other(cx, reached) {
+fn prune_to_connected_members(cx: &mut StepContext<'_>, reached: NodeSet) -> NodeSet {
+    if are_fully_connected(cx, reached) {
         return reached;
     }
-    cx.assume(Assumption::PrunePolicy);
+    cx.note_assumption(Assumption::PrunePolicy);
     let kept = connectivity::largest_clique(reached, |a, b| !cx.world.missed(a).contains(b));
     for node in reached.difference(kept).iter() {
         cx.record(Some(node), RecordKind::NodePruned { node }, Reason::IncompleteConnectivity);
@@ -145,39 +149,41 @@ pub(super) fn end_membership(cx: &mut StepContext<'_>, node: NodeId, reason: Rea
     cx.world.missed.take(node);
     hangs::end_hang(cx, node);
     cx.world.leave_others(node);
-    cx.report(Notification::PeersFellSilent);
-    services::end_clustered(cx, node, reason);
+    cx.notify_upper_layers(Notification::HeartbeatsStopped);
+    services::end_clustered_services(cx, node, reason);
 }
 
 /// Counts the votes of the remaining members, then commits the new membership, starts arbitration or loses
 /// quorum (`wsfc:W-RG-01`).
-pub(super) fn settle(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
+pub(super) fn decide_membership(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
     let answering = members.intersection(cx.world.alive());
     let Some(leader) = answering.iter().next() else { return };
     let Some(partition) = cx.world.partition_of(leader) else { return };
-    match arbitration::count(cx, partition, members) {
-        VoteResult::Held => commit(cx, partition, members, reason),
+    match arbitration::count_votes(cx, partition, members) {
+        VoteResult::Held => commit_membership(cx, partition, members, reason),
         VoteResult::Lost => {
-            drop_others(cx, partition, members);
+            record_removed_nodes(cx, partition, members);
             votes::lose_quorum(cx, answering, Reason::NoMajority);
         }
         // The node that held the witness released it when it left.
-        VoteResult::OneShort if reason == Reason::LeftCleanly => commit(cx, partition, members, reason),
+        VoteResult::OneShort if reason == Reason::LeftCleanly => {
+            commit_membership(cx, partition, members, reason)
+        }
         VoteResult::OneShort => {
-            drop_others(cx, partition, members);
-            arbitration::begin(cx, leader);
+            record_removed_nodes(cx, partition, members);
+            arbitration::begin_arbitration(cx, leader);
         }
     }
 }
 
-/// Records the removal of the other nodes. Windows logs this before the members know whether they have quorum
-/// (`observed:O-001`).
-fn drop_others(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
+/// Records that the nodes outside `members` are removed from cluster membership. Windows logs this before the
+/// members know whether they have quorum (`observed:O-001`).
+fn record_removed_nodes(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
     let others = partition.view.difference(members).difference(cx.world.leaving);
     let is_only_side = cx.world.working_members().difference(cx.world.links.frozen) == members;
     let dead = if is_only_side { others.difference(cx.world.alive()) } else { NodeSet::EMPTY };
     for node in dead.iter() {
-        mark_dropped(cx, node, Reason::RemovedFromView);
+        mark_node_removed(cx, node, Reason::RemovedFromView);
     }
     if others != dead {
         cx.record(
@@ -186,10 +192,10 @@ fn drop_others(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet)
             Reason::NoAnswerInRegroup,
         );
     }
-    cx.report(Notification::PeersFellSilent);
+    cx.notify_upper_layers(Notification::HeartbeatsStopped);
 }
 
-pub(super) fn mark_dropped(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
+pub(super) fn mark_node_removed(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     if !std::mem::replace(&mut cx.world.nodes[node].dropped, true) {
         let (from, to) = (cx.world.member_state(node), cx.world.node_state(node));
         if from != to {
@@ -200,7 +206,12 @@ pub(super) fn mark_dropped(cx: &mut StepContext<'_>, node: NodeId, reason: Reaso
 
 /// Commits a new membership and fails over the removed nodes' groups. Removed nodes that still run become a
 /// separate partition, and find out later.
-pub(super) fn commit(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet, reason: Reason) {
+pub(super) fn commit_membership(
+    cx: &mut StepContext<'_>,
+    partition: Partition,
+    members: NodeSet,
+    reason: Reason,
+) {
     let removed = partition.view.difference(members);
     cx.world.waited_for = cx.world.waited_for.difference(removed);
     cx.world.leaving = cx.world.leaving.difference(removed);
@@ -218,22 +229,22 @@ pub(super) fn commit(cx: &mut StepContext<'_>, partition: Partition, members: No
     for node in removed.iter() {
         cx.world.nodes[node].old_copies = Some(cx.world.checkpoints.clone());
         cx.world.nodes[node].old_settings = Some(cx.world.estate);
-        mark_dropped(cx, node, reason);
+        mark_node_removed(cx, node, reason);
         if cx.world.is_alive(node) {
             cx.world.nodes[node].stale_roles = running_roles(cx, node);
         }
-        votes::lose_resources(cx, node, Reason::NodeLost);
+        votes::mark_node_resources_offline(cx, node, Reason::NodeLost);
         if reason != Reason::LeftCleanly {
-            isolation::isolate(cx, node);
+            isolation::isolate_node(cx, node);
         }
         if cx.world.nodes[node].stale_roles.is_empty() {
-            services::end_clustered(cx, node, Reason::NodeLost);
+            services::end_clustered_services(cx, node, Reason::NodeLost);
         }
     }
     if reason != Reason::LeftCleanly {
-        quarantine::count_losses(cx, removed);
+        quarantine::record_membership_losses(cx, removed);
     }
-    votes::assign(cx, members, Reason::MembershipChanged);
+    votes::reassign_votes(cx, members, Reason::MembershipChanged);
     failover::assign_new_owners(cx, removed);
 }
 
@@ -256,27 +267,27 @@ fn split_off_removed_nodes(cx: &mut StepContext<'_>, partition: Partition, remov
         return;
     }
     cx.world.others.push(Partition { nodes, ..partition });
-    cx.report(Notification::PeersFellSilent);
+    cx.notify_upper_layers(Notification::HeartbeatsStopped);
     let soon = cx.world.now + cx.estate.cluster.regroup_tick.times(REGROUP_TICKS);
     for node in nodes.iter() {
         // They were also waiting for members of the other side, which has now decided without them.
         let waits = |event| event == Event::RegroupSettled(node);
         if cx.world.queue.find(waits).iter().any(|(due, _)| *due > soon) {
-            begin(cx, node);
+            begin_regroup(cx, node);
         }
     }
 }
 
-/// Commits the new membership of a second cluster that has lost a member.
+/// Commits the new membership of a second cluster, which runs beside the first, after it has lost a member.
 fn commit_in_second_cluster(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
-    if let Some(beside) = cx.world.others.iter_mut().find(|other| other.nodes == partition.nodes) {
-        beside.view = members;
+    if let Some(second_cluster) = cx.world.others.iter_mut().find(|other| other.nodes == partition.nodes) {
+        second_cluster.view = members;
     }
 }
 
 pub(crate) fn on_node_left(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.view.contains(node) && !cx.world.is_alive(node) {
         let members = cx.world.view.difference(cx.world.leaving);
-        settle(cx, members, Reason::LeftCleanly);
+        decide_membership(cx, members, Reason::LeftCleanly);
     }
 }

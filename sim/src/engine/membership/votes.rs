@@ -17,7 +17,7 @@ pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
         cx.world.votes = quorum::static_votes(cx.estate);
         return;
     }
-    assign(cx, cx.world.view, Reason::InitialVotes);
+    reassign_votes(cx, cx.world.view, Reason::InitialVotes);
     let members = cx.world.view;
     let Some(partition) = members.iter().next().and_then(|node| cx.world.partition_of(node)) else { return };
     if quorum::count(cx.estate, cx.world, partition, members) == VoteResult::Lost {
@@ -25,9 +25,9 @@ pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
     }
 }
 
-/// Assigns the votes of the nodes and the witness, and records them if they changed.
-pub(crate) fn assign(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
-    let votes = match still_forced(cx, members) {
+/// Assigns the quorum votes of the nodes and the witness, and records them if they changed.
+pub(crate) fn reassign_votes(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
+    let votes = match update_forced_quorum(cx, members) {
         true => quorum::static_votes(cx.estate),
         false => compute_votes(cx, members),
     };
@@ -37,7 +37,7 @@ pub(crate) fn assign(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason)
         if !cx.estate.cluster.dynamic_quorum
             && !matches!(reason, Reason::InitialVotes | Reason::SettingChanged)
         {
-            cx.report(Notification::WitnessChanged);
+            cx.notify_upper_layers(Notification::WitnessChanged);
         }
         let what = RecordKind::VotesCounted { votes, held: votes_held(cx, votes, members) };
         cx.record(members.iter().next(), what, reason);
@@ -45,13 +45,13 @@ pub(crate) fn assign(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason)
 }
 
 fn compute_votes(cx: &mut StepContext<'_>, members: NodeSet) -> Votes {
-    let mut assignment = quorum::weigh(cx.estate, cx.world, members);
+    let mut assignment = quorum::assign_votes(cx.estate, cx.world, members);
     if let Some(assumption) = assignment.knob {
-        cx.assume(assumption);
+        cx.note_assumption(assumption);
     }
     if !assignment.tie_breakers.is_empty() {
-        let loser =
-            assignment.tie_breakers[cx.pick(ChoicePoint::TieBreakerVote, assignment.tie_breakers.len())];
+        let loser = assignment.tie_breakers
+            [cx.pick_random_index(ChoicePoint::TieBreakerVote, assignment.tie_breakers.len())];
         assignment.votes.nodes.remove(loser);
     }
     // If no member has a vote of its own, the previous votes stay (`wsfc:W-Q-05`).
@@ -59,7 +59,7 @@ fn compute_votes(cx: &mut StepContext<'_>, members: NodeSet) -> Votes {
 }
 
 /// Ends forced quorum once a majority is back, and returns whether quorum is still forced (`wsfc:W-Q-21`).
-fn still_forced(cx: &mut StepContext<'_>, members: NodeSet) -> bool {
+fn update_forced_quorum(cx: &mut StepContext<'_>, members: NodeSet) -> bool {
     if !cx.world.forced {
         return false;
     }
@@ -75,16 +75,16 @@ fn votes_held(cx: &StepContext<'_>, votes: Votes, members: NodeSet) -> u32 {
     votes.held_by(members, quorum::holds_witness(cx.estate, cx.world, members))
 }
 
-/// Counts the votes again after a change other than membership, such as the witness. Reassigning votes needs
-/// an answer from every member, so an undetected node loss keeps the old votes (`wsfc:W-Q-07`).
-pub(crate) fn recount(cx: &mut StepContext<'_>, reason: Reason) {
+/// Counts the quorum votes again after a change other than membership, such as the witness. Reassigning votes
+/// needs an answer from every member, so an undetected node loss keeps the old votes (`wsfc:W-Q-07`).
+pub(crate) fn recount_votes(cx: &mut StepContext<'_>, reason: Reason) {
     let members = cx.world.working_members();
     let Some(leader) = members.iter().next() else { return };
     let Some(partition) = cx.world.partition_of(leader) else { return };
     let all_answer = cx.world.links.reached(&cx.estate.cluster, leader, members) == cx.world.view
         && members.iter().all(|node| cx.world.missed(node).is_empty());
     match quorum::count(cx.estate, cx.world, partition, cx.world.view) {
-        VoteResult::Held if all_answer => assign(cx, cx.world.view, reason),
+        VoteResult::Held if all_answer => reassign_votes(cx, cx.world.view, reason),
         VoteResult::OneShort if all_answer && !is_witness_moving(cx) => {
             lose_quorum(cx, members, Reason::NoMajority);
         }
@@ -93,8 +93,8 @@ pub(crate) fn recount(cx: &mut StepContext<'_>, reason: Reason) {
     }
 }
 
-/// Whether the witness is moving to another node. The votes are counted again once it comes online or fails
-/// there.
+/// Returns whether the witness is moving to another node. The votes are counted again once it comes online or
+/// fails there.
 fn is_witness_moving(cx: &StepContext<'_>) -> bool {
     cx.estate.cluster.witness.is_some_and(|witness| {
         let core = &cx.world.groups[cx.estate.resources[witness.resource].group];
@@ -115,18 +115,18 @@ pub(crate) fn on_witness_failed(cx: &mut StepContext<'_>) {
             lose_quorum(cx, partition.nodes, Reason::NoMajority);
         }
         _ if cx.world.votes.witness && !cx.world.queue.has(|event| event == Event::VotesDue) => {
-            let wait = cx.assumed_time(Assumption::WitnessVoteDelay);
-            cx.after(wait, Event::VotesDue);
+            let wait = cx.assumed_duration(Assumption::WitnessVoteDelay);
+            cx.schedule_after(wait, Event::VotesDue);
         }
         _ => {}
     }
 }
 
-/// Counts the votes again after a connectivity change, which may allow a deferred adjustment or cut off the
-/// witness.
+/// Counts the quorum votes again after a connectivity change, which may allow a deferred adjustment or cut
+/// off the witness.
 pub(super) fn on_links_changed(cx: &mut StepContext<'_>) {
     if !cx.world.queue.has(|event| event == Event::VotesDue) {
-        recount(cx, Reason::WitnessChanged);
+        recount_votes(cx, Reason::WitnessChanged);
     }
 }
 
@@ -146,14 +146,14 @@ pub(super) fn lose_quorum(cx: &mut StepContext<'_>, members: NodeSet, reason: Re
     if cluster_stops {
         let lost = std::mem::take(&mut cx.world.view);
         cx.world.forced = false;
-        isolation::end_all(cx);
+        isolation::end_all_isolation(cx);
         for node in lost.iter() {
-            lose_resources(cx, node, reason);
+            mark_node_resources_offline(cx, node, reason);
         }
         forced::on_cluster_stopped(cx, lost);
     } else if ran_the_cluster {
         for node in members.iter() {
-            lose_resources(cx, node, reason);
+            mark_node_resources_offline(cx, node, reason);
         }
     }
     if cx.world.view.is_empty() && !cluster_stops {
@@ -162,47 +162,47 @@ pub(super) fn lose_quorum(cx: &mut StepContext<'_>, members: NodeSet, reason: Re
 }
 
 /// Stops a newly formed cluster whose core group did not come online (`wsfc:W-GRP-05`).
-pub(super) fn stop_forming(cx: &mut StepContext<'_>) {
+pub(super) fn abort_cluster_formation(cx: &mut StepContext<'_>) {
     let members = std::mem::take(&mut cx.world.view);
     cx.world.forced = false;
     for node in members.iter() {
         cx.record(Some(node), RecordKind::FormingFailed { node }, Reason::CoreGroupFailed);
         regroup::end_membership(cx, node, Reason::CoreGroupFailed);
-        lose_resources(cx, node, Reason::NodeLost);
+        mark_node_resources_offline(cx, node, Reason::NodeLost);
     }
 }
 
 /// Marks the cluster as down after its last member has stopped, since no node is left to detect that.
-pub(super) fn cluster_went_down(cx: &mut StepContext<'_>) {
+pub(super) fn mark_cluster_down(cx: &mut StepContext<'_>) {
     let last_view = std::mem::take(&mut cx.world.view);
     cx.world.forced = false;
-    isolation::end_all(cx);
+    isolation::end_all_isolation(cx);
     for node in last_view.iter() {
-        lose_resources(cx, node, Reason::NodeLost);
-        regroup::mark_dropped(cx, node, Reason::ClusterIsDown);
+        mark_node_resources_offline(cx, node, Reason::NodeLost);
+        regroup::mark_node_removed(cx, node, Reason::ClusterIsDown);
     }
     forced::on_cluster_stopped(cx, last_view);
 }
 
 /// Marks the resources of a lost node as Offline, except virtual machines that stay on it (`wsfc:W-NODE-09`).
-pub(super) fn lose_resources(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
+pub(super) fn mark_node_resources_offline(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     for group in cx.world.groups_of(NodeSet::of(node)) {
         let stays = !cx.world.view.is_empty() && isolation::stays_on_lost_owner(cx, group);
         if !stays {
-            lose_group(cx, group, reason);
+            mark_group_resources_offline(cx, group, reason);
         }
     }
 }
 
 /// Marks every resource of a group as Offline after the loss of its node.
-pub(super) fn lose_group(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
+pub(super) fn mark_group_resources_offline(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     for resource in &cx.estate.groups[group].resources {
         let resource = *resource;
         cx.cancel_timer(resource);
         cx.world.restarts.take(resource);
         let was_online = cx.world.resources[resource].state == ResourceState::Online;
         let is_disk = cx.estate.resources[resource].is_disk();
-        cx.change_resource(resource, ResourceState::Offline, reason, |state| {
+        cx.set_resource_state_with(resource, ResourceState::Offline, reason, |state| {
             state.going_down = false;
             state.parked = false;
             state.process_is_gone();

@@ -3,7 +3,7 @@
 use crate::decisions::placement;
 use crate::engine::context::Notification;
 use crate::engine::context::StepContext;
-use crate::engine::groups::ownership::owner_works;
+use crate::engine::groups::ownership::is_owner_running;
 use crate::engine::groups::{
     anti_affinity, attempts, availability, group_sets, moves, ownership, start_order,
 };
@@ -15,7 +15,7 @@ use crate::model::verb::Verb;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, ResourceState, StartStage};
 
-fn refuse(cx: &mut StepContext<'_>, verb: Verb, object: Object, reason: Reason) {
+fn record_refusal(cx: &mut StepContext<'_>, verb: Verb, object: Object, reason: Reason) {
     let node = match object {
         Object::Group(group) => Some(cx.world.groups[group].owner),
         Object::Resource(resource) => Some(cx.world.owner_of(cx.estate, resource)),
@@ -24,10 +24,10 @@ fn refuse(cx: &mut StepContext<'_>, verb: Verb, object: Object, reason: Reason) 
     cx.record(node, RecordKind::Refused { verb, object }, reason);
 }
 
-/// The reason why nothing can come online on a group's owner: it is not a running member, or is paused
-/// (`wsfc:W-NODE-06`).
-fn online_refusal(cx: &StepContext<'_>, group: GroupId) -> Option<Reason> {
-    if !owner_works(cx, group) {
+/// Returns the reason why nothing can come online on a group's owner: it is not a running member, or is
+/// paused (`wsfc:W-NODE-06`).
+fn online_refusal_reason(cx: &StepContext<'_>, group: GroupId) -> Option<Reason> {
+    if !is_owner_running(cx, group) {
         return Some(Reason::OwnerDoesNotWork);
     }
     cx.world.nodes[cx.world.groups[group].owner].paused.then_some(Reason::NodeIsPaused)
@@ -36,7 +36,7 @@ fn online_refusal(cx: &StepContext<'_>, group: GroupId) -> Option<Reason> {
 /// Sets a group's DefaultOwner and PersistentState, as an explicit online command does (`wsfc:W-START-06`,
 /// `W-START-07`).
 fn persist_placement(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::cancel_wait(cx, group);
+    start_order::dequeue_group(cx, group);
     cx.world.blocked.take(group);
     let state = &mut cx.world.groups[group];
     state.default_owner = Some(state.owner);
@@ -44,43 +44,44 @@ fn persist_placement(cx: &mut StepContext<'_>, group: GroupId) {
 }
 
 /// Brings a resource online, its dependencies first (`wsfc:W-RES-08`).
-pub(crate) fn online_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn bring_resource_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
     let object = Object::Resource(resource);
-    if let Some(reason) = online_refusal(cx, group) {
-        return refuse(cx, Verb::Online, object, reason);
+    if let Some(reason) = online_refusal_reason(cx, group) {
+        return record_refusal(cx, Verb::Online, object, reason);
     }
     let state = &cx.world.resources[resource];
     if state.state == ResourceState::Online && !state.going_down {
-        return refuse(cx, Verb::Online, object, Reason::AlreadyInThatState);
+        return record_refusal(cx, Verb::Online, object, Reason::AlreadyInThatState);
     }
     if !cx.estate.resources[resource].possible_owners.contains(cx.world.groups[group].owner) {
-        return refuse(cx, Verb::Online, object, Reason::TargetNotEligible);
+        return record_refusal(cx, Verb::Online, object, Reason::TargetNotEligible);
     }
-    let needed = needed_by(cx, resource);
+    let needed = resources_to_start(cx, resource);
     if needed.iter().any(|needed| cx.estate.resources[*needed].locked) {
-        return refuse(cx, Verb::Online, object, Reason::Locked);
+        return record_refusal(cx, Verb::Online, object, Reason::Locked);
     }
     persist_placement(cx, group);
     for resource in needed {
         allow_online(cx, resource);
     }
     if anti_affinity::forbids_online(cx, group) {
-        return anti_affinity::block_here(cx, group);
+        return anti_affinity::block_on_owner(cx, group);
     }
-    online::bring_group_online(cx, group, Reason::OperatorOnline);
+    online::start_group_resources(cx, group, Reason::OperatorOnline);
 }
 
-/// A resource and those of its direct and indirect dependencies that are not online or are going offline.
-fn needed_by(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ResourceId> {
+/// Returns a resource and those of its direct and indirect dependencies that are not online or are going
+/// offline.
+fn resources_to_start(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ResourceId> {
     let mut needed = vec![resource];
-    let mut looked_at = 0;
-    while let Some(next) = needed.get(looked_at).copied() {
-        looked_at += 1;
+    let mut visited = 0;
+    while let Some(next) = needed.get(visited).copied() {
+        visited += 1;
         for provider in cx.estate.resources[next].depends_on.providers() {
             let state = &cx.world.resources[provider];
-            let there = state.state == ResourceState::Online && !state.going_down;
-            if !there && !needed.contains(&provider) {
+            let stays_online = state.state == ResourceState::Online && !state.going_down;
+            if !stays_online && !needed.contains(&provider) {
                 needed.push(provider);
             }
         }
@@ -88,31 +89,31 @@ fn needed_by(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ResourceId> {
     needed
 }
 
-fn has_locked(cx: &StepContext<'_>, group: GroupId) -> bool {
+fn has_locked_resource(cx: &StepContext<'_>, group: GroupId) -> bool {
     cx.estate.groups[group].resources.iter().any(|resource| cx.estate.resources[*resource].locked)
 }
 
-/// Brings everything in a group online.
-pub(crate) fn online_group(cx: &mut StepContext<'_>, group: GroupId) {
-    if let Some(reason) = online_refusal(cx, group) {
-        return refuse(cx, Verb::Online, Object::Group(group), reason);
+/// Brings every resource of a group online, as an administrator's command.
+pub(crate) fn bring_group_online(cx: &mut StepContext<'_>, group: GroupId) {
+    if let Some(reason) = online_refusal_reason(cx, group) {
+        return record_refusal(cx, Verb::Online, Object::Group(group), reason);
     }
-    if has_locked(cx, group) {
-        return refuse(cx, Verb::Online, Object::Group(group), Reason::Locked);
+    if has_locked_resource(cx, group) {
+        return record_refusal(cx, Verb::Online, Object::Group(group), Reason::Locked);
     }
     let may_own =
         placement::possible_owners_now(cx.estate, cx.world, group).contains(cx.world.groups[group].owner);
-    if !may_own && !availability::send_to_primary(cx, group) {
-        return refuse(cx, Verb::Online, Object::Group(group), Reason::TargetNotEligible);
+    if !may_own && !availability::request_return_to_primary(cx, group) {
+        return record_refusal(cx, Verb::Online, Object::Group(group), Reason::TargetNotEligible);
     }
     persist_placement(cx, group);
     for resource in &cx.estate.groups[group].resources {
         allow_online(cx, *resource);
     }
-    match group_sets::providers_ready(cx, group) {
+    match group_sets::are_provider_sets_ready(cx, group) {
         _ if !may_own => {}
-        true => attempts::come_online(cx, group, Reason::OperatorOnline),
-        false => start_order::enter(cx, group, StartStage::Sets),
+        true => attempts::attempt_group_online(cx, group, Reason::OperatorOnline),
+        false => start_order::enter_start_stage(cx, group, StartStage::Sets),
     }
 }
 
@@ -129,128 +130,134 @@ fn allow_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     state.going_down &= !stays;
     if state.state == ResourceState::Failed {
         cx.cancel_timer(resource);
-        if cx.world.restarts.has(resource) && cx.assumed(Assumption::ManualOnlineResetsCounter, "true") {
+        if cx.world.restarts.has(resource) && cx.assumption_is(Assumption::ManualOnlineResetsCounter, "true")
+        {
             cx.world.restarts.take(resource);
         }
     }
 }
 
 /// Takes a resource offline, its dependents first (`wsfc:W-RES-10`).
-pub(crate) fn offline_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
-    if !owner_works(cx, cx.estate.resources[resource].group) {
-        return refuse(cx, Verb::Offline, Object::Resource(resource), Reason::OwnerDoesNotWork);
+pub(crate) fn take_resource_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
+    if !is_owner_running(cx, cx.estate.resources[resource].group) {
+        return record_refusal(cx, Verb::Offline, Object::Resource(resource), Reason::OwnerDoesNotWork);
     }
     if offline::resource_and_dependents(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
-        return refuse(cx, Verb::Offline, Object::Resource(resource), Reason::Locked);
+        return record_refusal(cx, Verb::Offline, Object::Resource(resource), Reason::Locked);
     }
-    keep_offline(cx, resource);
+    mark_meant_offline(cx, resource);
     if cx.world.resources[resource].state == ResourceState::Offline {
         return; // It succeeds, and keeps the resource offline from now on.
     }
-    stop(cx, resource);
+    stop_with_dependents(cx, resource);
 }
 
 /// Marks a resource as meant to be offline. A witness that is already offline keeps its state, but loses its
 /// vote.
-fn keep_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
+fn mark_meant_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
     let was_wanted = std::mem::take(&mut cx.world.resources[resource].wanted);
     if was_wanted
         && cx.world.resources[resource].state == ResourceState::Offline
         && online::is_witness(cx, resource)
     {
-        cx.report(Notification::WitnessChanged);
+        cx.notify_upper_layers(Notification::WitnessChanged);
     }
 }
 
 /// Takes a resource offline with its dependents. They come back with it, except an availability group, which
 /// stays in the Resolving state until somebody starts it (github.com/MicrosoftDocs/sql-docs/issues/4577).
-fn stop(cx: &mut StepContext<'_>, resource: ResourceId) {
+fn stop_with_dependents(cx: &mut StepContext<'_>, resource: ResourceId) {
     for dependent in offline::resource_and_dependents(cx, resource).into_iter().skip(1) {
         if cx.estate.resources[dependent].is_availability_group() {
             cx.world.resources[dependent].wanted = false;
         }
     }
-    offline::take_offline(cx, resource, Reason::OperatorOffline);
+    offline::take_offline_with_dependents(cx, resource, Reason::OperatorOffline);
 }
 
-/// Takes everything in a group offline.
-pub(crate) fn offline_group(cx: &mut StepContext<'_>, group: GroupId) {
-    if !owner_works(cx, group) {
-        return refuse(cx, Verb::Offline, Object::Group(group), Reason::OwnerDoesNotWork);
+/// Takes every resource of a group offline, as an administrator's command.
+pub(crate) fn take_group_offline(cx: &mut StepContext<'_>, group: GroupId) {
+    if !is_owner_running(cx, group) {
+        return record_refusal(cx, Verb::Offline, Object::Group(group), Reason::OwnerDoesNotWork);
     }
-    if has_locked(cx, group) {
-        return refuse(cx, Verb::Offline, Object::Group(group), Reason::Locked);
+    if has_locked_resource(cx, group) {
+        return record_refusal(cx, Verb::Offline, Object::Group(group), Reason::Locked);
     }
     for resource in &cx.estate.groups[group].resources {
-        keep_offline(cx, *resource);
+        mark_meant_offline(cx, *resource);
     }
-    start_order::cancel_wait(cx, group);
+    start_order::dequeue_group(cx, group);
     cx.world.groups[group].persistent = false;
     cx.world.blocked.take(group);
-    attempts::go_offline(cx, group, Reason::OperatorOffline);
+    attempts::attempt_group_offline(cx, group, Reason::OperatorOffline);
 }
 
 /// Takes a resource offline and brings it online again, which makes a clustered service reread its
 /// configuration.
-pub(crate) fn restart(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn restart_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
-    if let Some(reason) = online_refusal(cx, group) {
-        return refuse(cx, Verb::Restart, Object::Resource(resource), reason);
+    if let Some(reason) = online_refusal_reason(cx, group) {
+        return record_refusal(cx, Verb::Restart, Object::Resource(resource), reason);
     }
     if offline::resource_and_dependents(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
-        return refuse(cx, Verb::Restart, Object::Resource(resource), Reason::Locked);
+        return record_refusal(cx, Verb::Restart, Object::Resource(resource), Reason::Locked);
     }
     match cx.world.resources[resource].state {
-        ResourceState::Offline | ResourceState::Failed => online_resource(cx, resource),
+        ResourceState::Offline | ResourceState::Failed => bring_resource_online(cx, resource),
         _ => {
             cx.world.resources[resource].wanted = true;
-            stop(cx, resource);
+            stop_with_dependents(cx, resource);
         }
     }
 }
 
 /// Fails an online resource immediately.
-pub(crate) fn fail(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn fail_resource_now(cx: &mut StepContext<'_>, resource: ResourceId) {
     match cx.world.resources[resource].state {
-        ResourceState::Online if owner_works(cx, cx.estate.resources[resource].group) => {
-            failure::fail(cx, resource, Reason::FailedByScript);
+        ResourceState::Online if is_owner_running(cx, cx.estate.resources[resource].group) => {
+            failure::fail_resource(cx, resource, Reason::FailedByScript);
         }
-        _ => refuse(cx, Verb::Fail, Object::Resource(resource), Reason::NothingRuns),
+        _ => record_refusal(cx, Verb::Fail, Object::Resource(resource), Reason::NothingRuns),
     }
 }
 
 /// Moves a group to a node, or to the best possible one (`wsfc:W-MOVE-01`, `W-MOVE-02`, `W-PLC-08`).
 pub(crate) fn move_group(cx: &mut StepContext<'_>, group: GroupId, to: Option<NodeId>) {
     let object = Object::Group(group);
-    if !owner_works(cx, group) {
-        return refuse(cx, Verb::Move, object, Reason::OwnerDoesNotWork);
+    if !is_owner_running(cx, group) {
+        return record_refusal(cx, Verb::Move, object, Reason::OwnerDoesNotWork);
     }
-    if has_locked(cx, group) {
-        return refuse(cx, Verb::Move, object, Reason::Locked);
+    if has_locked_resource(cx, group) {
+        return record_refusal(cx, Verb::Move, object, Reason::Locked);
     }
     if cx.world.groups[group].moving.is_some() {
-        return refuse(cx, Verb::Move, object, Reason::AlreadyMoving);
+        return record_refusal(cx, Verb::Move, object, Reason::AlreadyMoving);
     }
     if to == Some(cx.world.groups[group].owner) {
-        return refuse(cx, Verb::Move, object, Reason::AlreadyInThatState);
+        return record_refusal(cx, Verb::Move, object, Reason::AlreadyInThatState);
     }
-    if ownership::vetoes_moves(cx, group) {
-        return refuse(cx, Verb::Move, object, Reason::Vetoed { targeted: to.is_some() });
+    if ownership::has_move_veto(cx, group) {
+        return record_refusal(cx, Verb::Move, object, Reason::Vetoed { targeted: to.is_some() });
     }
     let eligible = placement::eligible(cx.estate, cx.world, group);
-    match to.or_else(|| ownership::best_possible(cx, group)) {
+    match to.or_else(|| ownership::choose_best_possible_node(cx, group)) {
         Some(to) if eligible.contains(to) => {
             moves::begin_move(cx, group, to, MoveCause::Operator, Reason::OperatorMove);
         }
-        Some(_) => refuse(cx, Verb::Move, object, Reason::TargetNotEligible),
-        None => refuse(cx, Verb::Move, object, placement::why_no_node(cx.estate, cx.world, group)),
+        Some(_) => record_refusal(cx, Verb::Move, object, Reason::TargetNotEligible),
+        None => record_refusal(
+            cx,
+            Verb::Move,
+            object,
+            placement::reason_for_no_target(cx.estate, cx.world, group),
+        ),
     }
 }
 
-/// Brings a group online for an administrator after a failover that needed help. If the command is refused,
-/// for example because the owner is lost but not yet detected, the group still starts at its next failover or
-/// resume.
-pub(crate) fn on_help_arrived(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::include_in_start(cx, group);
-    online_group(cx, group);
+/// Brings a group online by an administrator's command, after it did not fail over by itself. If the command
+/// is refused, for example because the owner is lost but not yet detected, the group still starts at its next
+/// failover or resume.
+pub(crate) fn on_administrator_arrived(cx: &mut StepContext<'_>, group: GroupId) {
+    start_order::enable_auto_start(cx, group);
+    bring_group_online(cx, group);
 }

@@ -2,12 +2,12 @@
 //! (`ag:AG-04`, `AG-50`, `AG-51`).
 
 use crate::engine::context::StepContext;
-use crate::engine::resources::replicas::{group_of, primary, sessions, view};
+use crate::engine::resources::replicas::{availability_group_view, group_of_replica, primary, sessions};
 use crate::history::record::{Object, RecordKind};
 use crate::model::availability_group::{
-    AvailabilityGroup, FailoverKind, Instance, ModeChange, ReplicaLimits,
+    AvailabilityGroup, FailoverKind, ModeChange, ReplicaInstance, ReplicaLimits,
 };
-use crate::model::effect::Maintained;
+use crate::model::effect::RuntimeProperty;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, ReplicaId, ResourceId};
 use crate::model::scenario::Settable;
@@ -15,43 +15,51 @@ use crate::model::verb::Verb;
 use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
 
-fn refuse(cx: &mut StepContext<'_>, verb: Verb, resource: ResourceId, node: NodeId, reason: Reason) {
+fn record_refusal(cx: &mut StepContext<'_>, verb: Verb, resource: ResourceId, node: NodeId, reason: Reason) {
     cx.record(Some(node), RecordKind::Refused { verb, object: Object::Resource(resource) }, reason);
 }
 
-fn with_replicas<'a>(cx: &StepContext<'a>, resource: ResourceId) -> &'a AvailabilityGroup {
+fn expect_availability_group<'a>(cx: &StepContext<'a>, resource: ResourceId) -> &'a AvailabilityGroup {
     cx.estate.availability_group(resource).expect("these verbs are read only for a group with replicas")
 }
 
-/// The replica that a command names by its node: the one that is there, or else a failover cluster instance
-/// that can run there.
+/// Returns the replica that a command names by its node: the one that is there, or else a failover cluster
+/// instance that can run there.
 fn replica_named_by_node(
     cx: &StepContext<'_>,
     group: &AvailabilityGroup,
     node: NodeId,
 ) -> Result<ReplicaId, Reason> {
-    view(cx, group).replica_at(node).or_else(|| cx.estate.replica_on(group, node)).ok_or(Reason::NoReplica)
+    availability_group_view(cx, group)
+        .replica_on_node(node)
+        .or_else(|| cx.estate.possible_replica_on(group, node))
+        .ok_or(Reason::NoReplica)
 }
 
 /// Runs `ALTER AVAILABILITY GROUP ... FAILOVER`, or `FORCE_FAILOVER_ALLOW_DATA_LOSS` if `is_forced`.
-pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId, to: Option<NodeId>, is_forced: bool) {
-    let (group, role) = (with_replicas(cx, resource), cx.estate.resources[resource].group);
-    let view = view(cx, group);
+pub(crate) fn fail_over_manually(
+    cx: &mut StepContext<'_>,
+    resource: ResourceId,
+    to: Option<NodeId>,
+    is_forced: bool,
+) {
+    let (group, role) = (expect_availability_group(cx, resource), cx.estate.resources[resource].group);
+    let view = availability_group_view(cx, group);
     let target = match to {
         Some(node) => replica_named_by_node(cx, group, node)
-            .and_then(|replica| view.may_fail_over(replica, is_forced).map(|()| replica)),
+            .and_then(|replica| view.check_manual_failover(replica, is_forced).map(|()| replica)),
         None if cx.world.availability_group(resource).needs_forced_failover => Err(Reason::QuorumWasForced),
-        None => view.planned_target().ok_or(Reason::NoReadySecondary),
+        None => view.default_failover_target().ok_or(Reason::NoReadySecondary),
     };
     let is_locked = cx.estate.groups[role].resources.iter().any(|one| cx.estate.resources[*one].locked);
     let to = match target {
         Ok(replica) if !is_locked => replica,
         _ => {
-            return refuse(
+            return record_refusal(
                 cx,
                 Verb::Failover,
                 resource,
-                to.unwrap_or(view.owner()),
+                to.unwrap_or(view.owner_node()),
                 target.err().unwrap_or(Reason::Locked),
             );
         }
@@ -59,8 +67,8 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId, to: Opti
     if view.is_in_second_cluster(to) {
         // Both sides accept writes until they reconnect. Then the forced side wins, and the request is
         // carried out.
-        let node = view.node_of(to);
-        primary::record_change(cx, group, to, FailoverKind::Forced);
+        let node = view.replica_node(to);
+        primary::record_primary_change(cx, group, to, FailoverKind::Forced);
         if !cx.world.nodes[node].stale_roles.contains(&role) {
             cx.world.nodes[node].stale_roles.push(role);
         }
@@ -69,18 +77,19 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId, to: Opti
         Some(FailoverRequest { to, is_forced, has_begun: false });
 }
 
-/// `ALTER DATABASE ... SET HADR RESUME`, for every database of a replica.
-pub(crate) fn resume(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
-    let group = with_replicas(cx, resource);
-    let checked = replica_named_by_node(cx, group, node).and_then(|replica| match view(cx, group) {
-        view if !view.responds(replica) => Err(Reason::InstanceDoesNotRun),
-        view if !view.is_up(replica) => Err(Reason::ReplicaLacksQuorum),
-        _ if !cx.world.replica(replica).is_suspended => Err(Reason::AlreadyInThatState),
-        _ => Ok(replica),
-    });
+/// Runs `ALTER DATABASE ... SET HADR RESUME` for every database of a replica.
+pub(crate) fn resume_data_movement(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
+    let group = expect_availability_group(cx, resource);
+    let checked =
+        replica_named_by_node(cx, group, node).and_then(|replica| match availability_group_view(cx, group) {
+            view if !view.is_instance_responding(replica) => Err(Reason::InstanceDoesNotRun),
+            view if !view.is_replica_up(replica) => Err(Reason::ReplicaLacksQuorum),
+            _ if !cx.world.replica(replica).is_suspended => Err(Reason::AlreadyInThatState),
+            _ => Ok(replica),
+        });
     let replica = match checked {
         Ok(replica) => replica,
-        Err(reason) => return refuse(cx, Verb::Resume, resource, node, reason),
+        Err(reason) => return record_refusal(cx, Verb::Resume, resource, node, reason),
     };
     let state = cx.world.replica_mut(replica);
     state.is_suspended = false;
@@ -89,24 +98,29 @@ pub(crate) fn resume(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeI
     cx.record(Some(node), RecordKind::DataMovementSuspended { replica, suspended: false }, reason);
 }
 
-/// `ALTER AVAILABILITY GROUP ... MODIFY REPLICA`, which runs on the primary.
-pub(crate) fn modify(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId, change: ModeChange) {
-    let group = with_replicas(cx, resource);
+/// Runs `ALTER AVAILABILITY GROUP ... MODIFY REPLICA` on the primary, to change a replica's mode.
+pub(crate) fn modify_replica(
+    cx: &mut StepContext<'_>,
+    resource: ResourceId,
+    node: NodeId,
+    change: ModeChange,
+) {
+    let group = expect_availability_group(cx, resource);
     let replica = match replica_named_by_node(cx, group, node)
-        .and_then(|replica| check_modes(cx, group, replica, change))
+        .and_then(|replica| check_mode_change(cx, group, replica, change))
     {
         Ok(replica) => replica,
-        Err(reason) => return refuse(cx, Verb::Set, resource, node, reason),
+        Err(reason) => return record_refusal(cx, Verb::Set, resource, node, reason),
     };
     let (property, value) = change.key_and_value();
     let property = format!("{property} of {}", cx.estate.replicas[replica].server_name);
     let what =
         RecordKind::PropertySet { object: Object::Resource(resource), property, value: value.to_owned() };
     cx.record(Some(node), what, Reason::SqlServerSetsOwners);
-    change_modes(cx, replica, change);
+    apply_mode_change(cx, replica, change);
 }
 
-fn check_modes(
+fn check_mode_change(
     cx: &StepContext<'_>,
     group: &AvailabilityGroup,
     replica: ReplicaId,
@@ -115,7 +129,7 @@ fn check_modes(
     let modes = change.apply_to(cx.world.replica(replica).modes);
     let all =
         group.replicas.iter().map(|one| if *one == replica { modes } else { cx.world.replica(*one).modes });
-    let limits = ReplicaLimits::of(cx.estate.sql_server);
+    let limits = ReplicaLimits::for_release(cx.estate.sql_server);
     let is_too_many = match change {
         ModeChange::Availability(_) => {
             modes.is_synchronous() && all.filter(|one| one.is_synchronous()).count() > limits.synchronous
@@ -124,11 +138,13 @@ fn check_modes(
             modes.is_automatic() && all.filter(|one| one.is_automatic()).count() > limits.automatic
         }
     };
-    if !view(cx, group).has_active_primary() {
+    if !availability_group_view(cx, group).has_active_primary() {
         Err(Reason::NoPrimary)
     } else if !modes.is_valid() {
         Err(Reason::AutomaticNeedsSynchronous)
-    } else if modes.is_automatic() && matches!(cx.estate.replicas[replica].instance, Instance::Clustered(_)) {
+    } else if modes.is_automatic()
+        && matches!(cx.estate.replicas[replica].instance, ReplicaInstance::Clustered(_))
+    {
         Err(Reason::ClusteredInstanceIsManual)
     } else if is_too_many {
         Err(Reason::TooManyReplicasInMode)
@@ -139,16 +155,16 @@ fn check_modes(
 
 /// Changes a mode of a replica. Secondaries that become synchronous with the primary have to catch up
 /// (`ag:AG-07`).
-pub(crate) fn change_modes(cx: &mut StepContext<'_>, replica: ReplicaId, change: ModeChange) {
-    let group = group_of(cx, replica);
-    let before = view(cx, group);
+pub(crate) fn apply_mode_change(cx: &mut StepContext<'_>, replica: ReplicaId, change: ModeChange) {
+    let group = group_of_replica(cx, replica);
+    let before = availability_group_view(cx, group);
     let asynchronous: Vec<ReplicaId> =
         before.secondaries().filter(|one| !before.is_synchronous(*one)).collect();
     let state = cx.world.replica_mut(replica);
     state.modes = change.apply_to(state.modes);
     for secondary in asynchronous {
-        if view(cx, group).is_synchronous(secondary) {
-            sessions::disconnect(cx, secondary);
+        if availability_group_view(cx, group).is_synchronous(secondary) {
+            sessions::disconnect_session(cx, secondary);
         }
     }
     let state = cx.world.availability_group_mut(group.resource);
@@ -157,16 +173,16 @@ pub(crate) fn change_modes(cx: &mut StepContext<'_>, replica: ReplicaId, change:
 
 /// Makes the owner lists that an administrator has set apply until SQL Server overwrites them again
 /// (`ag:AG-41`).
-pub(super) fn on_set(cx: &mut StepContext<'_>, of: Settable, property: Maintained) {
+pub(super) fn on_owner_list_set(cx: &mut StepContext<'_>, object: Settable, property: RuntimeProperty) {
     let estate: &Estate = cx.estate;
-    match (of, property) {
-        (Settable::Resource(resource), Maintained::PossibleOwners)
+    match (object, property) {
+        (Settable::Resource(resource), RuntimeProperty::PossibleOwners)
             if estate.availability_group(resource).is_some() =>
         {
             cx.world.availability_group_mut(resource).keeps_stated_possible_owners = true;
         }
-        (Settable::Group(role), Maintained::PreferredOwners) => {
-            if let Some(group) = estate.availability_group_in(role) {
+        (Settable::Group(role), RuntimeProperty::PreferredOwners) => {
+            if let Some(group) = estate.availability_group_in_role(role) {
                 let is_stated = !estate.groups[role].preferred_owners.is_empty();
                 cx.world.availability_group_mut(group.resource).keeps_stated_preferred_owners = is_stated;
             }

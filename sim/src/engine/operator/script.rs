@@ -8,7 +8,7 @@ use crate::world::event::Event;
 use std::sync::Arc;
 
 use crate::decisions::clients;
-use crate::delegation::mode::Mode;
+use crate::delegation::mode::KdcMode;
 use crate::engine::context::StepContext;
 use crate::history::record::{Object, RecordKind};
 use crate::model::ids::*;
@@ -23,7 +23,7 @@ pub(crate) fn on_script_step_due(cx: &mut StepContext<'_>, line: u16) {
     let scenario = cx.scenario;
     let action = &scenario.script[usize::from(line)].action;
     if let Action::Interruption { lasts, .. } = action {
-        cx.after(*lasts, Event::InterruptionEnded(line));
+        cx.schedule_after(*lasts, Event::InterruptionEnded(line));
     }
     perform(cx, action);
 }
@@ -41,70 +41,72 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
         cx.record(node, RecordKind::Injected { verb: action.verb(), object }, Reason::Script);
     }
     match *action {
-        Action::NodePowerOff(node) => nodes::power_off(cx, node),
-        Action::SiteLoss(site) => lose_site(cx, site),
-        Action::NodeStop { node, how } => nodes::stop(cx, node, how),
-        Action::NodeStart { node, how } => nodes::start(cx, node, how),
-        Action::NodeReboot(node) => nodes::stop(cx, node, StopKind::Reboot),
-        Action::NetworkCut(ref reach) => network::cut(cx, reach),
-        Action::NetworkHeal(ref reach) => network::heal(cx, reach),
-        Action::OneWayCut(ref reach) => network::cut_one_way(cx, reach),
-        Action::ClusterServiceKill(node) => cluster_service::kill(cx, node),
+        Action::NodePowerOff(node) => nodes::power_off_node(cx, node),
+        Action::SiteLoss(site) => power_off_site(cx, site),
+        Action::NodeStop { node, how } => nodes::stop_node_cleanly(cx, node, how),
+        Action::NodeStart { node, how } => nodes::start_node(cx, node, how),
+        Action::NodeReboot(node) => nodes::stop_node_cleanly(cx, node, StopKind::Reboot),
+        Action::NetworkCut(ref reach) => network::cut_links(cx, reach),
+        Action::NetworkHeal(ref reach) => network::reconnect_links(cx, reach),
+        Action::OneWayCut(ref reach) => network::cut_links_one_way(cx, reach),
+        Action::ClusterServiceKill(node) => cluster_service::kill_cluster_service(cx, node),
         Action::Interruption { ref fault, .. } => perform(cx, fault),
-        Action::Pause(node) => drain::pause(cx, node),
-        Action::Resume { node, failback } => drain::resume(cx, node, failback),
-        Action::Drain { node, to, force } => drain::drain(cx, node, to, force),
+        Action::Pause(node) => drain::pause_node(cx, node),
+        Action::Resume { node, failback } => drain::resume_node(cx, node, failback),
+        Action::Drain { node, to, force } => drain::drain_node(cx, node, to, force),
         Action::Clock { time_of_day } => failback::set_clock(cx, time_of_day),
-        Action::WitnessLoss => witness::lose(cx),
-        Action::WitnessReturn => witness::regain(cx),
-        Action::ServiceKill(target) => instances::kill(cx, target),
-        Action::ServiceStart(target) => instances::start(cx, target),
-        Action::Fault(Fault::ServiceHang(target)) => instances::hang(cx, target),
-        Action::FaultEnds(Fault::ServiceHang(target)) => instances::end_hang(cx, target),
-        Action::Fault(fault) => faults::begin(cx, fault),
-        Action::FaultEnds(fault) => faults::end(cx, fault),
-        Action::OnlineResource(resource) => orders::online_resource(cx, resource),
-        Action::OnlineGroup(group) => orders::online_group(cx, group),
-        Action::OfflineResource(resource) => orders::offline_resource(cx, resource),
-        Action::OfflineGroup(group) => orders::offline_group(cx, group),
+        Action::WitnessLoss => witness::make_witness_unreachable(cx),
+        Action::WitnessReturn => witness::make_witness_reachable(cx),
+        Action::ServiceKill(target) => instances::kill_process(cx, target),
+        Action::ServiceStart(target) => instances::start_service(cx, target),
+        Action::Fault(Fault::ServiceHang(target)) => instances::hang_process(cx, target),
+        Action::FaultEnds(Fault::ServiceHang(target)) => instances::end_process_hang(cx, target),
+        Action::Fault(fault) => faults::begin_fault(cx, fault),
+        Action::FaultEnds(fault) => faults::end_fault(cx, fault),
+        Action::OnlineResource(resource) => orders::bring_resource_online(cx, resource),
+        Action::OnlineGroup(group) => orders::bring_group_online(cx, group),
+        Action::OfflineResource(resource) => orders::take_resource_offline(cx, resource),
+        Action::OfflineGroup(group) => orders::take_group_offline(cx, group),
         Action::Move { group, to } => orders::move_group(cx, group, to),
-        Action::Fail(resource) => orders::fail(cx, resource),
-        Action::Restart(resource) => orders::restart(cx, resource),
+        Action::Fail(resource) => orders::fail_resource_now(cx, resource),
+        Action::Restart(resource) => orders::restart_resource(cx, resource),
         Action::RegistryEdit { node, entry, data } => edit_registry(cx, node, entry, data),
         Action::FileEdit { file, content } => edit_file(cx, file, content),
-        Action::CheckpointAdd(checkpoint) => checkpoints::add(cx, checkpoint),
-        Action::CheckpointRemove(checkpoint) => checkpoints::remove(cx, checkpoint),
+        Action::CheckpointAdd(checkpoint) => checkpoints::add_checkpoint(cx, checkpoint),
+        Action::CheckpointRemove(checkpoint) => checkpoints::remove_checkpoint(cx, checkpoint),
         Action::PackageRun { service, package, lasts } => instances::run_package(cx, service, package, lasts),
         Action::Client { client, request } => {
             let answer = clients::ask(cx.estate, cx.world, client, request);
-            answer_client(cx, answer);
+            record_client_answer(cx, answer);
         }
-        Action::Set(ref setting) => settings::set(cx, setting),
+        Action::Set(ref setting) => settings::set_property(cx, setting),
         Action::Failover { availability_group, to, allow_data_loss } => {
-            replicas::fail_over(cx, availability_group, to, allow_data_loss);
+            replicas::fail_over_manually(cx, availability_group, to, allow_data_loss);
         }
-        Action::ResumeReplica { availability_group, node } => replicas::resume(cx, availability_group, node),
+        Action::ResumeReplica { availability_group, node } => {
+            replicas::resume_data_movement(cx, availability_group, node)
+        }
         Action::ModifyReplica { availability_group, node, change } => {
-            replicas::modify(cx, availability_group, node, change);
+            replicas::modify_replica(cx, availability_group, node, change);
         }
     }
 }
 
-/// Fails all parts of a site in one step, so that the cluster can't adjust its votes in between. Each part is
-/// recorded separately.
-fn lose_site(cx: &mut StepContext<'_>, site: SiteId) {
+/// Fails all nodes and the witness share of a site in one step, so that the cluster cannot adjust its votes
+/// in between. Each failure is recorded separately.
+fn power_off_site(cx: &mut StepContext<'_>, site: SiteId) {
     let site = &cx.estate.cluster.sites[site];
     for node in site.nodes.iter() {
         if cx.world.nodes[node].machine != Machine::Off {
             perform(cx, &Action::NodePowerOff(node));
         }
     }
-    if site.has_witness == Some(true) && cx.world.witness_reachable {
+    if site.hosts_witness_share == Some(true) && cx.world.witness_reachable {
         perform(cx, &Action::WitnessLoss);
     }
 }
 
-/// Whether an action gets a generic trace record. Edits and client requests write their own.
+/// Returns whether a script action gets a generic trace record. Edits and client requests write their own.
 fn has_generic_record(action: &Action) -> bool {
     match action {
         Action::NodePowerOff(_)
@@ -148,11 +150,11 @@ fn has_generic_record(action: &Action) -> bool {
 }
 
 /// Records the answer to a client's request, and adds a saved package to its store.
-fn answer_client(cx: &mut StepContext<'_>, answer: clients::Answer) {
+fn record_client_answer(cx: &mut StepContext<'_>, answer: clients::Answer) {
     if let Some(saved) = answer.saved {
         Arc::make_mut(&mut cx.world.packages).insert(saved);
     }
-    let way = follow::way(cx.estate, cx.world, Mode::Windows, &answer).map(Box::new);
+    let way = follow::credential_path(cx.estate, cx.world, KdcMode::Windows, &answer).map(Box::new);
     cx.record(
         answer.node,
         RecordKind::ClientAnswered { answer: Box::new(answer), way },
@@ -162,7 +164,7 @@ fn answer_client(cx: &mut StepContext<'_>, answer: clients::Answer) {
 
 fn edit_registry(cx: &mut StepContext<'_>, node: NodeId, entry: EntryId, data: Option<DataId>) {
     if cx.world.nodes[node].machine == Machine::On {
-        return checkpoints::edit(cx, node, entry, data);
+        return checkpoints::edit_registry_value(cx, node, entry, data);
     }
     let what = RecordKind::Refused { verb: Verb::RegistryEdit, object: Object::Entry(entry) };
     cx.record(Some(node), what, Reason::MachineIsOff);

@@ -14,10 +14,10 @@ use crate::world::reason::Reason;
 
 /// Writes a resource's checkpoints to a node's registry (`wsfc:W-CHK-04`). Only values that change are
 /// recorded.
-pub(crate) fn restore(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
-    for checkpoint in registered(cx, resource) {
+pub(crate) fn restore_checkpoints(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
+    for checkpoint in registered_checkpoints(cx, resource) {
         let Some(saved) = cx.world.checkpoints[checkpoint].clone() else { continue };
-        if is_open(cx, checkpoint, node) {
+        if is_key_open(cx, checkpoint, node) {
             cx.record(Some(node), RecordKind::CheckpointNotRestored { checkpoint }, Reason::KeyInUse);
             continue;
         }
@@ -26,7 +26,7 @@ pub(crate) fn restore(cx: &mut StepContext<'_>, resource: ResourceId, node: Node
             if from != to {
                 let what = RecordKind::CheckpointRestored { checkpoint, entry: *entry, from, to };
                 cx.record(Some(node), what, Reason::CheckpointBeforeOnline);
-                save_for_others(cx, resource, node, *entry);
+                save_to_other_checkpoints(cx, resource, node, *entry);
             }
         }
     }
@@ -34,39 +34,47 @@ pub(crate) fn restore(cx: &mut StepContext<'_>, resource: ResourceId, node: Node
 
 /// Saves a restored value to the checkpoints of other resources that cover the same key and are online on
 /// that node (`wsfc:W-CHK-02`, `W-CHK-10`).
-fn save_for_others(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId, entry: EntryId) {
+fn save_to_other_checkpoints(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId, entry: EntryId) {
     for checkpoint in checkpoints_covering(cx, entry) {
-        if cx.estate.checkpoints[checkpoint].resource != resource && online_on(cx, checkpoint, node) {
-            save(cx, checkpoint);
+        if cx.estate.checkpoints[checkpoint].resource != resource
+            && is_resource_online_on(cx, checkpoint, node)
+        {
+            save_checkpoint(cx, checkpoint);
         }
     }
 }
 
-/// The registered checkpoints that cover a registry value.
+/// Returns the registered checkpoints that cover a registry value.
 fn checkpoints_covering(cx: &StepContext<'_>, entry: EntryId) -> Vec<CheckpointId> {
     let registered = |checkpoint: &CheckpointId| cx.world.checkpoints[*checkpoint].is_some();
     let holds = |checkpoint: &CheckpointId| cx.estate.checkpoints[*checkpoint].covers.contains(&entry);
     cx.world.checkpoints.ids().filter(registered).filter(holds).collect()
 }
 
-/// Whether a process of the node has the key, or one below it, open (`wsfc:W-CHK-07`).
-fn is_open(cx: &StepContext<'_>, checkpoint: CheckpointId, node: NodeId) -> bool {
+/// Returns whether a process on the node has a checkpoint's registry key, or one below it, open
+/// (`wsfc:W-CHK-07`).
+fn is_key_open(cx: &StepContext<'_>, checkpoint: CheckpointId, node: NodeId) -> bool {
     let key = &cx.estate.checkpoints[checkpoint].key;
     cx.estate.cluster.nodes[node].open_keys.iter().any(|open| is_at_or_below(open, key))
 }
 
-fn registered(cx: &StepContext<'_>, resource: ResourceId) -> Vec<CheckpointId> {
+fn registered_checkpoints(cx: &StepContext<'_>, resource: ResourceId) -> Vec<CheckpointId> {
     let of_resource = |checkpoint: &CheckpointId| cx.estate.checkpoints[*checkpoint].resource == resource;
     let registered = |checkpoint: &CheckpointId| cx.world.checkpoints[*checkpoint].is_some();
     cx.world.checkpoints.ids().filter(of_resource).filter(registered).collect()
 }
 
 /// Changes a registry value on one node. A checkpoint saves the change only if its resource is online there.
-pub(crate) fn edit(cx: &mut StepContext<'_>, node: NodeId, entry: EntryId, to: Option<DataId>) {
+pub(crate) fn edit_registry_value(
+    cx: &mut StepContext<'_>,
+    node: NodeId,
+    entry: EntryId,
+    to: Option<DataId>,
+) {
     let from = std::mem::replace(&mut cx.world.nodes[node].registry[entry], to);
     let covering = checkpoints_covering(cx, entry);
     let saving: Vec<CheckpointId> =
-        covering.iter().copied().filter(|checkpoint| online_on(cx, *checkpoint, node)).collect();
+        covering.iter().copied().filter(|checkpoint| is_resource_online_on(cx, *checkpoint, node)).collect();
     let reason = match (covering.is_empty(), saving.is_empty()) {
         (true, _) => Reason::NotCheckpointed,
         (false, true) => Reason::NotSavedWhileOffline,
@@ -74,14 +82,14 @@ pub(crate) fn edit(cx: &mut StepContext<'_>, node: NodeId, entry: EntryId, to: O
     };
     cx.record(Some(node), RecordKind::RegistryEdited { entry, from, to }, reason);
     for checkpoint in saving {
-        match cx.assumed_time(Assumption::CheckpointSaveLagMs) {
-            Millis::ZERO => save(cx, checkpoint),
-            lag => drop(cx.after(lag, Event::CheckpointSaveDue(checkpoint))),
+        match cx.assumed_duration(Assumption::CheckpointSaveLagMs) {
+            Millis::ZERO => save_checkpoint(cx, checkpoint),
+            lag => drop(cx.schedule_after(lag, Event::CheckpointSaveDue(checkpoint))),
         }
     }
 }
 
-fn online_on(cx: &StepContext<'_>, checkpoint: CheckpointId, node: NodeId) -> bool {
+fn is_resource_online_on(cx: &StepContext<'_>, checkpoint: CheckpointId, node: NodeId) -> bool {
     let resource = cx.estate.checkpoints[checkpoint].resource;
     cx.world.resources[resource].state == ResourceState::Online
         && cx.world.owner_of(cx.estate, resource) == node
@@ -91,26 +99,27 @@ pub(crate) fn on_checkpoint_save_due(cx: &mut StepContext<'_>, checkpoint: Check
     let owner = cx.world.owner_of(cx.estate, cx.estate.checkpoints[checkpoint].resource);
     if cx.world.checkpoints[checkpoint].is_some()
         && cx.world.is_alive(owner)
-        && online_on(cx, checkpoint, owner)
+        && is_resource_online_on(cx, checkpoint, owner)
     {
-        save(cx, checkpoint);
+        save_checkpoint(cx, checkpoint);
     }
 }
 
-fn save(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
+fn save_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     let owner = cx.world.owner_of(cx.estate, cx.estate.checkpoints[checkpoint].resource);
-    capture(cx, checkpoint, owner);
+    capture_registry_values(cx, checkpoint, owner);
     cx.record(Some(owner), RecordKind::CheckpointSaved { checkpoint }, Reason::SavedWhileOnline);
 }
 
-fn capture(cx: &mut StepContext<'_>, checkpoint: CheckpointId, node: NodeId) {
+fn capture_registry_values(cx: &mut StepContext<'_>, checkpoint: CheckpointId, node: NodeId) {
     let registry = &cx.world.nodes[node].registry;
     let values = cx.estate.checkpoints[checkpoint].covers.iter().map(|entry| registry[*entry]).collect();
     cx.world.checkpoints[checkpoint] = Some(values);
 }
 
-/// Registers a key; the owner's values are saved first (`wsfc:W-CHK-01`, `W-CHK-06`).
-pub(crate) fn add(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
+/// Adds a registry checkpoint, which starts with the values on its resource's owner node (`wsfc:W-CHK-01`,
+/// `W-CHK-06`).
+pub(crate) fn add_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     let resource = cx.estate.checkpoints[checkpoint].resource;
     let owner = cx.world.owner_of(cx.estate, resource);
     if cx.world.checkpoints[checkpoint].is_some() {
@@ -121,13 +130,13 @@ pub(crate) fn add(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
         let what = RecordKind::Refused { verb: Verb::CheckpointAdd, object: Object::Checkpoint(checkpoint) };
         return cx.record(Some(owner), what, Reason::KeyBeginsWithBackslash);
     }
-    cx.assume(Assumption::CheckpointInitialCopy);
-    capture(cx, checkpoint, owner);
+    cx.note_assumption(Assumption::CheckpointInitialCopy);
+    capture_registry_values(cx, checkpoint, owner);
     cx.record(Some(owner), RecordKind::CheckpointChanged { checkpoint, added: true }, Reason::TakenFromOwner);
 }
 
 /// Removes a registry checkpoint. The nodes keep their current values.
-pub(crate) fn remove(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
+pub(crate) fn remove_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     let owner = cx.world.owner_of(cx.estate, cx.estate.checkpoints[checkpoint].resource);
     match cx.world.checkpoints[checkpoint].take() {
         Some(_) => {

@@ -8,31 +8,31 @@ use crate::model::ids::*;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
 
-/// Fails a resource, then starts the resources that were waiting for it to settle.
-pub(crate) fn fail(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+/// Fails a resource, then starts the resources that were waiting for it to come online or fail.
+pub(crate) fn fail_resource(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     fail_without_starting_others(cx, resource, reason);
-    online::bring_group_online(cx, cx.estate.resources[resource].group, Reason::ProvidersOnline);
+    online::start_group_resources(cx, cx.estate.resources[resource].group, Reason::ProvidersOnline);
 }
 
 /// Fails a resource, terminates its dependents, and applies its restart policy (`wsfc:W-RST-02`).
 pub(super) fn fail_without_starting_others(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
-    become_failed(cx, resource, reason);
-    terminate_unsupported_dependents(cx, cx.estate.resources[resource].group);
-    after_failure(cx, resource);
+    mark_resource_failed(cx, resource, reason);
+    terminate_orphaned_dependents(cx, cx.estate.resources[resource].group);
+    restart_unless_stopping(cx, resource);
 }
 
-pub(super) fn become_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+pub(super) fn mark_resource_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     cx.cancel_timer(resource);
     cx.world.resources[resource].process_is_gone();
-    services::terminate_for(cx, resource);
+    services::terminate_service_of_resource(cx, resource);
     cx.set_resource_state(resource, ResourceState::Failed, reason);
     if online::is_witness(cx, resource) {
-        cx.report(Notification::WitnessFailed);
+        cx.notify_upper_layers(Notification::WitnessFailed);
     }
 }
 
 /// Applies a failed resource's restart policy, unless it was going offline anyway.
-fn after_failure(cx: &mut StepContext<'_>, resource: ResourceId) {
+fn restart_unless_stopping(cx: &mut StepContext<'_>, resource: ResourceId) {
     if cx.world.resources[resource].going_down {
         return offline::continue_going_offline(
             cx,
@@ -40,47 +40,47 @@ fn after_failure(cx: &mut StepContext<'_>, resource: ResourceId) {
             Reason::OfflineWithGroup,
         );
     }
-    restart::apply_policy(cx, resource);
+    restart::apply_restart_policy(cx, resource);
 }
 
-/// Handles the end of a monitor process. Resources that were going offline are offline; the others fail, each
-/// under its own restart policy (`wsfc:W-HP-06`).
-pub(crate) fn lose_monitor(cx: &mut StepContext<'_>, hosted: Vec<ResourceId>) {
+/// Handles the end of a resource monitor process (RHS). Resources that were going offline are offline; the
+/// others fail, each under its own restart policy (`wsfc:W-HP-06`).
+pub(crate) fn on_monitor_ended(cx: &mut StepContext<'_>, hosted: Vec<ResourceId>) {
     let stopping = |cx: &StepContext<'_>, resource: &ResourceId| {
         cx.world.resources[*resource].state == ResourceState::OfflinePending
     };
     let (stopping, failed): (Vec<_>, Vec<_>) =
         hosted.into_iter().partition(|resource| stopping(cx, resource));
     for resource in &failed {
-        become_failed(cx, *resource, Reason::MonitorEnded);
+        mark_resource_failed(cx, *resource, Reason::MonitorEnded);
     }
     let mut groups: Vec<GroupId> =
         failed.iter().chain(&stopping).map(|resource| cx.estate.resources[*resource].group).collect();
     groups.sort();
     groups.dedup();
     for group in &groups {
-        terminate_unsupported_dependents(cx, *group);
+        terminate_orphaned_dependents(cx, *group);
     }
     for resource in failed {
         // An earlier failure may have started to move the whole group.
         if cx.world.resources[resource].state == ResourceState::Failed {
-            after_failure(cx, resource);
+            restart_unless_stopping(cx, resource);
         }
     }
     for resource in stopping {
         if cx.world.resources[resource].state == ResourceState::OfflinePending {
             cx.cancel_timer(resource);
-            pending::end_offline(cx, resource, Reason::MonitorEnded);
+            pending::force_offline(cx, resource, Reason::MonitorEnded);
         }
     }
     for group in groups {
-        online::bring_group_online(cx, group, Reason::ProvidersOnline);
+        online::start_group_resources(cx, group, Reason::ProvidersOnline);
     }
 }
 
-/// Terminates the resources whose dependencies are no longer online. They restart after those
-/// (`wsfc:W-DEP-05`, `W-RST-11`).
-pub(crate) fn terminate_unsupported_dependents(cx: &mut StepContext<'_>, group: GroupId) {
+/// Terminates the resources of a group whose dependencies are no longer online. They restart once their
+/// dependencies do (`wsfc:W-DEP-05`, `W-RST-11`).
+pub(crate) fn terminate_orphaned_dependents(cx: &mut StepContext<'_>, group: GroupId) {
     loop {
         let orphan = cx.estate.groups[group].resources.iter().copied().find(|resource| {
             let state = cx.world.resources[*resource].state;
@@ -90,7 +90,7 @@ pub(crate) fn terminate_unsupported_dependents(cx: &mut StepContext<'_>, group: 
         let Some(orphan) = orphan else { return };
         cx.cancel_timer(orphan);
         cx.world.resources[orphan].process_is_gone();
-        services::terminate_for(cx, orphan);
+        services::terminate_service_of_resource(cx, orphan);
         cx.set_resource_state(orphan, ResourceState::Offline, Reason::ProviderLost);
     }
 }

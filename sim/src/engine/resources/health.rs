@@ -24,7 +24,7 @@ pub(crate) fn schedule_next_check(estate: &Estate, world: &mut World, resource: 
         world.resources[resource].timer = None;
     }
     let due = match world.polls {
-        Polls::Skipped => polls::next_finding(estate, world, resource),
+        Polls::Skipped => polls::next_detection_time(estate, world, resource),
         Polls::Every(_) => polls::next_poll_of_any_kind(estate, world, resource),
     };
     let mut schedule = |due| world.queue.schedule(due, Event::HealthCheckDue(resource));
@@ -34,12 +34,12 @@ pub(crate) fn schedule_next_check(estate: &Estate, world: &mut World, resource: 
 }
 
 /// Reschedules a resource's health check after its state or its settings have changed.
-pub(crate) fn recheck(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn reschedule_health_check(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     let now = cx.world.now;
     if let Some(health) = info.sql_health() {
         let state = &mut cx.world.resources[resource];
-        state.diagnostics.restate(state.since, health.repeat_interval(), now, health.components);
+        state.diagnostics.set_component_errors(state.since, health.repeat_interval(), now, health.components);
     }
     let from = std::mem::replace(&mut cx.world.resources[resource].maintenance, info.maintenance_mode);
     if from != info.maintenance_mode {
@@ -56,7 +56,7 @@ pub(crate) fn recheck(cx: &mut StepContext<'_>, resource: ResourceId) {
 }
 
 /// Starts the health checks of a resource that has just come online.
-pub(crate) fn begin(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn begin_health_checks(cx: &mut StepContext<'_>, resource: ResourceId) {
     let now = cx.world.now;
     let health = cx.estate.resources[resource].sql_health();
     let components = health.map(|health| health.components).unwrap_or_default();
@@ -75,14 +75,14 @@ pub(crate) fn mark_crashed(cx: &mut StepContext<'_>, resource: ResourceId) {
     report_failure(cx, resource, Reason::ToldAtOnce);
 }
 
-/// Reports a problem to a resource. One without LooksAlive polling fails at once, any other at its next
-/// health check.
+/// Reports a problem with a resource. A resource without a periodic LooksAlive health check fails at once,
+/// any other at its next health check.
 pub(crate) fn report_failure(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let detects_by_itself = cx.estate.resources[resource].looks_alive_poll_interval.is_none();
     let online = cx.world.resources[resource].state == ResourceState::Online;
     let watched = cx.world.resources[resource].maintenance == MaintenanceMode::Off;
     if detects_by_itself && online && watched && cx.world.is_alive(cx.world.owner_of(cx.estate, resource)) {
-        return failure::fail(cx, resource, reason);
+        return failure::fail_resource(cx, resource, reason);
     }
     schedule_next_check(cx.estate, cx.world, resource);
 }
@@ -96,13 +96,13 @@ pub(crate) fn clear_crash(cx: &mut StepContext<'_>, resource: ResourceId) {
 pub(crate) fn on_health_check_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].timer = None;
     if let Polls::Every(seen) = &cx.world.polls {
-        let look = polls::observe_polls(cx.estate, cx.world, resource, seen[resource]);
+        let results = polls::update_poll_results(cx.estate, cx.world, resource, seen[resource]);
         let Polls::Every(seen) = &mut cx.world.polls else { unreachable!("it was a moment ago") };
-        seen[resource] = look;
+        seen[resource] = results;
     }
-    match polls::found_at(cx.estate, cx.world, resource, cx.world.now) {
-        Some(reason @ Reason::Deadlock { .. }) => monitors::deadlocked(cx, resource, reason),
-        Some(reason) => failure::fail(cx, resource, reason),
+    match polls::failure_detected_at(cx.estate, cx.world, resource, cx.world.now) {
+        Some(reason @ Reason::Deadlock { .. }) => monitors::restart_deadlocked_monitor(cx, resource, reason),
+        Some(reason) => failure::fail_resource(cx, resource, reason),
         None => schedule_next_check(cx.estate, cx.world, resource),
     }
 }

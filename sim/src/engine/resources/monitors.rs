@@ -9,72 +9,73 @@ use crate::model::ids::*;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
 
-/// Handles an online or offline call that has deadlocked. `health` detects deadlocked health checks.
+/// Handles an online or offline call that has deadlocked. The module `health` detects deadlocked health
+/// checks.
 pub(crate) fn on_call_deadlocked(cx: &mut StepContext<'_>, resource: ResourceId) {
     let limit = cx.estate.resources[resource].deadlock_timeout;
     cx.world.resources[resource].timer = None;
-    deadlocked(cx, resource, Reason::Deadlock { limit });
+    restart_deadlocked_monitor(cx, resource, Reason::Deadlock { limit });
 }
 
 /// Restarts the monitor process of a deadlocked resource, which ends the hang and fails every resource in
 /// that process.
-pub(crate) fn deadlocked(cx: &mut StepContext<'_>, culprit: ResourceId, reason: Reason) {
+pub(crate) fn restart_deadlocked_monitor(cx: &mut StepContext<'_>, culprit: ResourceId, reason: Reason) {
     let node = cx.world.owner_of(cx.estate, culprit);
-    let hosted = hosted_with(cx, culprit);
+    let hosted = resources_in_same_monitor(cx, culprit);
     cx.record(Some(node), RecordKind::CallDeadlocked { resource: culprit }, reason);
     cx.record(Some(node), RecordKind::MonitorRestarted { node }, Reason::DeadlockEndsMonitor);
     cx.world.resources[culprit].deadlocked = true;
     for resource in &hosted {
         cx.world.resources[*resource].faults.dll_hangs = None;
     }
-    let active = hosted.into_iter().filter(|resource| is_active(cx, *resource)).collect();
-    failure::lose_monitor(cx, active);
+    let active = hosted.into_iter().filter(|resource| is_resource_active(cx, *resource)).collect();
+    failure::on_monitor_ended(cx, active);
 }
 
-fn is_active(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn is_resource_active(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let state = cx.world.resources[resource].state;
     state == ResourceState::Online || state.is_pending()
 }
 
-/// The resources in the same monitor process as `culprit`. An assumption is noted if it changes which
-/// resources fail.
-fn hosted_with(cx: &mut StepContext<'_>, culprit: ResourceId) -> Vec<ResourceId> {
+/// Returns the resources in the same monitor process as the deadlocked resource `culprit`. An assumption is
+/// noted if it changes which resources fail.
+fn resources_in_same_monitor(cx: &mut StepContext<'_>, culprit: ResourceId) -> Vec<ResourceId> {
     let shared = cx.estate.assumptions.is(Assumption::RhsLayout, "shared");
     let isolate = cx.estate.assumptions.is(Assumption::IsolateAfterDeadlock, "true");
-    let hosted = hosted_under_assumptions(cx, culprit, shared, isolate);
+    let hosted = monitor_resources_assuming(cx, culprit, shared, isolate);
     let differs = |cx: &StepContext<'_>, other: Vec<ResourceId>| {
         let active = |all: &[ResourceId]| -> Vec<ResourceId> {
-            all.iter().copied().filter(|resource| is_active(cx, *resource)).collect()
+            all.iter().copied().filter(|resource| is_resource_active(cx, *resource)).collect()
         };
         active(&other) != active(&hosted)
     };
-    if differs(cx, hosted_under_assumptions(cx, culprit, !shared, isolate)) {
-        cx.assume(Assumption::RhsLayout);
+    if differs(cx, monitor_resources_assuming(cx, culprit, !shared, isolate)) {
+        cx.note_assumption(Assumption::RhsLayout);
     }
-    if differs(cx, hosted_under_assumptions(cx, culprit, shared, !isolate)) {
-        cx.assume(Assumption::IsolateAfterDeadlock);
+    if differs(cx, monitor_resources_assuming(cx, culprit, shared, !isolate)) {
+        cx.note_assumption(Assumption::IsolateAfterDeadlock);
     }
     hosted
 }
 
-fn hosted_under_assumptions(
+fn monitor_resources_assuming(
     cx: &StepContext<'_>,
     culprit: ResourceId,
     shared: bool,
     isolate: bool,
 ) -> Vec<ResourceId> {
-    let alone = |resource: ResourceId| {
+    let has_own_monitor = |resource: ResourceId| {
         let state = &cx.world.resources[resource];
         state.own_monitor || (state.deadlocked && isolate)
     };
     let node = cx.world.owner_of(cx.estate, culprit);
     let group = |resource: ResourceId| cx.estate.resources[resource].group;
-    let with_it = |resource: &ResourceId| {
+    let shares_monitor = |resource: &ResourceId| {
         *resource == culprit
-            || (!alone(culprit)
-                && !alone(*resource)
+            || (!has_own_monitor(culprit)
+                && !has_own_monitor(*resource)
                 && cx.world.owner_of(cx.estate, *resource) == node
                 && (shared || group(*resource) == group(culprit)))
     };
-    cx.world.resources.ids().filter(with_it).collect()
+    cx.world.resources.ids().filter(shares_monitor).collect()
 }

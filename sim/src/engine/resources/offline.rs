@@ -19,43 +19,43 @@ pub(crate) fn take_group_offline(cx: &mut StepContext<'_>, group: GroupId, reaso
 }
 
 /// Takes some resources of a group offline, dependents first. Other resources that have failed stay Failed.
-pub(crate) fn take_these_offline(
+pub(crate) fn take_resources_offline(
     cx: &mut StepContext<'_>,
     group: GroupId,
-    these: &[ResourceId],
+    resources: &[ResourceId],
     reason: Reason,
 ) {
-    for resource in these {
+    for resource in resources {
         cx.world.resources[*resource].going_down = true;
     }
     continue_going_offline(cx, group, reason);
 }
 
 /// Takes a resource offline after its dependents (`wsfc:W-RES-10`).
-pub(crate) fn take_offline(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+pub(crate) fn take_offline_with_dependents(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     for marked in resource_and_dependents(cx, resource) {
         cx.world.resources[marked].going_down = true;
     }
     continue_going_offline(cx, cx.estate.resources[resource].group, reason);
 }
 
-/// A resource and every dependent that cannot stay online without it (`wsfc:W-RES-10`, `W-DEP-05`).
+/// Returns a resource and every dependent that cannot stay online without it (`wsfc:W-RES-10`, `W-DEP-05`).
 pub(crate) fn resource_and_dependents(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ResourceId> {
-    let mut down = vec![resource];
-    let mut looked_at = 0;
-    while let Some(next) = down.get(looked_at).copied() {
-        looked_at += 1;
+    let mut affected = vec![resource];
+    let mut visited = 0;
+    while let Some(next) = affected.get(visited).copied() {
+        visited += 1;
         for dependent in &cx.estate.resources[next].dependents {
-            if !down.contains(dependent) && !dependencies_stay_online_without(cx, *dependent, &down) {
-                down.push(*dependent);
+            if !affected.contains(dependent) && !dependencies_stay_online_without(cx, *dependent, &affected) {
+                affected.push(*dependent);
             }
         }
     }
-    down
+    affected
 }
 
-/// Whether a resource's dependencies are still met once all resources marked to go offline are offline
-/// (`wsfc:W-DEP-05`).
+/// Returns whether a resource's dependencies are still met once all resources marked to go offline are
+/// offline (`wsfc:W-DEP-05`).
 pub(super) fn dependencies_stay_online(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     dependencies_stay_online_without(cx, resource, &[])
 }
@@ -67,21 +67,22 @@ fn dependencies_stay_online_without(cx: &StepContext<'_>, resource: ResourceId, 
     })
 }
 
-/// Calls Offline on every marked resource whose dependents are down; when none is left, the group is down.
+/// Calls Offline on every resource of a group that is marked to go offline and whose dependents have stopped.
+/// Once none is left, it reports the group as down.
 pub(super) fn continue_going_offline(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     for resource in &cx.estate.groups[group].resources {
-        if cx.world.resources[*resource].going_down && dependents_down(cx, *resource) {
+        if cx.world.resources[*resource].going_down && are_dependents_stopped(cx, *resource) {
             begin_offline_call(cx, *resource, reason);
         }
     }
-    let left =
+    let any_remaining =
         cx.estate.groups[group].resources.iter().any(|resource| cx.world.resources[*resource].going_down);
-    if !left {
-        cx.report(Notification::GroupDown(group));
+    if !any_remaining {
+        cx.notify_upper_layers(Notification::GroupDown(group));
     }
 }
 
-fn dependents_down(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn are_dependents_stopped(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.estate.resources[resource].dependents.iter().all(|dependent| {
         let dependent = &cx.world.resources[*dependent];
         matches!(dependent.state, ResourceState::Offline | ResourceState::Failed) || !dependent.going_down
@@ -108,8 +109,8 @@ fn begin_offline_call(cx: &mut StepContext<'_>, resource: ResourceId, reason: Re
             cx.world.resources[resource].stalled = false;
             cx.set_resource_state(resource, ResourceState::OfflinePending, reason);
             let info = &cx.estate.resources[resource];
-            let time = cx.timing_for(info.group, ChoicePoint::OfflineTime, info.offline_time);
-            pending::begin(cx, resource, stuck, time, Event::OfflineCompleted(resource));
+            let time = cx.draw_duration_for_role(info.group, ChoicePoint::OfflineTime, info.offline_time);
+            pending::begin_dll_call(cx, resource, stuck, time, Event::OfflineCompleted(resource));
         }
     }
 }
@@ -117,10 +118,10 @@ fn begin_offline_call(cx: &mut StepContext<'_>, resource: ResourceId, reason: Re
 pub(crate) fn on_offline_completed(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].timer = None;
     if cx.world.is_hung(cx.estate, resource) {
-        return pending::stall(cx, resource);
+        return pending::stall_pending_call(cx, resource);
     }
-    services::stop_for(cx, resource);
-    let reason = Reason::OfflineTook { time: cx.estate.resources[resource].offline_time.usual() };
+    services::stop_service_of_resource(cx, resource);
+    let reason = Reason::OfflineTook { time: cx.estate.resources[resource].offline_time.typical_duration() };
     complete_offline(cx, resource, ResourceState::Offline, reason);
 }
 
@@ -139,8 +140,8 @@ pub(crate) fn complete_offline(
     state.process_is_gone();
     cx.set_resource_state(resource, to, reason);
     if online::is_witness(cx, resource) && !cx.world.resources[resource].wanted {
-        cx.report(Notification::WitnessChanged);
+        cx.notify_upper_layers(Notification::WitnessChanged);
     }
     continue_going_offline(cx, group, Reason::DependentsOffline);
-    online::bring_group_online(cx, group, Reason::ProvidersOnline);
+    online::start_group_resources(cx, group, Reason::ProvidersOnline);
 }

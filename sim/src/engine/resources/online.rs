@@ -17,7 +17,7 @@ use crate::world::{ClusterService, ResourceState};
 
 /// Starts every resource of a group that is meant to be online and has its dependencies (`wsfc:W-DEP-03`). A
 /// start that fails at once can unblock another resource, so this repeats until nothing starts.
-pub(crate) fn bring_group_online(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
+pub(crate) fn start_group_resources(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     while start_ready_resources(cx, group, &cx.estate.groups[group].resources, reason) {}
 }
 
@@ -25,12 +25,11 @@ pub(crate) fn bring_group_online(cx: &mut StepContext<'_>, group: GroupId, reaso
 fn bring_dependents_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     if start_ready_resources(cx, info.group, &info.dependents, Reason::ProvidersOnline) {
-        bring_group_online(cx, info.group, Reason::ProvidersOnline);
+        start_group_resources(cx, info.group, Reason::ProvidersOnline);
     }
 }
 
-/// Starts those of `resources` that can start. Returns whether one of them settled at once, by failing or
-/// staying offline.
+/// Starts those of `resources` that can start. Returns whether one of them failed at once or stayed offline.
 fn start_ready_resources(
     cx: &mut StepContext<'_>,
     group: GroupId,
@@ -40,12 +39,12 @@ fn start_ready_resources(
     let owner = cx.world.groups[group].owner;
     let mut settled = false;
     for resource in resources {
-        let can = wants_to_start(cx, *resource)
+        let can_start = wants_to_start(cx, *resource)
             && offline::dependencies_stay_online(cx, *resource)
-            && may_run_here(cx, *resource)
-            && no_alternative_is_pending(cx, *resource);
-        if can {
-            start(cx, *resource, reason);
+            && may_run_on_owner(cx, *resource)
+            && is_or_dependency_settled(cx, *resource);
+        if can_start {
+            start_resource(cx, *resource, reason);
             if cx.world.groups[group].owner != owner {
                 return false; // A failed start has moved the group; it comes online on its new owner.
             }
@@ -55,12 +54,13 @@ fn start_ready_resources(
     settled
 }
 
-/// Whether a resource could start on its group's owner, ignoring its dependencies.
+/// Returns whether a resource could start on its group's owner, ignoring its dependencies.
 pub(crate) fn may_start(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
-    wants_to_start(cx, resource) && may_run_here(cx, resource)
+    wants_to_start(cx, resource) && may_run_on_owner(cx, resource)
 }
 
-/// Whether a resource is Offline or Failed without a pending restart, and its own flags allow it to start.
+/// Returns whether a resource is Offline or Failed without a pending restart, and its own flags allow it to
+/// start.
 fn wants_to_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let state = &cx.world.resources[resource];
     let failed_and_released = state.state == ResourceState::Failed && state.timer.is_none();
@@ -71,9 +71,9 @@ fn wants_to_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
         && !state.going_down
 }
 
-/// Whether the group and its owner node allow a resource to start: the group is not moving, waiting or
-/// blocked, and the node is a running member, a possible owner and not paused.
-fn may_run_here(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+/// Returns whether the group and its owner node allow a resource to start: the group is not moving, waiting
+/// or blocked, and the node is a running member, a possible owner and not paused.
+fn may_run_on_owner(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let info = &cx.estate.resources[resource];
     let group = &cx.world.groups[info.group];
     let node = &cx.world.nodes[group.owner];
@@ -87,56 +87,57 @@ fn may_run_here(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
         && !restart::is_blocked_by_pause(cx, resource)
 }
 
-/// Whether a resource need not wait for the other alternatives of an OR dependency that are still starting
-/// (`wsfc:W-DEP-04`).
-fn no_alternative_is_pending(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
-    let on_its_way =
+/// Returns whether a resource need not wait for the other alternatives of an OR dependency that are still
+/// starting (`wsfc:W-DEP-04`).
+fn is_or_dependency_settled(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+    let is_starting =
         |provider: &ResourceId| cx.world.resources[*provider].state == ResourceState::OnlinePending;
     let unsettled = cx.estate.resources[resource]
         .depends_on
         .alternatives()
-        .any(|part| part.any_of.iter().any(on_its_way));
-    !unsettled || !cx.assumed(Assumption::OrWait, "settle")
+        .any(|part| part.any_of.iter().any(is_starting));
+    !unsettled || !cx.assumption_is(Assumption::OrWait, "settle")
 }
 
-/// Restores checkpoints, then calls Online (`wsfc:W-CHK-04`, `W-GS-02`).
-pub(crate) fn start(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+/// Starts a resource: restores its registry checkpoints, then calls Online on its DLL (`wsfc:W-CHK-04`,
+/// `W-GS-02`).
+pub(crate) fn start_resource(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let owner = cx.world.owner_of(cx.estate, resource);
-    if stays_offline(cx, resource, owner) {
+    if skip_standby_address(cx, resource, owner) {
         return;
     }
-    checkpoints::restore(cx, resource, owner);
+    checkpoints::restore_checkpoints(cx, resource, owner);
     cx.set_resource_state(resource, ResourceState::OnlinePending, reason);
     if is_witness(cx, resource) && cx.world.witness_is_lost() {
-        cx.report(Notification::WitnessFailed);
+        cx.notify_upper_layers(Notification::WitnessFailed);
         cx.world.resources[resource].parked = true;
-        return cx.set_resource_state(resource, ResourceState::Failed, quorum::why_witness_is_lost(cx.world));
+        return cx.set_resource_state(resource, ResourceState::Failed, quorum::witness_loss_reason(cx.world));
     }
     let own_monitor = cx.estate.resources[resource].separate_monitor;
     if cx.world.resources[resource].own_monitor != own_monitor {
         cx.world.resources[resource].own_monitor = own_monitor;
     }
-    let returns = cx.world.resources[resource].faults.dll_hangs.is_none();
-    if returns && let Err(refusal) = check_online_call(cx, resource, owner) {
+    let call_returns = cx.world.resources[resource].faults.dll_hangs.is_none();
+    if call_returns && let Err(refusal) = check_online_call(cx, resource, owner) {
         return failure::fail_without_starting_others(cx, resource, refusal);
     }
-    let (challenge, time) = online_time(cx, resource);
-    pending::begin(cx, resource, None, challenge + time, Event::OnlineCompleted(resource));
+    let (arbitration_time, time) = online_time(cx, resource);
+    pending::begin_dll_call(cx, resource, None, arbitration_time + time, Event::OnlineCompleted(resource));
 }
 
 /// Runs the checks that make an Online call fail immediately, and starts the service of a Generic Service
 /// (`wsfc:W-GS-02`, `W-DISK-03`).
 fn check_online_call(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> Result<(), Reason> {
-    if let Some(defect) = start_failures::defect(cx.estate, resource) {
+    if let Some(defect) = start_failures::defect_reason(cx.estate, resource) {
         return Err(defect);
     }
     match cx.estate.resources[resource].kind {
-        ResourceKind::GenericService { .. } => services::start_for(cx, resource, owner),
+        ResourceKind::GenericService { .. } => services::start_service_for_resource(cx, resource, owner),
         ResourceKind::PhysicalDisk if cx.world.lacks_path(cx.estate, resource) => Err(Reason::DiskMissing),
-        ResourceKind::IpAddress { network: Some(network) } => address_allowed(cx, network, owner),
+        ResourceKind::IpAddress { network: Some(network) } => check_address_network(cx, network, owner),
         ResourceKind::IpAddress { network: None } => {
             let tries =
-                || cx.estate.cluster.networks.ids().map(|network| address_allowed(cx, network, owner));
+                || cx.estate.cluster.networks.ids().map(|network| check_address_network(cx, network, owner));
             tries()
                 .find(Result::is_ok)
                 .or_else(|| tries().find(|tried| *tried == Err(Reason::InterfaceFailed)))
@@ -151,22 +152,22 @@ fn check_online_call(cx: &mut StepContext<'_>, resource: ResourceId, owner: Node
 
 /// Checks that an IP address is in a client network in which its node has a working adapter (`wsfc:W-IP-01`,
 /// `W-IP-02`).
-fn address_allowed(cx: &StepContext<'_>, network: NetworkId, owner: NodeId) -> Result<(), Reason> {
+fn check_address_network(cx: &StepContext<'_>, network: NetworkId, owner: NodeId) -> Result<(), Reason> {
     let cluster = &cx.estate.cluster;
     match &cluster.networks[network] {
         info if info.role != NetworkRole::ClusterAndClient => Err(Reason::NetworkNotForClients),
         info if !info.nodes.contains(owner) => Err(Reason::NoInterface),
-        _ if cx.world.networks[network].failed.contains(owner) && !regroups_alone(cx, owner) => {
+        _ if cx.world.networks[network].failed.contains(owner) && !is_regrouping_alone(cx, owner) => {
             Err(Reason::InterfaceFailed)
         }
         _ => Ok(()),
     }
 }
 
-/// Whether a node has just lost its last adapter and is still regrouping, so that its interface states are
-/// not agreed yet. An Online call then takes its normal time, and fails only if the adapter is still missing
-/// at the end (assumed).
-fn regroups_alone(cx: &StepContext<'_>, node: NodeId) -> bool {
+/// Returns whether a node has just lost its last adapter and is still regrouping, so that its interface
+/// states are not agreed yet. An Online call then takes its normal time, and fails only if the adapter is
+/// still missing at the end (assumed).
+fn is_regrouping_alone(cx: &StepContext<'_>, node: NodeId) -> bool {
     let mut own = cx.estate.cluster.networks.pairs().filter(|(_, network)| network.nodes.contains(node));
     own.all(|(network, _)| cx.world.networks[network].failed.contains(node))
         && cx.world.queue.has(|event| matches!(event, Event::RegroupSettled(_) | Event::WitnessArbitrated(_)))
@@ -174,11 +175,11 @@ fn regroups_alone(cx: &StepContext<'_>, node: NodeId) -> bool {
 
 /// Leaves an IP address offline if its node is not in its network and every dependent has an alternative.
 /// Returns whether it did (`wsfc:W-DEP-06`).
-fn stays_offline(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> bool {
+fn skip_standby_address(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> bool {
     let ResourceKind::IpAddress { network: Some(network) } = cx.estate.resources[resource].kind else {
         return false;
     };
-    let no_interface = address_allowed(cx, network, owner) == Err(Reason::NoInterface);
+    let no_interface = check_address_network(cx, network, owner) == Err(Reason::NoInterface);
     let stays = no_interface && cx.estate.is_alternative(resource);
     if stays {
         cx.world.resources[resource].parked = true;
@@ -187,8 +188,8 @@ fn stays_offline(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) 
     stays
 }
 
-/// The reason, if any, why an Online call fails when it would have completed (`wsfc:W-DISK-03`, `W-IP-01`,
-/// `W-NN-01`).
+/// Returns the reason, if any, why an Online call fails when it would have completed (`wsfc:W-DISK-03`,
+/// `W-IP-01`, `W-NN-01`).
 fn failure_at_completion(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reason> {
     let faults = &cx.world.resources[resource].faults;
     match cx.estate.resources[resource].kind {
@@ -201,7 +202,9 @@ fn failure_at_completion(cx: &StepContext<'_>, resource: ResourceId) -> Option<R
         }
         ResourceKind::IpAddress { .. } if faults.address_in_use => Some(Reason::AddressInUse),
         ResourceKind::NetworkName { .. } if cx.world.ad_lost => Some(Reason::NoDomainController),
-        _ => start_failures::conflict(cx.estate, cx.world, resource).map(|(_, reason)| reason),
+        _ => {
+            start_failures::find_identifier_conflict(cx.estate, cx.world, resource).map(|(_, reason)| reason)
+        }
     }
 }
 
@@ -212,20 +215,20 @@ pub(crate) fn is_witness(cx: &StepContext<'_>, resource: ResourceId) -> bool {
 /// Returns the arbitration time for a disk taken from a lost owner, and the resource's own online time.
 fn online_time(cx: &mut StepContext<'_>, resource: ResourceId) -> (Millis, Millis) {
     let info = &cx.estate.resources[resource];
-    let challenge = match cx.world.resources[resource].seized && !is_witness(cx, resource) {
-        true => cx.assumed_time(Assumption::DiskChallengeWait),
+    let arbitration_time = match cx.world.resources[resource].seized && !is_witness(cx, resource) {
+        true => cx.assumed_duration(Assumption::DiskChallengeWait),
         false => Millis::ZERO,
     };
-    (challenge, cx.timing_for(info.group, ChoicePoint::OnlineTime, info.online_time))
+    (arbitration_time, cx.draw_duration_for_role(info.group, ChoicePoint::OnlineTime, info.online_time))
 }
 
 pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     if cx.world.is_hung(cx.estate, resource) {
-        return pending::stall(cx, resource);
+        return pending::stall_pending_call(cx, resource);
     }
     if let Some(refusal) = failure_at_completion(cx, resource) {
-        return failure::fail(cx, resource, refusal);
+        return failure::fail_resource(cx, resource, refusal);
     }
     let challenge = match cx.world.resources[resource].seized {
         true if info.is_disk() && !is_witness(cx, resource) => {
@@ -233,8 +236,8 @@ pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId
         }
         _ => Millis::ZERO,
     };
-    let reason = Reason::OnlineTook { challenge, time: info.online_time.usual() };
-    cx.change_resource(resource, ResourceState::Online, reason, |state| {
+    let reason = Reason::OnlineTook { challenge, time: info.online_time.typical_duration() };
+    cx.set_resource_state_with(resource, ResourceState::Online, reason, |state| {
         state.timer = None;
         state.seized = false;
     });
@@ -242,9 +245,9 @@ pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId
         let owner = cx.world.owner_of(cx.estate, resource);
         cx.record(Some(owner), RecordKind::NameNotRegistered { resource }, Reason::NoDnsServer);
     }
-    health::begin(cx, resource);
+    health::begin_health_checks(cx, resource);
     if is_witness(cx, resource) {
-        cx.report(Notification::WitnessChanged);
+        cx.notify_upper_layers(Notification::WitnessChanged);
     }
     bring_dependents_online(cx, resource);
 }

@@ -11,9 +11,14 @@ use crate::world::RunningPackage;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// Starts a package on the SSIS service's node.
-pub(crate) fn run(cx: &mut StepContext<'_>, target: ServiceTarget, package: PackageId, lasts: Millis) {
-    let (service, _) = services::resolve(cx, target);
+/// Starts an SSIS package on the node that runs the SSIS service.
+pub(crate) fn start_package(
+    cx: &mut StepContext<'_>,
+    target: ServiceTarget,
+    package: PackageId,
+    lasts: Millis,
+) {
+    let (service, _) = services::resolve_service_target(cx, target);
     let Some(service) = service.filter(|service| cx.world.services[*service].is_some()) else {
         let what = RecordKind::Refused { verb: Verb::PackageRun, object: Object::Package(package) };
         return cx.record(None, what, Reason::ServiceDoesNotRun);
@@ -22,7 +27,7 @@ pub(crate) fn run(cx: &mut StepContext<'_>, target: ServiceTarget, package: Pack
     let number = u16::try_from(cx.world.running.len()).expect("a script has at most 65 535 lines");
     let since = cx.world.now;
     cx.world.running.push(Some(RunningPackage { package, service, since }));
-    cx.after(lasts, Event::PackageFinished(number));
+    cx.schedule_after(lasts, Event::PackageFinished(number));
     cx.record(Some(node), RecordKind::PackageStarted { package, service }, Reason::Script);
 }
 
@@ -34,16 +39,16 @@ pub(crate) fn on_package_finished(cx: &mut StepContext<'_>, number: u16) {
 }
 
 /// Maps the reason why a service ended to the reason why its packages were lost.
-pub(crate) fn why_lost(ended: Reason) -> Reason {
+pub(crate) fn package_loss_reason(ended: Reason) -> Reason {
     match ended {
         Reason::ProcessEnded | Reason::MachineStopped => Reason::PackageDiesWithProcess,
         _ => Reason::ServiceStopsPackages,
     }
 }
 
-/// Interrupts every package that ran through a service that has ended.
-pub(crate) fn lose(cx: &mut StepContext<'_>, service: ServiceId, ended: Reason) {
-    let reason = why_lost(ended);
+/// Interrupts every SSIS package that was running in a service that has ended.
+pub(crate) fn interrupt_packages(cx: &mut StepContext<'_>, service: ServiceId, ended: Reason) {
+    let reason = package_loss_reason(ended);
     let node = cx.estate.services[service].node;
     for number in 0..cx.world.running.len() {
         if let Some(run) = cx.world.running[number].take_if(|run| run.service == service) {

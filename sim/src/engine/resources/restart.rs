@@ -16,11 +16,11 @@ use crate::world::reason::Reason;
 
 /// Applies a failed resource's restart policy: RestartAction, then at most RestartThreshold restarts within
 /// RestartPeriod.
-pub(crate) fn apply_policy(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn apply_restart_policy(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     let action = info.restart_action;
     if info.restart_action_is_assumed {
-        cx.assume(Assumption::SqlAgentRestartAction);
+        cx.note_assumption(Assumption::SqlAgentRestartAction);
     }
     if action == RestartAction::DontRestart {
         cx.world.resources[resource].parked = true;
@@ -38,7 +38,7 @@ pub(crate) fn apply_policy(cx: &mut StepContext<'_>, resource: ResourceId) {
 }
 
 fn has_used_its_only_retry(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
-    cx.world.resources[resource].retried && cx.assumed(Assumption::RetryMode, "once")
+    cx.world.resources[resource].retried && cx.assumption_is(Assumption::RetryMode, "once")
 }
 
 /// Requests a failover for a resource that can't restart on its node, or leaves it Failed. An OR alternative
@@ -51,31 +51,32 @@ pub(super) fn fail_over_or_leave_failed(cx: &mut StepContext<'_>, resource: Reso
         }
         RestartAction::RestartNotify => {
             cx.world.resources[resource].parked = true;
-            cx.report(Notification::RestartThresholdReached(resource));
+            cx.notify_upper_layers(Notification::RestartThresholdReached(resource));
         }
         _ => {
-            let reason = why_no_restart(cx, resource);
+            let reason = no_restart_reason(cx, resource);
             leave_failed(cx, resource, reason);
         }
     }
 }
 
-/// Whether the restart threshold allows one more restart on this node.
+/// Returns whether the restart threshold allows one more restart of a resource on its current node.
 pub(super) fn has_restarts_left(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let threshold = cx.estate.resources[resource].restart_threshold;
-    let (sliding, anchored) = restarts_in_window(cx, resource);
+    let (sliding, anchored) = count_restarts_in_window(cx, resource);
     if (sliding < threshold) != (anchored < threshold) {
-        cx.assume(Assumption::RestartWindow);
+        cx.note_assumption(Assumption::RestartWindow);
     }
-    threshold > if is_sliding(cx) { sliding } else { anchored }
+    threshold > if is_restart_window_sliding(cx) { sliding } else { anchored }
 }
 
-/// The time between retries of a failed witness, which is documented only for a file share (`wsfc:W-Q-20`).
+/// Returns the time between retries of a failed witness, which is documented only for a file share
+/// (`wsfc:W-Q-20`).
 pub(crate) fn witness_retry_period(cx: &mut StepContext<'_>) -> Option<Millis> {
     if cx.estate.cluster.witness?.kind != WitnessKind::FileShare {
-        cx.assume(Assumption::WitnessRetry);
+        cx.note_assumption(Assumption::WitnessRetry);
     }
-    quorum::witness_retry(cx.estate)
+    quorum::witness_retry_interval(cx.estate)
 }
 
 fn retry_period(cx: &mut StepContext<'_>, resource: ResourceId) -> Option<Millis> {
@@ -86,7 +87,7 @@ fn retry_period(cx: &mut StepContext<'_>, resource: ResourceId) -> Option<Millis
     }
 }
 
-fn why_no_restart(cx: &mut StepContext<'_>, resource: ResourceId) -> Reason {
+fn no_restart_reason(cx: &mut StepContext<'_>, resource: ResourceId) -> Reason {
     let info = &cx.estate.resources[resource];
     let owner = cx.world.owner_of(cx.estate, resource);
     if !info.possible_owners.contains(owner) {
@@ -98,21 +99,23 @@ fn why_no_restart(cx: &mut StepContext<'_>, resource: ResourceId) -> Reason {
     }
 }
 
-/// Whether a resource has dependents, and all of them have their dependencies met without it.
+/// Returns whether a resource has dependents, and all of them have their dependencies met without it.
 fn is_unneeded_alternative(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let dependents = &cx.estate.resources[resource].dependents;
     !dependents.is_empty()
         && dependents.iter().all(|dependent| cx.world.providers_online(cx.estate, *dependent))
 }
 
-/// Whether a resource's owner is paused and therefore starts nothing, not even a restart (`wsfc:W-NODE-06m`).
+/// Returns whether a resource's owner is paused and therefore starts nothing, not even a restart
+/// (`wsfc:W-NODE-06m`).
 pub(super) fn is_blocked_by_pause(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let owner = cx.world.owner_of(cx.estate, resource);
-    cx.world.nodes[owner].paused && cx.assumed(Assumption::PausedNodeAllowsRestart, "false")
+    cx.world.nodes[owner].paused && cx.assumption_is(Assumption::PausedNodeAllowsRestart, "false")
 }
 
-/// The current restart count under both values of the assumption `restart-window`: sliding and anchored.
-fn restarts_in_window(cx: &mut StepContext<'_>, resource: ResourceId) -> (u32, u32) {
+/// Returns a resource's current restart count under both values of the assumption `restart-window`: sliding
+/// and anchored.
+fn count_restarts_in_window(cx: &mut StepContext<'_>, resource: ResourceId) -> (u32, u32) {
     let (now, period) = (cx.world.now, cx.estate.resources[resource].restart_period);
     match cx.world.restarts.get_mut(resource) {
         Some(restarts) => (restarts.sliding(now, period), restarts.anchored(now, period)),
@@ -120,11 +123,11 @@ fn restarts_in_window(cx: &mut StepContext<'_>, resource: ResourceId) -> (u32, u
     }
 }
 
-fn is_sliding(cx: &StepContext<'_>) -> bool {
+fn is_restart_window_sliding(cx: &StepContext<'_>) -> bool {
     cx.estate.assumptions.is(Assumption::RestartWindow, "sliding")
 }
 
-/// Leaves a resource Failed until RetryPeriodOnFailure has passed or somebody acts (`wsfc:W-RST-05`,
+/// Leaves a resource Failed until RetryPeriodOnFailure has passed or an administrator acts (`wsfc:W-RST-05`,
 /// `W-RST-09`).
 pub(crate) fn leave_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let owner = cx.world.owner_of(cx.estate, resource);
@@ -139,11 +142,11 @@ pub(crate) fn leave_failed(cx: &mut StepContext<'_>, resource: ResourceId, reaso
 
 pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
-    let (sliding, anchored) = restarts_in_window(cx, resource);
-    let number = if is_sliding(cx) { sliding } else { anchored };
-    start_again(cx, resource, Reason::Restart { number, threshold: info.restart_threshold });
+    let (sliding, anchored) = count_restarts_in_window(cx, resource);
+    let number = if is_restart_window_sliding(cx) { sliding } else { anchored };
+    restart_failed_resource(cx, resource, Reason::Restart { number, threshold: info.restart_threshold });
     let starts = cx.world.resources[resource].state == ResourceState::OnlinePending;
-    if starts && !cx.draw_likely_outcome(info.group, ChoicePoint::Restart, cx.estate.rates.restart_success) {
+    if starts && !cx.draw_success(info.group, ChoicePoint::Restart, cx.estate.rates.restart_success) {
         cx.world.resources[resource].broken = true;
     }
 }
@@ -153,18 +156,18 @@ pub(crate) fn on_retry_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     let state = &mut cx.world.resources[resource];
     state.parked = false;
     state.retried = true;
-    if restarts_in_window(cx, resource) != (0, 0) {
-        cx.assume(Assumption::RetryMode);
+    if count_restarts_in_window(cx, resource) != (0, 0) {
+        cx.note_assumption(Assumption::RetryMode);
     }
     if cx.estate.assumptions.is(Assumption::RetryMode, "series") {
         cx.world.restarts.take(resource);
     }
-    start_again(cx, resource, Reason::Retry { period });
+    restart_failed_resource(cx, resource, Reason::Retry { period });
 }
 
 /// Restarts a failed resource on its group's current owner. If its dependencies are not online, it starts
 /// after them.
-fn start_again(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+fn restart_failed_resource(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let state = &mut cx.world.resources[resource];
     state.timer = None;
     if state.state != ResourceState::Failed {
@@ -176,6 +179,6 @@ fn start_again(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
         return fail_over_or_leave_failed(cx, resource);
     }
     if cx.world.providers_online(cx.estate, resource) {
-        online::start(cx, resource, reason);
+        online::start_resource(cx, resource, reason);
     }
 }

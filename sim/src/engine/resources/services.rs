@@ -15,57 +15,66 @@ use crate::world::reason::Reason;
 use crate::world::{Machine, ResourceState, RunningService};
 
 /// Starts the service of a Generic Service resource, or returns why it can't (`wsfc:W-GS-02`).
-pub(crate) fn start_for(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) -> Result<(), Reason> {
+pub(crate) fn start_service_for_resource(
+    cx: &mut StepContext<'_>,
+    resource: ResourceId,
+    node: NodeId,
+) -> Result<(), Reason> {
     let service = cx.estate.service_of(resource, node).ok_or(Reason::ServiceNotInstalled)?;
     let running = cx.world.services[service];
     match running {
         _ if cx.estate.services[service].start_type == StartType::Disabled => Err(Reason::ServiceDisabled),
         Some(running) if running.by.is_some() => Err(Reason::ServiceRunsForAnother),
-        Some(running) if cx.assumed(Assumption::ServiceAlreadyRunning, "adopt") => {
+        Some(running) if cx.assumption_is(Assumption::ServiceAlreadyRunning, "adopt") => {
             cx.world.services[service] = Some(RunningService { by: Some(resource), ..running });
             cx.record(Some(node), RecordKind::ServiceStarted { service }, Reason::AdoptedRunning);
             Ok(())
         }
         Some(_) => Err(Reason::ServiceRunsOutsideCluster),
         None => {
-            start(cx, service, Some(resource), Reason::StartedByResource);
+            start_service_process(cx, service, Some(resource), Reason::StartedByResource);
             Ok(())
         }
     }
 }
 
-fn start(cx: &mut StepContext<'_>, service: ServiceId, by: Option<ResourceId>, reason: Reason) {
+fn start_service_process(
+    cx: &mut StepContext<'_>,
+    service: ServiceId,
+    by: Option<ResourceId>,
+    reason: Reason,
+) {
     let node = cx.estate.services[service].node;
     cx.record(Some(node), RecordKind::ServiceStarted { service }, reason);
     let loaded = cx.estate.is_ssis(service).then(|| {
-        let (loaded, why) = ssis::would_read(cx.estate, cx.world, service);
-        cx.record(Some(node), RecordKind::ConfigurationRead { service, loaded }, why);
+        let (loaded, read_reason) = ssis::would_read(cx.estate, cx.world, service);
+        cx.record(Some(node), RecordKind::ConfigurationRead { service, loaded }, read_reason);
         loaded
     });
     cx.world.services[service] = Some(RunningService { by, loaded, hung: false });
 }
 
 /// Starts a node's services with the startup type Automatic, at boot.
-pub(crate) fn start_automatic(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn start_automatic_services(cx: &mut StepContext<'_>, node: NodeId) {
     for service in cx.estate.services_on(node) {
         let automatic = cx.estate.services[service].start_type == StartType::Automatic;
         if automatic && cx.world.services[service].is_none() {
-            start(cx, service, None, Reason::StartedAtBoot);
+            start_service_process(cx, service, None, Reason::StartedAtBoot);
         }
     }
 }
 
 /// Stops the service of a resource that goes offline (`wsfc:W-GS-05`).
-pub(crate) fn stop_for(cx: &mut StepContext<'_>, resource: ResourceId) {
-    end_for(cx, resource, Reason::StoppedByResource);
+pub(crate) fn stop_service_of_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
+    end_service_of_resource(cx, resource, Reason::StoppedByResource);
 }
 
 /// Terminates the service of a resource that has failed or lost a dependency.
-pub(crate) fn terminate_for(cx: &mut StepContext<'_>, resource: ResourceId) {
-    end_for(cx, resource, Reason::Terminated);
+pub(crate) fn terminate_service_of_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
+    end_service_of_resource(cx, resource, Reason::Terminated);
 }
 
-fn end_for(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+fn end_service_of_resource(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     for node in cx.world.nodes.ids() {
         let service = cx.estate.service_of(resource, node);
         let runs_for_it = |service: &ServiceId| {
@@ -74,34 +83,34 @@ fn end_for(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
         if let Some(service) =
             service.filter(runs_for_it).filter(|_| cx.world.nodes[node].stale_roles.is_empty())
         {
-            end(cx, service, reason);
+            end_service_process(cx, service, reason);
         }
     }
 }
 
 /// Ends a service's process, with the packages that run in it.
-pub(crate) fn end(cx: &mut StepContext<'_>, service: ServiceId, reason: Reason) {
+pub(crate) fn end_service_process(cx: &mut StepContext<'_>, service: ServiceId, reason: Reason) {
     if cx.world.services[service].take().is_some() {
         let node = cx.estate.services[service].node;
         cx.record(Some(node), RecordKind::ServiceStopped { service }, reason);
-        cx.note_ended(service, reason);
-        packages::lose(cx, service, reason);
+        cx.note_service_ended(service, reason);
+        packages::interrupt_packages(cx, service, reason);
     }
 }
 
 /// Ends every service that the cluster runs on a node, because its Cluster service has stopped.
-pub(crate) fn end_clustered(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
+pub(crate) fn end_clustered_services(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     for service in cx.estate.services_on(node) {
         if cx.world.services[service].is_some_and(|running| running.by.is_some()) {
-            end(cx, service, reason);
+            end_service_process(cx, service, reason);
         }
     }
 }
 
 /// Crashes a service's process. The Service Control Manager notices at once, the cluster at its next health
 /// check (`wsfc:W-GS-04`).
-pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
-    let (service, resource) = resolve(cx, target);
+pub(crate) fn kill_service(cx: &mut StepContext<'_>, target: ServiceTarget) {
+    let (service, resource) = resolve_service_target(cx, target);
     let object = service.map_or_else(|| resource.map_or(Object::Cluster, Object::Resource), Object::Service);
     let runs = match (service, resource) {
         (Some(service), _) => cx.world.services[service].is_some(),
@@ -116,7 +125,7 @@ pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
     let by =
         service.and_then(|service| cx.world.services[service]).and_then(|running| running.by).or(resource);
     if let Some(service) = service {
-        end(cx, service, Reason::ProcessEnded);
+        end_service_process(cx, service, Reason::ProcessEnded);
         schedule_recovery(cx, service);
     }
     // A crash on a node that was removed from membership does not affect the running cluster.
@@ -125,13 +134,13 @@ pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
     if let Some(by) = by.filter(|_| !is_stale) {
         cx.world.resources[by].diagnostics.hung = false;
         health::mark_crashed(cx, by);
-        pending::complete_stalled(cx, by);
+        pending::complete_stalled_call(cx, by);
     }
 }
 
-/// Resolves a target to its service and its resource. A resource without a service counts as a process of its
-/// own.
-pub(crate) fn resolve(
+/// Resolves a command's target to its Windows service and its resource. A resource without a service counts
+/// as a process of its own.
+pub(crate) fn resolve_service_target(
     cx: &StepContext<'_>,
     target: ServiceTarget,
 ) -> (Option<ServiceId>, Option<ResourceId>) {
@@ -144,9 +153,9 @@ pub(crate) fn resolve(
 
 fn schedule_recovery(cx: &mut StepContext<'_>, service: ServiceId) {
     if let Some(delay) = cx.estate.services[service].recovery
-        && cx.assumed(Assumption::ScmRecovery, "on")
+        && cx.assumption_is(Assumption::ScmRecovery, "on")
     {
-        cx.after(delay, Event::ServiceRecoveryDue(service));
+        cx.schedule_after(delay, Event::ServiceRecoveryDue(service));
     }
 }
 
@@ -166,10 +175,12 @@ pub(crate) fn start_outside_cluster(cx: &mut StepContext<'_>, service: ServiceId
     let node = cx.estate.services[service].node;
     let resource = cx.world.resources.ids().find(|resource| {
         let state = &cx.world.resources[*resource];
-        let behind = cx.estate.service_of(*resource, node) == Some(service);
-        behind && state.state == ResourceState::Online && cx.world.owner_of(cx.estate, *resource) == node
+        let controls_service = cx.estate.service_of(*resource, node) == Some(service);
+        controls_service
+            && state.state == ResourceState::Online
+            && cx.world.owner_of(cx.estate, *resource) == node
     });
-    start(cx, service, resource, reason);
+    start_service_process(cx, service, resource, reason);
     if let Some(resource) = resource {
         health::clear_crash(cx, resource);
     }

@@ -16,9 +16,9 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::world::World;
 use crate::world::event::Event;
-use tree::Tree;
+use tree::OutcomeTree;
 
-/// The memory limit of the cache in bytes. Beyond it, results are simulated and not stored.
+/// The memory limit of the outcome cache in bytes. Beyond it, results are simulated and not stored.
 const MAX_CACHE_BYTES: usize = 64 << 20;
 
 /// The index of a settled state in the cache.
@@ -29,7 +29,7 @@ pub(super) struct StateId(u32);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Trigger {
     /// The script step with this index: a failure or a repair.
-    Line(u16),
+    ScriptStep(u16),
     /// A pending event whose time was drawn at random.
     PendingEvent(Event),
 }
@@ -37,29 +37,29 @@ pub(super) enum Trigger {
 /// A settled state, with the cached outcomes of each trigger.
 struct CachedState {
     state_key: World,
-    outcomes: BTreeMap<Trigger, Tree>,
+    outcomes: BTreeMap<Trigger, OutcomeTree>,
 }
 
-/// The cache of settled states and their outcomes.
+/// A cache of settled cluster states, and of the outcome of each failure or repair in them.
 #[derive(Default)]
-pub(super) struct Memo {
+pub(super) struct OutcomeMemo {
     states: Vec<CachedState>,
-    by_hash: BTreeMap<u64, Vec<StateId>>,
-    /// The memory used in bytes, ignoring data shared between states.
+    states_by_hash: BTreeMap<u64, Vec<StateId>>,
+    /// The memory used by the cache in bytes, ignoring data shared between states.
     used_bytes: usize,
     /// The cache hits and misses since the cache first became full.
     hits_and_misses: (u64, u64),
 }
 
-impl Memo {
+impl OutcomeMemo {
     /// Returns the id for a state key, inserting the key if it is new; `None` if it is new and the cache is
     /// full.
-    pub(super) fn state(&mut self, state_key: World) -> Option<StateId> {
+    pub(super) fn intern_state(&mut self, state_key: World) -> Option<StateId> {
         let mut hasher = DefaultHasher::new();
         state_key.hash(&mut hasher);
         let hash = hasher.finish();
         if let Some(known) = self
-            .by_hash
+            .states_by_hash
             .get(&hash)
             .into_iter()
             .flatten()
@@ -75,45 +75,45 @@ impl Memo {
         }
         self.used_bytes += size;
         let id = StateId(u32::try_from(self.states.len()).expect("states are few"));
-        self.by_hash.entry(hash).or_default().push(id);
+        self.states_by_hash.entry(hash).or_default().push(id);
         self.states.push(CachedState { state_key, outcomes: BTreeMap::new() });
         Some(id)
     }
 
-    /// Whether the cache is full and mostly misses. Roles that go to random nodes never bring a large cluster
-    /// to the same state again.
-    pub(super) fn is_useless(&self) -> bool {
+    /// Returns whether the cache is full and mostly misses. That happens in large clusters, where randomly
+    /// placed roles never lead to the same state again.
+    pub(super) fn is_thrashing(&self) -> bool {
         const MIN_MISSES: u64 = 64;
         let (hits, misses) = self.hits_and_misses;
         misses > hits.max(MIN_MISSES)
     }
 
-    /// The state key with this id.
+    /// Returns the cached world, without timestamps, that a state id stands for.
     pub(super) fn state_key(&self, state: StateId) -> &World {
         &self.states[state.0 as usize].state_key
     }
 
-    /// The cached outcomes of a trigger in a state, if any.
-    pub(super) fn outcomes(&self, state: StateId, trigger: Trigger) -> Option<&Tree> {
+    /// Returns the cached outcomes of a trigger in a state, if any.
+    pub(super) fn outcomes(&self, state: StateId, trigger: Trigger) -> Option<&OutcomeTree> {
         self.states[state.0 as usize].outcomes.get(&trigger)
     }
 
     /// Stores the outcome of a trigger for one sequence of draws, unless the cache is full.
-    pub(super) fn add(
+    pub(super) fn insert_outcome(
         &mut self,
         state: StateId,
         trigger: Trigger,
-        path: &[tree::RecordedDraw],
-        end: tree::CachedOutcome,
+        draws: &[tree::RecordedDraw],
+        outcome: tree::CachedOutcome,
     ) {
         if self.used_bytes < MAX_CACHE_BYTES {
             self.used_bytes +=
-                self.states[state.0 as usize].outcomes.entry(trigger).or_default().add(path, end);
+                self.states[state.0 as usize].outcomes.entry(trigger).or_default().insert(draws, outcome);
         }
     }
 
-    /// An upper bound on the memory used, in bytes.
-    pub(super) fn bytes(&self) -> usize {
+    /// Returns an upper bound on the memory used by the cache, in bytes.
+    pub(super) fn memory_bytes(&self) -> usize {
         self.used_bytes
     }
 }

@@ -1,16 +1,16 @@
-//! Records what follows a trigger, and decides whether the result can be reused.
+//! Records the effects of a failure or repair, and decides whether they can be cached.
 
 use std::ops::RangeInclusive;
 
 use rand_chacha::ChaCha12Rng;
 
 use crate::engine::step::step_into;
-use crate::history::record::{Detail, Step};
+use crate::history::record::{Detail, StepOutput};
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
 use crate::sample::memo::state_key::{self, PendingEvent};
 use crate::sample::memo::timestamps::TimestampOffsets;
-use crate::sample::memo::tree::{CachedOutcome, Draw, DrawnEvent, RecordedDraw};
+use crate::sample::memo::tree::{CachedOutcome, DrawDistribution, DrawnEvent, RecordedDraw};
 use crate::sample::memo::{StateId, Trigger};
 use crate::sample::package_runs::PackageChange;
 use crate::sample::watch::Level;
@@ -18,133 +18,134 @@ use crate::world::World;
 use crate::world::choices::{ChoicePoint, Choices};
 use crate::world::event::Event;
 
-/// Records the draws and effects since a trigger, to build a cache entry.
+/// Records the random draws and effects that follow a failure or repair, to build a cache entry.
 #[derive(Clone)]
-pub(in crate::sample) struct Recorder {
-    pub(in crate::sample) state: StateId,
+pub(in crate::sample) struct OutcomeRecorder {
+    pub(in crate::sample) start_state: StateId,
     pub(in crate::sample) trigger: Trigger,
-    pub(in crate::sample) at: SimTime,
-    path: Vec<RecordedDraw>,
-    levels: Vec<(Millis, Level)>,
-    changes: Vec<(Millis, PackageChange)>,
-    opened: Vec<(DrawnEvent, PendingEvent)>,
+    pub(in crate::sample) trigger_time: SimTime,
+    draws: Vec<RecordedDraw>,
+    level_changes: Vec<(Millis, Level)>,
+    package_changes: Vec<(Millis, PackageChange)>,
+    drawn_events: Vec<(DrawnEvent, PendingEvent)>,
     steps: u64,
     used_history: bool,
 }
 
-impl Recorder {
+impl OutcomeRecorder {
     /// Starts recording the effects of a trigger at time `at`.
-    pub(in crate::sample) fn begin(state: StateId, trigger: Trigger, at: SimTime) -> Recorder {
-        Recorder {
-            state,
+    pub(in crate::sample) fn new(state: StateId, trigger: Trigger, at: SimTime) -> OutcomeRecorder {
+        OutcomeRecorder {
+            start_state: state,
             trigger,
-            at,
-            path: Vec::new(),
-            levels: Vec::new(),
-            changes: Vec::new(),
-            opened: Vec::new(),
+            trigger_time: at,
+            draws: Vec::new(),
+            level_changes: Vec::new(),
+            package_changes: Vec::new(),
+            drawn_events: Vec::new(),
             steps: 0,
             used_history: false,
         }
     }
 
-    /// The randomly timed events scheduled since the trigger.
-    pub(in crate::sample) fn opened(&self) -> impl ExactSizeIterator<Item = PendingEvent> {
-        self.opened.iter().map(|(_, open)| *open)
+    /// Returns the randomly timed events that were scheduled since recording began.
+    pub(in crate::sample) fn pending_events(&self) -> impl ExactSizeIterator<Item = PendingEvent> {
+        self.drawn_events.iter().map(|(_, open)| *open)
     }
 
-    /// Simulates the next step. `None` when the result cannot be reused: a wide draw affects more than the time of one
-    /// event, or the outcome depends on the phase of a health check.
-    pub(in crate::sample) fn step(
+    /// Simulates and records the next engine step. Returns `None` if the outcome cannot be cached: a draw
+    /// from a wide range affects more than the time of one event, or the phase of a health check matters.
+    pub(in crate::sample) fn record_step(
         mut self,
         scenario: &Scenario,
         world: &mut World,
         random: &mut ChaCha12Rng,
-        output: &mut Step,
-    ) -> Option<Recorder> {
+        output: &mut StepOutput,
+    ) -> Option<OutcomeRecorder> {
         let before = world.clone();
         let mut recording = RecordingChoices { random, recorded: Vec::new() };
         step_into(scenario, world, &mut recording, output);
         let recorded = recording.recorded;
         self.steps += 1;
         self.used_history |= output.used_history;
-        let wide: Vec<usize> = (0..recorded.len()).filter(|index| recorded[*index].draw.is_wide()).collect();
+        let wide: Vec<usize> =
+            (0..recorded.len()).filter(|index| recorded[*index].distribution.is_wide()).collect();
         if let [index] = wide[..] {
             let event = event_timed_by_draw(scenario, &before, &recorded, index)?;
             let due = world.queue.find(|other| other == event).first()?.0;
-            let drawn = recorded[index].draw.length(recorded[index].value);
+            let drawn = recorded[index].distribution.to_duration(recorded[index].value);
             let from = SimTime(due.0.checked_sub(drawn.0)?);
-            let draw = self.path.iter().filter(|choice| choice.draw.is_wide()).count();
-            let opened = DrawnEvent { event, from: from.since(self.at), draw };
-            self.opened.push((opened, PendingEvent { event, due }));
+            let draw = self.draws.iter().filter(|choice| choice.distribution.is_wide()).count();
+            let opened = DrawnEvent { event, start_offset: from.since(self.trigger_time), draw_index: draw };
+            self.drawn_events.push((opened, PendingEvent { event, due }));
         }
-        self.path.extend(recorded);
+        self.draws.extend(recorded);
         let is_checked = world.queue.events().any(|event| matches!(event, Event::HealthCheckDue(_)));
         (wide.len() < 2 && !is_checked).then_some(self)
     }
 
     /// Records a change of the availability level.
     pub(in crate::sample) fn record_level(&mut self, now: SimTime, level: Level) {
-        self.levels.push((now.since(self.at), level));
+        self.level_changes.push((now.since(self.trigger_time), level));
     }
 
     /// Records a change that affects running packages.
     pub(in crate::sample) fn record_package_change(&mut self, now: SimTime, change: PackageChange) {
-        self.changes.push((now.since(self.at), change));
+        self.package_changes.push((now.since(self.trigger_time), change));
     }
 
     /// Finishes recording once the cluster has settled in state `to`. Returns the draws and the outcome to
     /// cache.
-    pub(in crate::sample) fn end(
+    pub(in crate::sample) fn finish(
         self,
         to: StateId,
         world: &World,
-        closed: Vec<Event>,
+        cancelled_events: Vec<Event>,
     ) -> (Vec<RecordedDraw>, CachedOutcome) {
-        let since = TimestampOffsets { world, from: self.at };
-        let end = CachedOutcome {
-            to,
-            lasts: world.now.since(self.at),
-            levels: self.levels.into(),
-            changes: self.changes.into(),
-            since: since.resources(),
-            failovers: since.failovers(),
-            losses: since.losses(),
-            opened: self.opened.into_iter().map(|(opened, _)| opened).collect(),
-            closed: closed.into(),
+        let offsets = TimestampOffsets { world, origin: self.trigger_time };
+        let outcome = CachedOutcome {
+            end_state: to,
+            duration: world.now.since(self.trigger_time),
+            level_changes: self.level_changes.into(),
+            package_changes: self.package_changes.into(),
+            state_changes: offsets.state_changes(),
+            failovers: offsets.failovers(),
+            membership_losses: offsets.membership_losses(),
+            drawn_events: self.drawn_events.into_iter().map(|(opened, _)| opened).collect(),
+            cancelled_events: cancelled_events.into(),
             steps: self.steps,
             used_history: self.used_history,
         };
-        (self.path, end)
+        (self.draws, outcome)
     }
 }
 
-/// Repeats a step with the smallest and largest value of a wide draw. If only one event moves, and by the same amount,
-/// the draw affects nothing else.
+/// Returns the event whose time is the only thing that a wide-range random draw affects, if there is one. It
+/// repeats the step with the smallest and the largest value, and compares the results.
 fn event_timed_by_draw(
     scenario: &Scenario,
     before: &World,
     recorded: &[RecordedDraw],
     wide: usize,
 ) -> Option<Event> {
-    let draw = &recorded[wide].draw;
-    let (low, high) = draw.ends();
-    let after = |value: u64| {
+    let draw = &recorded[wide].distribution;
+    let (low, high) = draw.bounds();
+    let world_after_draw = |value: u64| {
         let mut choices: Vec<RecordedDraw> = recorded.to_vec();
         choices[wide].value = value;
         let mut world = before.clone();
         let mut again = ReplayedChoices(choices.into_iter());
-        step_into(scenario, &mut world, &mut again, &mut Step::with_detail(Detail::Nothing));
+        step_into(scenario, &mut world, &mut again, &mut StepOutput::with_detail(Detail::Nothing));
         world
     };
-    let (soon, late) = (after(low), after(high));
-    let event = only_shifted_event(&soon, &late, Millis(draw.length(high).0 - draw.length(low).0))?;
-    let estate = scenario.in_force(before.estate);
-    (state_key::of(estate, &soon, &[]) == state_key::of(estate, &late, &[])).then_some(event)
+    let (soon, late) = (world_after_draw(low), world_after_draw(high));
+    let event = only_shifted_event(&soon, &late, Millis(draw.to_duration(high).0 - draw.to_duration(low).0))?;
+    let estate = scenario.estate_version(before.estate);
+    (state_key::from_world(estate, &soon, &[]) == state_key::from_world(estate, &late, &[])).then_some(event)
 }
 
-/// The one event that is scheduled `by` later in `late` than in `soon`, provided that all other events have
-/// the same times.
+/// Returns the one event that is scheduled `by` later in `late` than in `soon`, provided that all other
+/// events have the same times.
 fn only_shifted_event(soon: &World, late: &World, by: Millis) -> Option<Event> {
     let (soon, late) = (soon.queue.find(|_| true), late.queue.find(|_| true));
     let only_in = |these: &[(SimTime, Event)], those: &[(SimTime, Event)]| -> Vec<(SimTime, Event)> {
@@ -163,26 +164,26 @@ struct RecordingChoices<'a> {
 }
 
 impl RecordingChoices<'_> {
-    fn note(&mut self, draw: Draw) -> u64 {
-        let value = draw.draw(self.random);
-        self.recorded.push(RecordedDraw { draw, value });
+    fn draw_and_record(&mut self, draw: DrawDistribution) -> u64 {
+        let value = draw.sample(self.random);
+        self.recorded.push(RecordedDraw { distribution: draw, value });
         value
     }
 }
 
 impl Choices for RecordingChoices<'_> {
     fn pick(&mut self, _: ChoicePoint, weights: &[u32]) -> usize {
-        self.note(Draw::Pick(weights.into())) as usize
+        self.draw_and_record(DrawDistribution::WeightedChoice(weights.into())) as usize
     }
 
     fn duration(&mut self, _: ChoicePoint, _: Millis, range: RangeInclusive<Millis>) -> Millis {
-        Millis(self.note(Draw::Length(range.start().0, range.end().0)))
+        Millis(self.draw_and_record(DrawDistribution::UniformDuration(range.start().0, range.end().0)))
     }
 
     fn exponential(&mut self, _: ChoicePoint, mean: Millis) -> Millis {
-        let draw = Draw::Exponential(mean);
-        let value = self.note(draw.clone());
-        draw.length(value)
+        let draw = DrawDistribution::Exponential(mean);
+        let value = self.draw_and_record(draw.clone());
+        draw.to_duration(value)
     }
 }
 

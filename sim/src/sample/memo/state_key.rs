@@ -16,11 +16,11 @@ pub(in crate::sample) struct PendingEvent {
     pub(in crate::sample) due: SimTime,
 }
 
-/// Whether a world can be cached: only the `open` events are scheduled, and its future depends on no times
-/// other than those in [`Timestamps`].
-pub(in crate::sample) fn is_at_rest(estate: &Estate, world: &World, open: &[PendingEvent]) -> bool {
-    let is_open = |event: Event| open.iter().any(|open| open.event == event);
-    world.queue.events().all(is_open)
+/// Returns whether a world can be cached: only the `pending` events are scheduled, and its future depends on
+/// no times other than those in [`Timestamps`].
+pub(in crate::sample) fn is_cacheable(estate: &Estate, world: &World, pending: &[PendingEvent]) -> bool {
+    let is_pending = |event: Event| pending.iter().any(|pending| pending.event == event);
+    world.queue.events().all(is_pending)
         && world.missed.is_empty()
         && world.drains.is_empty()
         && world.waiting.is_empty()
@@ -33,13 +33,13 @@ pub(in crate::sample) fn is_at_rest(estate: &Estate, world: &World, open: &[Pend
         && world.nodes.iter().all(|node| node.quarantined_until.is_none())
         && world.resources.ids().all(|resource| {
             world.resources[resource].state != ResourceState::Online
-                || canonical::is_on_schedule(estate, world, resource)
+                || canonical::are_checks_on_schedule(estate, world, resource)
         })
 }
 
-/// The cache key of a settled world: its canonical form without timestamps, with the `open` events scheduled
-/// but not timed.
-pub(in crate::sample) fn of(estate: &Estate, world: &World, open: &[PendingEvent]) -> World {
+/// Returns the cache key of a settled world: its canonical form without timestamps, with the `pending` events
+/// scheduled but not timed.
+pub(in crate::sample) fn from_world(estate: &Estate, world: &World, pending: &[PendingEvent]) -> World {
     let mut state_key = canonical(estate, world);
     for resource in world.resources.ids() {
         let is_watched = estate.resources[resource].sql_health().is_some();
@@ -55,28 +55,28 @@ pub(in crate::sample) fn of(estate: &Estate, world: &World, open: &[PendingEvent
     }
     state_key.failovers = Default::default();
     state_key.queue = Queue::default();
-    canonical::forget_timers(&mut state_key);
-    for open in open {
-        state_key.queue.schedule(NOW, open.event);
+    canonical::invalidate_timers(&mut state_key);
+    for pending in pending {
+        state_key.queue.schedule(NOW, pending.event);
     }
     state_key
 }
 
 /// Rebuilds a world from its cache key, timestamps and pending events.
-pub(in crate::sample) fn world(
+pub(in crate::sample) fn restore_world(
     estate: &Estate,
     state_key: &World,
     history: &Timestamps,
-    open: &[PendingEvent],
+    pending: &[PendingEvent],
     now: SimTime,
 ) -> World {
     let mut world = state_key.clone();
     world.now = now;
     world.queue = Queue::default();
-    history.write(estate, &mut world);
-    for open in open {
-        let timer = world.queue.schedule(open.due, open.event);
-        if let Some(owned) = canonical::timer_field(&mut world, open.event) {
+    history.write_to_world(estate, &mut world);
+    for pending in pending {
+        let timer = world.queue.schedule(pending.due, pending.event);
+        if let Some(owned) = canonical::timer_field(&mut world, pending.event) {
             *owned = Some(timer);
         }
     }

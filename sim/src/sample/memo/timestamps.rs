@@ -10,19 +10,22 @@ use crate::world::{MoveCause, World};
 /// The times of resource state changes, failovers and membership losses in a run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(in crate::sample) struct Timestamps {
-    since: Vec<SimTime>,
+    state_change_times: Vec<SimTime>,
     failovers: Vec<(GroupId, SimTime, MoveCause)>,
-    losses: Vec<(NodeId, SimTime)>,
-    /// The time from which none of these failovers and losses counts toward a threshold.
+    membership_losses: Vec<(NodeId, SimTime)>,
+    /// The time from which no recorded failover or membership loss counts toward a threshold.
     expires_at: SimTime,
 }
 
 impl Timestamps {
     /// Copies the timestamps from a world.
-    pub(in crate::sample) fn read(&mut self, estate: &Estate, world: &World) {
-        *self = Timestamps { since: std::mem::take(&mut self.since), ..Timestamps::default() };
-        self.since.clear();
-        self.since.extend(world.resources.iter().map(|resource| resource.since));
+    pub(in crate::sample) fn copy_from_world(&mut self, estate: &Estate, world: &World) {
+        *self = Timestamps {
+            state_change_times: std::mem::take(&mut self.state_change_times),
+            ..Timestamps::default()
+        };
+        self.state_change_times.clear();
+        self.state_change_times.extend(world.resources.iter().map(|resource| resource.since));
         for group in world.failovers.ids() {
             let failovers = world.failovers.get(group).expect("it is one of those that have some");
             for (at, cause) in failovers.recent() {
@@ -35,8 +38,8 @@ impl Timestamps {
     }
 
     /// Writes the timestamps into a world.
-    pub(in crate::sample) fn write(&self, estate: &Estate, world: &mut World) {
-        for (resource, since) in world.resources.ids().zip(&self.since) {
+    pub(in crate::sample) fn write_to_world(&self, estate: &Estate, world: &mut World) {
+        for (resource, since) in world.resources.ids().zip(&self.state_change_times) {
             let watched = estate.resources[resource].sql_health().is_some();
             let state = &world.resources[resource];
             if state.since != *since {
@@ -51,29 +54,29 @@ impl Timestamps {
             let period = estate.groups[*group].failover_period;
             world.failovers.entry(*group).record(*at, *cause, period);
         }
-        for (node, at) in &self.losses {
+        for (node, at) in &self.membership_losses {
             world.nodes[*node].losses.push(*at);
         }
     }
 
     /// Applies the timestamps of a cached outcome whose trigger happened at `at`.
-    pub(in crate::sample) fn apply_outcome(&mut self, estate: &Estate, at: SimTime, end: &CachedOutcome) {
+    pub(in crate::sample) fn apply_outcome(&mut self, estate: &Estate, at: SimTime, outcome: &CachedOutcome) {
         if at >= self.expires_at {
             self.failovers.clear();
-            self.losses.clear();
+            self.membership_losses.clear();
         }
-        for (resource, after) in &end.since {
-            self.since[resource.index()] = at + *after;
+        for (resource, offset) in &outcome.state_changes {
+            self.state_change_times[resource.index()] = at + *offset;
         }
-        for (group, after, cause) in &end.failovers {
-            self.add_failover(estate, *group, at + *after, *cause);
+        for (group, offset, cause) in &outcome.failovers {
+            self.add_failover(estate, *group, at + *offset, *cause);
         }
-        for (node, after) in &end.losses {
-            self.add_membership_loss(*node, at + *after);
+        for (node, offset) in &outcome.membership_losses {
+            self.add_membership_loss(*node, at + *offset);
         }
     }
 
-    /// Whether all recorded failovers and membership losses have expired by `at`.
+    /// Returns whether all recorded failovers and membership losses have expired by `at`.
     pub(in crate::sample) fn has_expired(&self, at: SimTime) -> bool {
         at >= self.expires_at
     }
@@ -84,7 +87,7 @@ impl Timestamps {
     }
 
     fn add_membership_loss(&mut self, node: NodeId, at: SimTime) {
-        self.losses.push((node, at));
+        self.membership_losses.push((node, at));
         self.extend_expiry(at + QUARANTINE_WINDOW);
     }
 
@@ -93,35 +96,39 @@ impl Timestamps {
     }
 }
 
-/// Extracts the timestamps of a world from `from` on, as offsets from that time.
+/// Extracts the timestamps of a world that are at or after `origin`, as offsets from that time.
 pub(in crate::sample) struct TimestampOffsets<'a> {
     pub(in crate::sample) world: &'a World,
-    pub(in crate::sample) from: SimTime,
+    pub(in crate::sample) origin: SimTime,
 }
 
 impl TimestampOffsets<'_> {
-    fn after(&self, at: SimTime) -> Option<Millis> {
-        (at >= self.from).then(|| at.since(self.from))
+    fn offset_of(&self, at: SimTime) -> Option<Millis> {
+        (at >= self.origin).then(|| at.since(self.origin))
     }
 
-    /// The offset at which each changed resource entered its state.
-    pub(in crate::sample) fn resources(&self) -> Box<[(ResourceId, Millis)]> {
+    /// Returns the time offset at which each changed resource entered its state.
+    pub(in crate::sample) fn state_changes(&self) -> Box<[(ResourceId, Millis)]> {
         let each = self.world.resources.pairs();
-        each.filter_map(|(resource, state)| Some((resource, self.after(state.since)?))).collect()
+        each.filter_map(|(resource, state)| Some((resource, self.offset_of(state.since)?))).collect()
     }
 
-    /// The offset and cause of each owner change.
+    /// Returns the time offset and cause of each change of a role's owner node.
     pub(in crate::sample) fn failovers(&self) -> Box<[(GroupId, Millis, MoveCause)]> {
-        let of = |group| self.world.failovers.get(group).into_iter().flat_map(|failovers| failovers.recent());
-        let each =
-            self.world.failovers.ids().flat_map(|group| of(group).map(move |(at, cause)| (group, at, cause)));
-        each.filter_map(|(group, at, cause)| Some((group, self.after(at)?, cause))).collect()
+        let failovers_of =
+            |group| self.world.failovers.get(group).into_iter().flat_map(|failovers| failovers.recent());
+        let each = self
+            .world
+            .failovers
+            .ids()
+            .flat_map(|group| failovers_of(group).map(move |(at, cause)| (group, at, cause)));
+        each.filter_map(|(group, at, cause)| Some((group, self.offset_of(at)?, cause))).collect()
     }
 
-    /// The offset of each membership loss.
-    pub(in crate::sample) fn losses(&self) -> Box<[(NodeId, Millis)]> {
+    /// Returns the time offset at which each node lost its cluster membership.
+    pub(in crate::sample) fn membership_losses(&self) -> Box<[(NodeId, Millis)]> {
         let each =
             self.world.nodes.pairs().flat_map(|(node, state)| state.losses.iter().map(move |at| (node, *at)));
-        each.filter_map(|(node, at)| Some((node, self.after(at)?))).collect()
+        each.filter_map(|(node, at)| Some((node, self.offset_of(at)?))).collect()
     }
 }

@@ -1,4 +1,4 @@
-//! A decision tree that maps the random draws after a trigger to its cached outcome.
+//! A decision tree that maps the random draws after a failure or repair to its cached outcome.
 
 use rand::RngExt;
 use rand_chacha::ChaCha12Rng;
@@ -12,34 +12,34 @@ use crate::world::MoveCause;
 use crate::world::choices::{QUANTILES, exponential};
 use crate::world::event::Event;
 
-/// A draw from more values than this is *wide*. It does not branch the tree, and only sets the time of one
-/// event.
+/// The most values that a random draw can have and still branch the outcome tree. A draw from more is *wide*:
+/// it may only set the time of one event.
 pub(super) const MAX_BRANCHING_VALUES: u64 = 4096;
 
 /// A random draw and the value that it gave.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::sample) struct RecordedDraw {
-    pub(in crate::sample) draw: Draw,
+    pub(in crate::sample) distribution: DrawDistribution,
     /// The option index, duration in milliseconds or quantile that was drawn.
     pub(in crate::sample) value: u64,
 }
 
 /// The distribution of one random draw.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::sample) enum Draw {
-    /// A pick among options with these weights.
-    Pick(Box<[u32]>),
-    /// A uniform duration between two bounds, inclusive.
-    Length(u64, u64),
+pub(in crate::sample) enum DrawDistribution {
+    /// A choice among options with these weights.
+    WeightedChoice(Box<[u32]>),
+    /// A uniformly distributed duration between two inclusive bounds, in milliseconds.
+    UniformDuration(u64, u64),
     /// An exponential duration with this mean. The drawn value is its quantile.
     Exponential(Millis),
 }
 
-impl Draw {
+impl DrawDistribution {
     /// Draws a value, using the generator exactly as [`crate::world::choices::Drawn`] does.
-    pub(in crate::sample) fn draw(&self, random: &mut ChaCha12Rng) -> u64 {
+    pub(in crate::sample) fn sample(&self, random: &mut ChaCha12Rng) -> u64 {
         match self {
-            Draw::Pick(weights) => {
+            DrawDistribution::WeightedChoice(weights) => {
                 let total: u64 = weights.iter().map(|weight| u64::from(*weight)).sum();
                 let mut draw = random.random_range(0..total);
                 let mut option = 0;
@@ -49,144 +49,146 @@ impl Draw {
                 }
                 option as u64
             }
-            Draw::Length(low, high) => random.random_range(*low..=*high),
-            Draw::Exponential(_) => random.random_range(QUANTILES.start().0..=QUANTILES.end().0),
+            DrawDistribution::UniformDuration(low, high) => random.random_range(*low..=*high),
+            DrawDistribution::Exponential(_) => random.random_range(QUANTILES.start().0..=QUANTILES.end().0),
         }
     }
 
     /// Converts a drawn value to a duration.
-    pub(in crate::sample) fn length(&self, value: u64) -> Millis {
+    pub(in crate::sample) fn to_duration(&self, value: u64) -> Millis {
         match self {
-            Draw::Exponential(mean) => exponential(*mean, Millis(value)),
+            DrawDistribution::Exponential(mean) => exponential(*mean, Millis(value)),
             _ => Millis(value),
         }
     }
 
-    /// The smallest and the largest value that can be drawn.
-    pub(in crate::sample) fn ends(&self) -> (u64, u64) {
+    /// Returns the smallest and the largest value that can be drawn.
+    pub(in crate::sample) fn bounds(&self) -> (u64, u64) {
         match self {
-            Draw::Pick(weights) => (0, weights.len() as u64 - 1),
-            Draw::Length(low, high) => (*low, *high),
-            Draw::Exponential(_) => (QUANTILES.start().0, QUANTILES.end().0),
+            DrawDistribution::WeightedChoice(weights) => (0, weights.len() as u64 - 1),
+            DrawDistribution::UniformDuration(low, high) => (*low, *high),
+            DrawDistribution::Exponential(_) => (QUANTILES.start().0, QUANTILES.end().0),
         }
     }
 
+    /// Returns whether the distribution has too many values to give each a branch in the outcome tree.
     pub(in crate::sample) fn is_wide(&self) -> bool {
         match self {
-            Draw::Pick(_) => false,
-            Draw::Length(low, high) => high - low >= MAX_BRANCHING_VALUES,
-            Draw::Exponential(_) => true,
+            DrawDistribution::WeightedChoice(_) => false,
+            DrawDistribution::UniformDuration(low, high) => high - low >= MAX_BRANCHING_VALUES,
+            DrawDistribution::Exponential(_) => true,
         }
     }
 
-    /// The index of the tree branch for a drawn value.
-    fn branch(&self, value: u64) -> usize {
+    /// Returns the index of the outcome tree's branch for a drawn value.
+    fn branch_index(&self, value: u64) -> usize {
         match self {
             _ if self.is_wide() => 0,
-            Draw::Pick(_) => value as usize,
-            Draw::Length(low, _) => (value - low) as usize,
-            Draw::Exponential(_) => 0,
+            DrawDistribution::WeightedChoice(_) => value as usize,
+            DrawDistribution::UniformDuration(low, _) => (value - low) as usize,
+            DrawDistribution::Exponential(_) => 0,
         }
     }
 
-    fn branches(&self) -> usize {
+    fn branch_count(&self) -> usize {
         match self {
             _ if self.is_wide() => 1,
-            Draw::Pick(weights) => weights.len(),
-            Draw::Length(low, high) => (high - low) as usize + 1,
-            Draw::Exponential(_) => 1,
+            DrawDistribution::WeightedChoice(weights) => weights.len(),
+            DrawDistribution::UniformDuration(low, high) => (high - low) as usize + 1,
+            DrawDistribution::Exponential(_) => 1,
         }
     }
 }
 
-/// An event in a cached outcome whose time comes from a wide draw.
+/// An event in a cached outcome whose time is drawn from a wide range, and so differs with each use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::sample) struct DrawnEvent {
     pub(in crate::sample) event: Event,
-    /// The offset from the trigger at which the drawn duration starts.
-    pub(in crate::sample) from: Millis,
-    /// The index of its draw among the wide draws of the outcome.
-    pub(in crate::sample) draw: usize,
+    /// The time from the failure or repair to the start of the drawn duration.
+    pub(in crate::sample) start_offset: Millis,
+    /// The index of the event's random draw among the wide-range draws of the cached outcome.
+    pub(in crate::sample) draw_index: usize,
 }
 
-/// The cached effects of a trigger, up to the next settled state. All times are offsets from the trigger.
+/// The cached effects of a failure, repair or pending event, up to the next settled state. All times are
+/// offsets from that trigger.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::sample) struct CachedOutcome {
     /// The state in which the cluster settles.
-    pub(in crate::sample) to: StateId,
-    /// The offset of the last event.
-    pub(in crate::sample) lasts: Millis,
-    /// The changes of the availability level.
-    pub(in crate::sample) levels: Box<[(Millis, Level)]>,
-    /// The changes that affect running packages.
-    pub(in crate::sample) changes: Box<[(Millis, PackageChange)]>,
-    /// The offset at which each changed resource entered its state.
-    pub(in crate::sample) since: Box<[(ResourceId, Millis)]>,
-    /// The owner changes of groups.
+    pub(in crate::sample) end_state: StateId,
+    /// The time from the trigger to the last event of the outcome.
+    pub(in crate::sample) duration: Millis,
+    /// The changes of the cluster's availability, each with its time offset.
+    pub(in crate::sample) level_changes: Box<[(Millis, Level)]>,
+    /// The service changes that affect running SSIS packages, each with its time offset.
+    pub(in crate::sample) package_changes: Box<[(Millis, PackageChange)]>,
+    /// The time offset at which each changed resource entered its state.
+    pub(in crate::sample) state_changes: Box<[(ResourceId, Millis)]>,
+    /// The changes of a role's owner node, each with its time offset and cause.
     pub(in crate::sample) failovers: Box<[(GroupId, Millis, MoveCause)]>,
-    /// The membership losses of nodes.
-    pub(in crate::sample) losses: Box<[(NodeId, Millis)]>,
+    /// The nodes that lost cluster membership, each with the time offset.
+    pub(in crate::sample) membership_losses: Box<[(NodeId, Millis)]>,
     /// The randomly timed events that the outcome schedules.
-    pub(in crate::sample) opened: Box<[DrawnEvent]>,
+    pub(in crate::sample) drawn_events: Box<[DrawnEvent]>,
     /// The previously pending events that the outcome cancels.
-    pub(in crate::sample) closed: Box<[Event]>,
+    pub(in crate::sample) cancelled_events: Box<[Event]>,
     /// The number of engine steps that the outcome took.
     pub(in crate::sample) steps: u64,
-    /// Whether the outcome consulted earlier failovers or losses. If so, it applies only when all of those
-    /// have expired.
+    /// Whether the outcome consulted earlier failovers or membership losses. If so, it applies only to runs
+    /// in which all of those have expired.
     pub(in crate::sample) used_history: bool,
 }
 
 impl CachedOutcome {
-    fn bytes(&self) -> usize {
+    fn memory_bytes(&self) -> usize {
         size_of::<CachedOutcome>()
-            + size_of_val(&*self.levels)
-            + size_of_val(&*self.changes)
-            + size_of_val(&*self.since)
+            + size_of_val(&*self.level_changes)
+            + size_of_val(&*self.package_changes)
+            + size_of_val(&*self.state_changes)
             + size_of_val(&*self.failovers)
-            + size_of_val(&*self.losses)
-            + size_of_val(&*self.opened)
-            + size_of_val(&*self.closed)
+            + size_of_val(&*self.membership_losses)
+            + size_of_val(&*self.drawn_events)
+            + size_of_val(&*self.cancelled_events)
     }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 enum TreeNode {
     #[default]
-    Unknown,
-    Branch(Draw, Box<[u32]>),
+    Unexplored,
+    Branch(DrawDistribution, Box<[u32]>),
     CachedOutcome(Box<CachedOutcome>),
 }
 
-/// A decision tree over random draws, stored in a vector with the root at index 0.
+/// A decision tree from random draws to cached outcomes, stored in a vector with the root at index 0.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::sample) struct Tree(Vec<TreeNode>);
+pub(in crate::sample) struct OutcomeTree(Vec<TreeNode>);
 
-impl Default for Tree {
+impl Default for OutcomeTree {
     fn default() -> Self {
-        Tree(vec![TreeNode::Unknown])
+        OutcomeTree(vec![TreeNode::Unexplored])
     }
 }
 
-impl Tree {
-    /// Draws random values along the tree to a cached outcome, and collects the wide draws in `wide`. `None`
-    /// if that path is not cached.
-    pub(in crate::sample) fn find(
+impl OutcomeTree {
+    /// Draws random values along the tree to a cached outcome, and collects the durations of wide-range draws
+    /// in `wide_draws`. Returns `None` if that path is not cached.
+    pub(in crate::sample) fn draw_outcome(
         &self,
         random: &mut ChaCha12Rng,
-        wide: &mut Vec<Millis>,
+        wide_draws: &mut Vec<Millis>,
     ) -> Option<&CachedOutcome> {
-        let mut place = &self.0[0];
+        let mut node = &self.0[0];
         loop {
-            match place {
-                TreeNode::Unknown => return None,
-                TreeNode::CachedOutcome(end) => return Some(end),
+            match node {
+                TreeNode::Unexplored => return None,
+                TreeNode::CachedOutcome(outcome) => return Some(outcome),
                 TreeNode::Branch(draw, branches) => {
-                    let value = draw.draw(random);
+                    let value = draw.sample(random);
                     if draw.is_wide() {
-                        wide.push(draw.length(value));
+                        wide_draws.push(draw.to_duration(value));
                     }
-                    place = match branches[draw.branch(value)] {
+                    node = match branches[draw.branch_index(value)] {
                         0 => return None,
                         next => &self.0[next as usize],
                     };
@@ -196,28 +198,28 @@ impl Tree {
     }
 
     /// Stores an outcome under its sequence of draws. Returns the added memory in bytes.
-    pub(in crate::sample) fn add(&mut self, path: &[RecordedDraw], end: CachedOutcome) -> usize {
-        let (mut place, mut bytes) = (0, end.bytes());
+    pub(in crate::sample) fn insert(&mut self, path: &[RecordedDraw], outcome: CachedOutcome) -> usize {
+        let (mut node, mut bytes) = (0, outcome.memory_bytes());
         for choice in path {
-            if let TreeNode::Unknown = self.0[place] {
-                let branches = choice.draw.branches();
+            if let TreeNode::Unexplored = self.0[node] {
+                let branches = choice.distribution.branch_count();
                 bytes += branches * size_of::<u32>();
-                self.0[place] = TreeNode::Branch(choice.draw.clone(), vec![0; branches].into());
+                self.0[node] = TreeNode::Branch(choice.distribution.clone(), vec![0; branches].into());
             }
             let next = self.0.len() as u32;
-            let TreeNode::Branch(draw, branches) = &mut self.0[place] else { return bytes };
-            assert_eq!(*draw, choice.draw, "the same is drawn after the same");
-            let branch = &mut branches[choice.draw.branch(choice.value)];
+            let TreeNode::Branch(draw, branches) = &mut self.0[node] else { return bytes };
+            assert_eq!(*draw, choice.distribution, "the same is drawn after the same");
+            let branch = &mut branches[choice.distribution.branch_index(choice.value)];
             if *branch == 0 {
                 *branch = next;
-                place = next as usize;
-                self.0.push(TreeNode::Unknown);
+                node = next as usize;
+                self.0.push(TreeNode::Unexplored);
                 bytes += size_of::<TreeNode>();
             } else {
-                place = *branch as usize;
+                node = *branch as usize;
             }
         }
-        self.0[place] = TreeNode::CachedOutcome(Box::new(end));
+        self.0[node] = TreeNode::CachedOutcome(Box::new(outcome));
         bytes
     }
 }
@@ -229,15 +231,20 @@ mod tests {
     /// One branch too few would panic, and one too many would waste memory at every node.
     #[test]
     fn every_value_of_a_draw_has_a_branch_of_its_own() {
-        for draw in
-            [Draw::Pick([3, 1, 2].into()), Draw::Length(5, 9), Draw::Length(7, 7 + MAX_BRANCHING_VALUES - 1)]
-        {
-            let (low, high) = draw.ends();
-            let branches: Vec<usize> = (low..=high).map(|value| draw.branch(value)).collect();
-            assert_eq!(branches, (0..draw.branches()).collect::<Vec<_>>(), "{draw:?}");
+        for draw in [
+            DrawDistribution::WeightedChoice([3, 1, 2].into()),
+            DrawDistribution::UniformDuration(5, 9),
+            DrawDistribution::UniformDuration(7, 7 + MAX_BRANCHING_VALUES - 1),
+        ] {
+            let (low, high) = draw.bounds();
+            let branches: Vec<usize> = (low..=high).map(|value| draw.branch_index(value)).collect();
+            assert_eq!(branches, (0..draw.branch_count()).collect::<Vec<_>>(), "{draw:?}");
         }
-        for wide in [Draw::Length(7, 7 + MAX_BRANCHING_VALUES), Draw::Exponential(Millis(1))] {
-            assert_eq!((wide.branch(9), wide.branches()), (0, 1), "{wide:?}");
+        for wide in [
+            DrawDistribution::UniformDuration(7, 7 + MAX_BRANCHING_VALUES),
+            DrawDistribution::Exponential(Millis(1)),
+        ] {
+            assert_eq!((wide.branch_index(9), wide.branch_count()), (0, 1), "{wide:?}");
         }
     }
 }

@@ -12,9 +12,9 @@ use crate::sweep::coupling::Coupling;
 use crate::world::event::Event;
 use crate::world::{ResourceWorld, World};
 
-/// For each group, the first group that is interchangeable with it.
+/// Returns, for each group, the first group that is interchangeable with it.
 pub(super) fn representatives(estate: &Estate) -> Vec<GroupId> {
-    let coupling = Coupling::of(estate);
+    let coupling = Coupling::from_estate(estate);
     let is_unreferenced: IdVec<GroupId, bool> = estate
         .groups
         .ids()
@@ -22,13 +22,13 @@ pub(super) fn representatives(estate: &Estate) -> Vec<GroupId> {
         .collect();
     let owner_and_size =
         |group: GroupId| (estate.groups[group].owner_node, estate.groups[group].resources.len());
-    super::first_of_each(estate.groups.len(), owner_and_size, |one, other| {
-        is_unreferenced[one] && is_unreferenced[other] && are_alike(estate, one, other)
+    super::find_representatives(estate.groups.len(), owner_and_size, |one, other| {
+        is_unreferenced[one] && is_unreferenced[other] && have_equal_settings(estate, one, other)
     })
 }
 
-/// Whether a group can be interchangeable: no promise, client or file refers to it, and it has no special
-/// resources or policies.
+/// Returns whether a group can be interchangeable: no promise, client or file refers to it, and it has no
+/// special resources or policies.
 fn is_unreferenced(estate: &Estate, group: GroupId) -> bool {
     let info = &estate.groups[group];
     let own = |resource: ResourceId| estate.resources[resource].group == group;
@@ -54,7 +54,7 @@ fn is_unreferenced(estate: &Estate, group: GroupId) -> bool {
         !service && info.checkpoints.is_empty() && info.shared_identifiers.is_empty()
     };
     !info.virtual_machine
-        && estate.availability_group_in(group).is_none()
+        && estate.availability_group_in_role(group).is_none()
         && info.set.is_none()
         && info.failback.is_none()
         && !named_by_promise
@@ -63,23 +63,24 @@ fn is_unreferenced(estate: &Estate, group: GroupId) -> bool {
         && info.resources.iter().all(is_plain)
 }
 
-fn are_alike(estate: &Estate, one: GroupId, other: GroupId) -> bool {
+fn have_equal_settings(estate: &Estate, one: GroupId, other: GroupId) -> bool {
     let (a, b) = (&estate.groups[one], &estate.groups[other]);
-    policies(a) == policies(b)
+    anonymized_group(a) == anonymized_group(b)
         && a.resources.len() == b.resources.len()
         && a.resources.iter().zip(&b.resources).all(|(one, other)| {
             let (one, other) = (&estate.resources[*one], &estate.resources[*other]);
-            anonymized(one, a) == anonymized(other, b)
+            anonymized_resource(one, a) == anonymized_resource(other, b)
         })
 }
 
-/// A copy of a group without its name and resources, for comparison.
-fn policies(group: &Group) -> Group {
+/// Returns a copy of a group without its name and resources, for comparison.
+fn anonymized_group(group: &Group) -> Group {
     Group { name: String::new(), resources: Vec::new(), ..group.clone() }
 }
 
-/// A copy of a resource for comparison: without names, and with dependencies as positions within its group.
-fn anonymized(resource: &Resource, group: &Group) -> Resource {
+/// Returns a copy of a resource for comparison: without names, and with dependencies as positions within its
+/// group.
+fn anonymized_resource(resource: &Resource, group: &Group) -> Resource {
     let place = |of: ResourceId| {
         let index = group.resources.iter().position(|resource| *resource == of);
         ResourceId::from_index(index.expect("a resource depends on those of its group"))
@@ -94,36 +95,36 @@ fn anonymized(resource: &Resource, group: &Group) -> Resource {
     anonymized
 }
 
-/// For each group, the first interchangeable group with the same runtime state.
-pub(super) fn in_the_same_condition(
+/// Returns, for each group, the first interchangeable group with the same runtime state.
+pub(super) fn representatives_in_state(
     estate: &Estate,
     representatives: &[GroupId],
     world: &World,
 ) -> Vec<GroupId> {
-    super::first_of_each(
+    super::find_representatives(
         representatives.len(),
         |group: GroupId| representatives[group.index()],
-        |one, other| are_in_the_same_condition(estate, world, one, other),
+        |one, other| have_equal_state(estate, world, one, other),
     )
 }
 
-fn are_in_the_same_condition(estate: &Estate, world: &World, one: GroupId, other: GroupId) -> bool {
+fn have_equal_state(estate: &Estate, world: &World, one: GroupId, other: GroupId) -> bool {
     let (a, b) = (&world.groups[one], &world.groups[other]);
     let resources = estate.groups[one].resources.iter().zip(&estate.groups[other].resources);
-    let awaits = |state: &ResourceWorld| state.timer.is_some();
+    let has_timer = |state: &ResourceWorld| state.timer.is_some();
     let mentions = |event| matches!(event, Event::FailbackWindowOpened(of) | Event::ResiliencyPeriodEnded(of) | Event::HelpArrived(of) if of == one || of == other);
-    let stands = |group: GroupId| {
+    let placement_state = |group: GroupId| {
         let (blocked, failback) = (world.blocked.get(group), world.failbacks.get(group));
         (blocked, failback, world.failovers.get(group), world.waiting.has(group))
     };
     a == b
         && world.replication.stopped_instances.is_empty()
-        && stands(one) == stands(other)
+        && placement_state(one) == placement_state(other)
         && !world.waiting.has(one)
         && resources.into_iter().all(|(one, other)| {
             let (of_one, of_other) = (world.restarts.get(*one), world.restarts.get(*other));
             let (one, other) = (&world.resources[*one], &world.resources[*other]);
-            one == other && of_one == of_other && !awaits(one)
+            one == other && of_one == of_other && !has_timer(one)
         })
         && !world.queue.has(mentions)
 }

@@ -1,7 +1,7 @@
 //! Finds nodes that differ only in their names.
 
 use crate::model::client::NameTarget;
-use crate::model::cluster::ShareHost;
+use crate::model::cluster::WitnessShareHost;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::promise::Condition;
@@ -11,18 +11,19 @@ use crate::model::storage::{StoreKind, Volume};
 use crate::world::World;
 use crate::world::event::Event;
 
-/// For each node, the first node that is interchangeable with it.
+/// Returns, for each node, the first node that is interchangeable with it.
 pub(super) fn representatives(estate: &Estate) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
     for node in estate.cluster.nodes.ids() {
         let before = firsts.last().copied();
         let first = before.filter(|first| is_unreferenced(estate, node) && is_unreferenced(estate, *first));
-        firsts.push(first.filter(|first| are_alike(estate, *first, node)).unwrap_or(node));
+        firsts.push(first.filter(|first| have_equal_settings(estate, *first, node)).unwrap_or(node));
     }
     firsts
 }
 
-/// Whether a node can be interchangeable: no setting refers to it, and it holds nothing that others lack.
+/// Returns whether a node can be interchangeable: no setting refers to it, and it holds nothing that others
+/// lack.
 fn is_unreferenced(estate: &Estate, node: NodeId) -> bool {
     let named_by_group = estate.groups.iter().any(|group| {
         group.owner_node == node
@@ -41,11 +42,11 @@ fn is_unreferenced(estate: &Estate, node: NodeId) -> bool {
         && !named_by_client
         && !named_by_promise
         && estate.cluster.lower_quorum_priority_node != Some(node)
-        && estate.cluster.share_host() != Some(ShareHost::Node(node))
+        && estate.cluster.witness_share_host() != Some(WitnessShareHost::Node(node))
         && !has_local_data(estate, node)
 }
 
-/// Whether a node has local files, package folders or a SQL Server instance.
+/// Returns whether a node has local files, package folders or a SQL Server instance.
 fn has_local_data(estate: &Estate, node: NodeId) -> bool {
     let local = Volume::Local(node);
     let files =
@@ -61,7 +62,7 @@ fn has_local_data(estate: &Estate, node: NodeId) -> bool {
     files || folders || engines
 }
 
-fn are_alike(estate: &Estate, one: NodeId, other: NodeId) -> bool {
+fn have_equal_settings(estate: &Estate, one: NodeId, other: NodeId) -> bool {
     let (a, b) = (&estate.cluster.nodes[one], &estate.cluster.nodes[other]);
     let both = |set: NodeSet| set.contains(one) == set.contains(other);
     (a.node_weight, &a.subnet, &a.site) == (b.node_weight, &b.subnet, &b.site)
@@ -69,12 +70,12 @@ fn are_alike(estate: &Estate, one: NodeId, other: NodeId) -> bool {
         && (&a.registry, &a.open_keys, &a.dcom) == (&b.registry, &b.open_keys, &b.dcom)
         && estate.resources.iter().all(|resource| both(resource.possible_owners))
         && estate.cluster.networks.iter().all(|network| both(network.nodes))
-        && services(estate, one) == services(estate, other)
+        && describe_services(estate, one) == describe_services(estate, other)
         && estate.contents.iter().all(|content| resolves_equally(content, one, other))
 }
 
 /// Describes the services of a node without the node's name, for comparison.
-fn services(estate: &Estate, node: NodeId) -> Vec<String> {
+fn describe_services(estate: &Estate, node: NodeId) -> Vec<String> {
     let of_node = estate.services.pairs().filter(|(_, service)| service.node == node);
     of_node
         .map(|(id, service)| {
@@ -89,7 +90,7 @@ fn services(estate: &Estate, node: NodeId) -> Vec<String> {
         .collect()
 }
 
-/// Whether an SSIS configuration resolves to the same instances on both nodes.
+/// Returns whether an SSIS configuration resolves to the same instances on both nodes.
 fn resolves_equally(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool {
     let ServiceConfig::Valid(configuration) = content else { return true };
     configuration.folders.iter().all(|folder| match &folder.store {
@@ -98,21 +99,20 @@ fn resolves_equally(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool
     })
 }
 
-/// For each node, the first interchangeable node with the same runtime state and no node in another state
-/// between them.
-pub(super) fn in_the_same_condition(representatives: &[NodeId], world: &World) -> Vec<NodeId> {
+/// Returns, for each node, the first interchangeable node with the same runtime state and no node in another
+/// state between them.
+pub(super) fn representatives_in_state(representatives: &[NodeId], world: &World) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
-    for (index, twin) in representatives.iter().enumerate() {
+    for (index, representative) in representatives.iter().enumerate() {
         let node = NodeId::from_index(index);
-        let before = index.checked_sub(1).filter(|before| representatives[*before] == *twin);
-        let before =
-            before.filter(|before| are_in_the_same_condition(world, NodeId::from_index(*before), node));
+        let before = index.checked_sub(1).filter(|before| representatives[*before] == *representative);
+        let before = before.filter(|before| have_equal_state(world, NodeId::from_index(*before), node));
         firsts.push(before.map_or(node, |before| firsts[before]));
     }
     firsts
 }
 
-fn are_in_the_same_condition(world: &World, one: NodeId, other: NodeId) -> bool {
+fn have_equal_state(world: &World, one: NodeId, other: NodeId) -> bool {
     let both = |set: NodeSet| set.contains(one) == set.contains(other);
     let sets = [world.view, world.leaving, world.waited_for, world.database, world.votes.nodes];
     let missed = world.missed.values().copied();

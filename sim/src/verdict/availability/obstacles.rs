@@ -1,112 +1,115 @@
 //! The reasons why a replica cannot take over its availability group (`ag:AG-10`).
 
-use crate::decisions::availability::{GroupView, listener};
+use crate::decisions::availability::{AvailabilityGroupView, listener};
 use crate::model::ids::{NodeId, ReplicaId};
 use crate::world::Machine;
 
-/// A reason why a replica cannot take over its group, ordered from easiest to hardest to fix.
+/// A reason why a replica cannot take over its availability group, ordered from easiest to hardest to fix.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Obstacle {
-    /// `NT AUTHORITY\SYSTEM` lacks permissions on its instance (`ag:AG-90`).
+pub enum FailoverObstacle {
+    /// `NT AUTHORITY\SYSTEM` lacks permissions on the replica's instance (`ag:AG-90`).
     SystemLacksPermissions,
-    /// The listener has no address for its subnet (`ag:AG-80`).
+    /// The listener has no address in the replica's subnet (`ag:AG-80`).
     NoListenerAddress,
-    /// Its node is paused.
+    /// The replica's node is paused.
     NodePaused,
-    /// The possible owners were set by hand, and lack its node (`ag:AG-41`).
+    /// The possible owners were set by hand, and lack the replica's node (`ag:AG-41`).
     NotAPossibleOwner,
-    /// Its failover mode is `MANUAL` (`ag:AG-04`).
+    /// The replica's failover mode is `MANUAL` (`ag:AG-04`).
     ManualFailover,
-    /// The failover mode of the primary is `MANUAL` (`ag:AG-04`).
+    /// The failover mode of the primary replica is `MANUAL` (`ag:AG-04`).
     ManualPrimary,
-    /// It has not caught up (`ag:AG-05`, `AG-12`).
+    /// The replica has not caught up with the primary (`ag:AG-05`, `AG-12`).
     NotSynchronized,
-    /// Data movement to it is suspended (`ag:AG-07`).
+    /// Data movement to the replica is suspended (`ag:AG-07`).
     Suspended,
-    /// Its instance does not run.
+    /// The replica's SQL Server instance does not run.
     InstanceStopped,
-    /// Its instance does not respond.
+    /// The replica's SQL Server instance does not respond.
     InstanceHangs,
-    /// Its node runs, but is no member of a cluster with quorum (`ag:AG-60`).
+    /// The replica's node runs, but is not a member of a cluster with quorum (`ag:AG-60`).
     NotInCluster,
-    /// Its node is down.
+    /// The replica's node is down.
     NodeDown,
-    /// The primary is asynchronous (`ag:AG-03`).
+    /// The primary replica uses asynchronous commit (`ag:AG-03`).
     AsynchronousPrimary,
-    /// It is asynchronous (`ag:AG-05`).
+    /// The replica uses asynchronous commit (`ag:AG-05`).
     Asynchronous,
 }
 
-impl Obstacle {
-    /// The name used in output.
+impl FailoverObstacle {
+    /// Returns the kebab-case name of the failover obstacle, for output.
     pub fn name(self) -> &'static str {
         match self {
-            Obstacle::SystemLacksPermissions => "system-lacks-permissions",
-            Obstacle::NoListenerAddress => "no-address-in-subnet",
-            Obstacle::NodePaused => "nodes-paused",
-            Obstacle::NotAPossibleOwner => "no-possible-owner",
-            Obstacle::ManualFailover | Obstacle::ManualPrimary => "manual-failover",
-            Obstacle::NotSynchronized => "not-synchronized",
-            Obstacle::Suspended => "suspended",
-            Obstacle::InstanceStopped | Obstacle::InstanceHangs => "instance-not-running",
-            Obstacle::NotInCluster | Obstacle::NodeDown => "replica-down",
-            Obstacle::AsynchronousPrimary | Obstacle::Asynchronous => "asynchronous",
+            FailoverObstacle::SystemLacksPermissions => "system-lacks-permissions",
+            FailoverObstacle::NoListenerAddress => "no-address-in-subnet",
+            FailoverObstacle::NodePaused => "nodes-paused",
+            FailoverObstacle::NotAPossibleOwner => "no-possible-owner",
+            FailoverObstacle::ManualFailover | FailoverObstacle::ManualPrimary => "manual-failover",
+            FailoverObstacle::NotSynchronized => "not-synchronized",
+            FailoverObstacle::Suspended => "suspended",
+            FailoverObstacle::InstanceStopped | FailoverObstacle::InstanceHangs => "instance-not-running",
+            FailoverObstacle::NotInCluster | FailoverObstacle::NodeDown => "replica-down",
+            FailoverObstacle::AsynchronousPrimary | FailoverObstacle::Asynchronous => "asynchronous",
         }
     }
 
-    /// Whether the obstacle is that the replica's instance or node is unavailable.
-    pub fn is_absence(self) -> bool {
-        (Obstacle::InstanceStopped..=Obstacle::NodeDown).contains(&self)
+    /// Returns whether the obstacle is that the replica's instance or node is unavailable.
+    pub fn is_replica_unavailable(self) -> bool {
+        (FailoverObstacle::InstanceStopped..=FailoverObstacle::NodeDown).contains(&self)
     }
 }
 
-/// A replica that can't take over its group, with the reason.
+/// A replica that can't take over its availability group, with the reason.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnfitReplica {
-    /// The first reason why it can't take over.
-    pub obstacle: Obstacle,
-    /// The replica that can't take over.
+    /// The first reason why the replica can't take over.
+    pub obstacle: FailoverObstacle,
+    /// The replica that can't take over its availability group.
     pub replica: ReplicaId,
-    /// The node of that replica.
+    /// The node on which the replica runs.
     pub node: NodeId,
 }
 
-/// The component that would fail the group over to a replica.
+/// The component that would fail an availability group over to a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum FailoverInitiator {
-    /// The cluster, by itself or through its tools.
+    /// The cluster starts the failover, by itself or through its tools.
     Cluster,
     /// A planned failover in SQL Server, for which failover modes and owners do not matter.
     SqlServer,
 }
 
-/// The obstacle of a replica, if it has one.
-pub(super) fn of(
-    view: GroupView<'_>,
+/// Returns the first reason why a replica cannot take over its availability group; `None` if it can.
+pub(super) fn find_obstacle(
+    view: AvailabilityGroupView<'_>,
     replica: ReplicaId,
     initiator: FailoverInitiator,
 ) -> Option<UnfitReplica> {
-    let (node, state) = (view.node_of(replica), view.world.replica(replica));
+    let (node, state) = (view.replica_node(replica), view.world.replica(replica));
     let is_behind = !view.has_all_commits(replica);
     let needs_partner = initiator == FailoverInitiator::Cluster && replica != view.primary();
     let checks = [
-        (view.world.nodes[node].machine != Machine::On, Obstacle::NodeDown),
-        (!view.runs(replica), Obstacle::InstanceStopped),
-        (!view.responds(replica), Obstacle::InstanceHangs),
-        (!view.is_up(replica), Obstacle::NotInCluster),
-        (is_behind && !state.modes.is_synchronous(), Obstacle::Asynchronous),
-        (is_behind && !view.is_synchronous(replica), Obstacle::AsynchronousPrimary),
-        (is_behind && state.is_suspended, Obstacle::Suspended),
-        (is_behind, Obstacle::NotSynchronized),
+        (view.world.nodes[node].machine != Machine::On, FailoverObstacle::NodeDown),
+        (!view.is_instance_running(replica), FailoverObstacle::InstanceStopped),
+        (!view.is_instance_responding(replica), FailoverObstacle::InstanceHangs),
+        (!view.is_replica_up(replica), FailoverObstacle::NotInCluster),
+        (is_behind && !state.modes.is_synchronous(), FailoverObstacle::Asynchronous),
+        (is_behind && !view.is_synchronous(replica), FailoverObstacle::AsynchronousPrimary),
+        (is_behind && state.is_suspended, FailoverObstacle::Suspended),
+        (is_behind, FailoverObstacle::NotSynchronized),
         (
-            !view.estate.replicas[replica].admits_cluster(&view.estate.assumptions),
-            Obstacle::SystemLacksPermissions,
+            !view.estate.replicas[replica].grants_cluster_permissions(&view.estate.assumptions),
+            FailoverObstacle::SystemLacksPermissions,
         ),
-        (!listener::has_address_on(view.estate, view.group.resource, node), Obstacle::NoListenerAddress),
-        (view.world.nodes[node].paused && node != view.owner(), Obstacle::NodePaused),
-        (needs_partner && !state.modes.is_automatic(), Obstacle::ManualFailover),
-        (needs_partner && !view.is_automatic_partner(replica), Obstacle::ManualPrimary),
-        (needs_partner && !view.possible_owners().contains(node), Obstacle::NotAPossibleOwner),
+        (
+            !listener::has_listener_address_on(view.estate, view.group.resource, node),
+            FailoverObstacle::NoListenerAddress,
+        ),
+        (view.world.nodes[node].paused && node != view.owner_node(), FailoverObstacle::NodePaused),
+        (needs_partner && !state.modes.is_automatic(), FailoverObstacle::ManualFailover),
+        (needs_partner && !view.is_automatic_partner(replica), FailoverObstacle::ManualPrimary),
+        (needs_partner && !view.possible_owners().contains(node), FailoverObstacle::NotAPossibleOwner),
     ];
     checks.into_iter().find(|(applies, _)| *applies).map(|(_, obstacle)| UnfitReplica {
         obstacle,
@@ -115,13 +118,13 @@ pub(super) fn of(
     })
 }
 
-/// The obstacles of the secondaries, the easiest first; `None` if one of them has none.
-pub(super) fn of_all_secondaries(
-    view: GroupView<'_>,
+/// Returns why each secondary replica cannot take over, the easiest to fix first; `None` if one of them can.
+pub(super) fn find_for_all_secondaries(
+    view: AvailabilityGroupView<'_>,
     initiator: FailoverInitiator,
 ) -> Option<Vec<UnfitReplica>> {
     let mut all: Vec<UnfitReplica> =
-        view.secondaries().map(|one| of(view, one, initiator)).collect::<Option<_>>()?;
+        view.secondaries().map(|one| find_obstacle(view, one, initiator)).collect::<Option<_>>()?;
     all.sort_unstable();
     Some(all)
 }

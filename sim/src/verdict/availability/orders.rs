@@ -2,54 +2,50 @@
 //! cluster's tools.
 
 use super::obstacles::{self, FailoverInitiator, UnfitReplica};
-use crate::decisions::availability::GroupView;
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::history::record::{Record, RecordKind};
 use crate::model::availability_group::FailoverKind;
-use crate::model::ids::{NodeId, ResourceId};
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::object::Object;
 use crate::model::time::SimTime;
 use crate::model::verb::{Action, Verb};
 use crate::verdict::effects::CompletedRun;
-use crate::verdict::orders::OrderFailure;
+use crate::verdict::orders::CommandFailure;
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 
 /// The reason why a command for an availability group fails, and what works instead.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReplicaRefusal {
-    /// The resource of the group.
+    /// The cluster resource of the availability group.
     pub availability_group: ResourceId,
     /// The reason that SQL Server gives; `None` if the command went to the cluster, or was accepted.
     pub reason: Option<Reason>,
-    /// The node that the command names.
+    /// The node that the failed command names, if any.
     pub target: Option<NodeId>,
-    /// The replicas that could have been the target, with their obstacles at that time.
-    pub unfit: Vec<UnfitReplica>,
-    /// The node of the primary, if the group stays online from the command on.
-    pub primary: Option<NodeId>,
-    /// The node to which a planned failover would work after the command.
-    pub alternative: Option<NodeId>,
+    /// The replicas that the command could have failed over to, each with the reason why it could not at that
+    /// time.
+    pub unfit_replicas: Vec<UnfitReplica>,
+    /// The node of the primary replica; `None` unless the availability group stays online from the command
+    /// on.
+    pub online_primary: Option<NodeId>,
+    /// The node to which a planned failover would work after the command, if any.
+    pub alternative_target: Option<NodeId>,
 }
 
-/// The cause of a failed command, if the replicas explain it. `recorded` is the reason in the trace, and
-/// `states` are the states before the steps of the run.
-pub(in crate::verdict) fn cause_of_order(
+/// Explains a failed command by the state of the replicas; `None` if they are not the cause. `recorded` is
+/// the reason in the trace, and `states` are the states before the steps of the run.
+pub(in crate::verdict) fn explain_failed_command(
     run: &CompletedRun<'_>,
     states: &[World],
-    (failure, at): (OrderFailure, SimTime),
+    (failure, at): (CommandFailure, SimTime),
     recorded: Option<Reason>,
 ) -> Option<ReplicaRefusal> {
     let estate = run.estate();
-    let role = match failure {
-        OrderFailure::Refused(_, Object::Resource(one)) => estate.resources[one].group,
-        OrderFailure::Refused(Verb::Move, Object::Group(role))
-        | OrderFailure::DrainFailed(role)
-        | OrderFailure::NotOnlineOn(role, _)
-        | OrderFailure::DoesNotStay(role, _) => role,
-        _ => return None,
-    };
-    let group = estate.availability_group_in(role)?;
-    let order = |action: &Action| match *action {
+    let role = role_of_failure(estate, failure)?;
+    let group = estate.availability_group_in_role(role)?;
+    let command_target = |action: &Action| match *action {
         Action::Failover { availability_group, to, .. } if availability_group == group.resource => {
             Some((FailoverInitiator::SqlServer, to))
         }
@@ -60,36 +56,43 @@ pub(in crate::verdict) fn cause_of_order(
             Some((FailoverInitiator::SqlServer, Some(node)))
         }
         Action::Move { group, to } if group == role => Some((FailoverInitiator::Cluster, to)),
-        Action::Drain { to, .. } if matches!(failure, OrderFailure::DrainFailed(_)) => {
+        Action::Drain { to, .. } if matches!(failure, CommandFailure::DrainFailed(_)) => {
             Some((FailoverInitiator::Cluster, to))
         }
         _ => None,
     };
-    let is_refused = matches!(failure, OrderFailure::Refused(..));
-    let is_meant = |action: &Action| match failure {
-        OrderFailure::Refused(verb, _) => action.verb() == verb,
+    let is_refused = matches!(failure, CommandFailure::Refused(..));
+    let is_matching_command = |action: &Action| match failure {
+        CommandFailure::Refused(verb, _) => action.verb() == verb,
         _ => matches!(action.verb(), Verb::Failover | Verb::Move | Verb::Drain),
     };
     let earlier = run.steps().iter().rev().filter(|step| step.at == at || step.at < at && !is_refused);
-    let (step, (initiator, target)) =
-        earlier.filter(|step| is_meant(&step.action)).find_map(|step| Some((step, order(&step.action)?)))?;
+    let (step, (initiator, target)) = earlier
+        .filter(|step| is_matching_command(&step.action))
+        .find_map(|step| Some((step, command_target(&step.action)?)))?;
     let is_before = |state: &&World| state.queue.next_due().is_some_and(|due| due <= step.at);
-    let then =
-        GroupView { estate, world: states.iter().rev().find(is_before).unwrap_or(run.before()), group };
+    let at_command = AvailabilityGroupView {
+        estate,
+        world: states.iter().rev().find(is_before).unwrap_or(run.initial_world()),
+        group,
+    };
     let unfit = match target {
         _ if matches!(step.action.verb(), Verb::Set | Verb::Resume) => Vec::new(),
-        Some(node) => {
-            then.replica_at(node).and_then(|one| obstacles::of(then, one, initiator)).into_iter().collect()
-        }
-        None => obstacles::of_all_secondaries(then, initiator).unwrap_or_default(),
+        Some(node) => at_command
+            .replica_on_node(node)
+            .and_then(|one| obstacles::find_obstacle(at_command, one, initiator))
+            .into_iter()
+            .collect(),
+        None => obstacles::find_for_all_secondaries(at_command, initiator).unwrap_or_default(),
     };
     let reason = recorded.filter(|_| is_refused && initiator == FailoverInitiator::SqlServer);
-    let lacks_replica = target.is_some_and(|node| then.replica_at(node).is_none());
+    let lacks_replica = target.is_some_and(|node| at_command.replica_on_node(node).is_none());
     let is_last = run.steps().last().is_some_and(|last| last.at == step.at);
-    let now = if is_last { GroupView { estate, world: run.last(), group } } else { then };
+    let now =
+        if is_last { AvailabilityGroupView { estate, world: run.final_world(), group } } else { at_command };
     let alternative = now.secondaries().filter(|one| {
-        now.may_fail_over(*one, false).is_ok()
-            && obstacles::of(now, *one, FailoverInitiator::SqlServer).is_none()
+        now.check_manual_failover(*one, false).is_ok()
+            && obstacles::find_obstacle(now, *one, FailoverInitiator::SqlServer).is_none()
     });
     let is_interrupted = run
         .outages()
@@ -99,23 +102,35 @@ pub(in crate::verdict) fn cause_of_order(
         availability_group: group.resource,
         reason,
         target,
-        unfit,
-        primary: (now.has_active_primary() && !is_interrupted).then(|| now.owner()),
-        alternative: alternative
-            .min_by_key(|one| Some(*one) != now.planned_target())
-            .map(|one| now.node_of(one)),
+        unfit_replicas: unfit,
+        online_primary: (now.has_active_primary() && !is_interrupted).then(|| now.owner_node()),
+        alternative_target: alternative
+            .min_by_key(|one| Some(*one) != now.default_failover_target())
+            .map(|one| now.replica_node(one)),
     })
+}
+
+/// Returns the role that a failed command concerns; `None` if replicas cannot explain such a failure.
+fn role_of_failure(estate: &Estate, failure: CommandFailure) -> Option<GroupId> {
+    match failure {
+        CommandFailure::Refused(_, Object::Resource(resource)) => Some(estate.resources[resource].group),
+        CommandFailure::Refused(Verb::Move, Object::Group(role))
+        | CommandFailure::DrainFailed(role)
+        | CommandFailure::NotOnlineOn(role, _)
+        | CommandFailure::DoesNotStay(role, _) => Some(role),
+        _ => None,
+    }
 }
 
 /// Checks whether a failover that SQL Server accepted at `at` reached its target. Only for the last step of a
 /// run must the group also stay there.
-pub(in crate::verdict) fn missed_target(
+pub(in crate::verdict) fn check_failover_target(
     run: &CompletedRun<'_>,
     (resource, to): (ResourceId, Option<NodeId>),
     at: SimTime,
     is_last: bool,
-) -> Option<OrderFailure> {
-    let (estate, world) = (run.estate(), run.last());
+) -> Option<CommandFailure> {
+    let (estate, world) = (run.estate(), run.final_world());
     let (role, group) = (estate.resources[resource].group, estate.availability_group(resource)?);
     let since = || run.trace().iter().filter(move |record| record.at >= at);
     let moved_to = |record: &Record| match record.what {
@@ -123,7 +138,7 @@ pub(in crate::verdict) fn missed_target(
         _ => None,
     };
     let target = to.or_else(|| since().find_map(moved_to)).unwrap_or(world.groups[role].owner);
-    let replica = estate.replica_on(group, target)?;
+    let replica = estate.possible_replica_on(group, target)?;
     let reaches_target = |record: &Record| match record.what {
         RecordKind::PrimaryChanged { to, kind, .. } => to == replica && kind != FailoverKind::Automatic,
         // The old primary continues without a change of roles.
@@ -134,8 +149,8 @@ pub(in crate::verdict) fn missed_target(
     };
     let state = world.availability_group(resource);
     if !since().any(reaches_target) {
-        return Some(OrderFailure::NotOnlineOn(role, target));
+        return Some(CommandFailure::NotOnlineOn(role, target));
     }
     (is_last && state.request.is_none() && state.primary != replica)
-        .then_some(OrderFailure::DoesNotStay(role, target))
+        .then_some(CommandFailure::DoesNotStay(role, target))
 }

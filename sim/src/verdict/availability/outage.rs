@@ -1,11 +1,12 @@
-//! The reason why an availability group with replicas is down at the end of a run, and the ways to bring it back.
+//! The reason why an availability group with replicas is down at the end of a run, and the ways to bring it
+//! back.
 
-use super::obstacles::{self, FailoverInitiator, Obstacle, UnfitReplica};
-use crate::decisions::availability::GroupView;
-use crate::decisions::availability::recovery::Recovery;
+use super::obstacles::{self, FailoverInitiator, FailoverObstacle, UnfitReplica};
+use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::availability::recovery::RecoveryProcedure;
 use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::time::Millis;
-use crate::verdict::causes::{last_failure, refused_failover};
+use crate::verdict::causes::{exceeded_failover_threshold, last_failure};
 use crate::verdict::effects::CompletedRun;
 use crate::world::ResourceState;
 
@@ -14,17 +15,17 @@ use crate::world::ResourceState;
 pub struct GroupOutage {
     /// The resource of the availability group.
     pub availability_group: ResourceId,
-    /// The reason why the group is down.
+    /// The reason why the availability group is down.
     pub cause: GroupCause,
-    /// The node of its last primary.
+    /// The node of the availability group's last primary replica.
     pub primary: NodeId,
-    /// The reason why that primary cannot continue, if any.
-    pub primary_obstacle: Option<Obstacle>,
+    /// The reason why the last primary replica cannot continue, if any.
+    pub primary_obstacle: Option<FailoverObstacle>,
     /// The unavailable replicas that have every committed transaction. Bringing any of them back loses no
     /// data.
-    pub absent: Vec<UnfitReplica>,
+    pub unavailable_replicas: Vec<UnfitReplica>,
     /// The way to recover with the instances that still run, and the node to do it on.
-    pub recovery: Option<(Recovery, NodeId)>,
+    pub recovery: Option<(RecoveryProcedure, NodeId)>,
 }
 
 /// The reason why an availability group stays down.
@@ -34,14 +35,14 @@ pub enum GroupCause {
     NoQuorum,
     /// Quorum was forced, and no forced failover has followed (`ag:AG-62`).
     ForcedQuorum,
-    /// It is Online, and too few secondaries are synchronized for a commit (`ag:AG-09`).
+    /// The availability group is Online, but too few secondaries are synchronized for a commit (`ag:AG-09`).
     TooFewSecondaries {
         /// The number of secondaries that must confirm each commit.
         required: u8,
-        /// The secondaries that confirm no commit.
+        /// The secondary replicas that cannot confirm commits, each with the reason.
         unfit: Vec<UnfitReplica>,
     },
-    /// A partner is ready, but the role has reached its failover threshold (`ag:AG-32`).
+    /// An automatic failover partner is ready, but the role has reached its failover threshold (`ag:AG-32`).
     FailoverThreshold {
         /// The role's `FailoverThreshold`: the maximum failovers per period.
         limit: u32,
@@ -55,36 +56,38 @@ pub enum GroupCause {
 impl GroupOutage {
     /// Explains why a role's availability group is down; `None` if it has no replicas, or is offline for a
     /// reason that any role can have.
-    pub(in crate::verdict) fn of(run: &CompletedRun<'_>, role: GroupId) -> Option<GroupOutage> {
-        let (estate, world) = (run.estate(), run.last());
+    pub(in crate::verdict) fn for_role(run: &CompletedRun<'_>, role: GroupId) -> Option<GroupOutage> {
+        let (estate, world) = (run.estate(), run.final_world());
         let group =
-            estate.availability_group_in(role).filter(|group| !world.serving(estate, group.resource))?;
-        let view = GroupView { estate, world, group };
-        let primary_obstacle =
-            obstacles::of(view, view.primary(), FailoverInitiator::Cluster).map(|one| one.obstacle);
-        let cause = cause(run, view, role, primary_obstacle)?;
+            estate.availability_group_in_role(role).filter(|group| !world.serving(estate, group.resource))?;
+        let view = AvailabilityGroupView { estate, world, group };
+        let primary_obstacle = obstacles::find_obstacle(view, view.primary(), FailoverInitiator::Cluster)
+            .map(|one| one.obstacle);
+        let cause = find_cause(run, view, role, primary_obstacle)?;
         let complete = std::iter::once(view.primary())
             .chain(view.secondaries())
             .filter(|one| view.has_all_commits(*one));
         let is_absent = |one: &UnfitReplica| {
-            one.obstacle.is_absence()
-                && (one.obstacle != Obstacle::NotInCluster || cause != GroupCause::NoQuorum)
+            one.obstacle.is_replica_unavailable()
+                && (one.obstacle != FailoverObstacle::NotInCluster || cause != GroupCause::NoQuorum)
         };
         Some(GroupOutage {
             availability_group: group.resource,
-            primary: view.node_of(view.primary()),
+            primary: view.replica_node(view.primary()),
             primary_obstacle,
-            absent: complete
-                .filter_map(|one| obstacles::of(view, one, FailoverInitiator::SqlServer))
+            unavailable_replicas: complete
+                .filter_map(|one| obstacles::find_obstacle(view, one, FailoverInitiator::SqlServer))
                 .filter(is_absent)
                 .collect(),
-            recovery: view.recovery().map(|recovery| (recovery, view.node_of(recovery.replica))),
+            recovery: view
+                .recovery_procedure()
+                .map(|recovery| (recovery, view.replica_node(recovery.replica))),
             cause,
         })
     }
 
-    /// The name of the cause in output.
-    pub fn name(&self) -> &'static str {
+    /// Returns the kebab-case name of the reason why the availability group is down, for output.
+    pub fn cause_name(&self) -> &'static str {
         match &self.cause {
             GroupCause::NoQuorum => "no-quorum",
             GroupCause::ForcedQuorum => "forced-quorum",
@@ -95,11 +98,11 @@ impl GroupOutage {
     }
 }
 
-fn cause(
+fn find_cause(
     run: &CompletedRun<'_>,
-    view: GroupView<'_>,
+    view: AvailabilityGroupView<'_>,
     role: GroupId,
-    primary: Option<Obstacle>,
+    primary: Option<FailoverObstacle>,
 ) -> Option<GroupCause> {
     let (world, resource) = (view.world, view.group.resource);
     if world.working_members().is_empty() {
@@ -109,25 +112,25 @@ fn cause(
         return Some(GroupCause::ForcedQuorum);
     }
     if view.has_active_primary() && view.blocks_commits() {
-        let is_unfit = |one: &UnfitReplica| one.obstacle >= Obstacle::NotSynchronized;
+        let is_unfit = |one: &UnfitReplica| one.obstacle >= FailoverObstacle::NotSynchronized;
         let unfit = view
             .secondaries()
-            .filter_map(|one| obstacles::of(view, one, FailoverInitiator::SqlServer))
+            .filter_map(|one| obstacles::find_obstacle(view, one, FailoverInitiator::SqlServer))
             .filter(is_unfit);
         let required = view.group.required_synchronized_secondaries;
         return Some(GroupCause::TooFewSecondaries { required, unfit: unfit.collect() });
     }
     let state = &world.resources[resource];
-    let is_elsewhere = view.owner() != view.node_of(view.primary());
+    let is_elsewhere = view.owner_node() != view.replica_node(view.primary());
     let has_failed = primary.is_some() || is_elsewhere || state.state == ResourceState::Failed;
     if state.state == ResourceState::Online || !state.wanted || !has_failed {
         return None;
     }
-    match obstacles::of_all_secondaries(view, FailoverInitiator::Cluster) {
+    match obstacles::find_for_all_secondaries(view, FailoverInitiator::Cluster) {
         Some(unfit) => Some(GroupCause::NoTarget(unfit)),
         // A failover does not help where the listener is what fails.
         None if last_failure(run, role, None).is_some_and(|failure| failure.resource != resource) => None,
-        None => refused_failover(run, role).map(|limit| GroupCause::FailoverThreshold {
+        None => exceeded_failover_threshold(run, role).map(|limit| GroupCause::FailoverThreshold {
             limit,
             period: view.estate.groups[role].failover_period,
         }),

@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::{data_loss, worst_failovers};
+use super::{worst_data_loss, worst_failovers};
 use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
 use crate::history::record::RecordKind;
 use crate::impact::{self, Aftermath};
-use crate::model::availability_group::{DataLoss, Instance};
+use crate::model::availability_group::{DataLoss, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::fault_class::FaultClass;
 use crate::model::ids::{GroupId, ResourceId};
@@ -22,110 +22,116 @@ use crate::run::Failover;
 use crate::sweep::{Mode, Settings};
 use crate::verdict::causes::{self, OfflineCause};
 use crate::verdict::effects::CompletedRun;
-use crate::verdict::outcomes::Outcomes;
+use crate::verdict::outcomes::OutcomeEnumerator;
 use crate::verdict::trial::with_script;
 
-/// Work budget, in runs times resources.
-const BUDGET: usize = 500_000;
-/// Maximum random outcomes tried for one fault sequence.
+/// The work budget of the search for availability group outages, in runs times resources.
+const WORK_BUDGET: usize = 500_000;
+/// The most random outcomes that are tried for one fault sequence.
 const MAX_OUTCOMES: usize = 16;
-/// The time that the cluster gets to become stable.
-const HORIZON: Millis = Millis::hours(24);
+/// The simulated time that the cluster gets to become stable after a fault.
+const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The effects of permanent faults on the availability groups with replicas.
 #[derive(Debug, Clone, Default)]
 pub struct GroupSweep {
-    /// The different ways in which a group stays down, the worst first.
-    pub downtimes: Vec<Downtime>,
-    /// The longest interruption of a group that a failover or a restart ends.
+    /// The distinct ways in which an availability group stays down, the worst first.
+    pub downtimes: Vec<GroupDowntime>,
+    /// The longest interruption of an availability group that a failover or a restart ends.
     pub longest_outage: Option<Millis>,
-    /// The number of sequences that were simulated.
-    pub tried: usize,
-    /// The number of sequences that were skipped, for lack of budget or because the search was stopped.
-    pub untried: usize,
+    /// The number of fault sequences that were simulated.
+    pub tried_sequences: usize,
+    /// The number of fault sequences that were skipped, for lack of budget or because the search was stopped.
+    pub skipped_sequences: usize,
 }
 
 /// A sequence of one or two faults.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FaultSequence {
-    /// The faults, in order.
+    /// The faults of the sequence, in the order in which they happen.
     pub faults: Vec<Action>,
     /// Whether two faults happen at the same time, rather than the second after the cluster has settled.
-    pub at_once: bool,
+    pub is_simultaneous: bool,
 }
 
-/// One way in which a group stays down.
+/// One way in which an availability group stays down, with the faults that cause it.
 #[derive(Debug, Clone)]
-pub struct Downtime {
-    /// The resource of the group.
+pub struct GroupDowntime {
+    /// The cluster resource of the availability group.
     pub availability_group: ResourceId,
-    /// The sequences that lead to it. A pair is listed only if it is worse than each of its faults alone.
+    /// The fault sequences that leave the availability group down. A pair is listed only if it is worse than
+    /// each of its faults alone.
     pub sequences: Vec<FaultSequence>,
-    /// The longest time until the cluster's own retry brings it back; `None` if a person must act.
-    pub back_after: Option<Millis>,
-    /// The reason why the group stays down.
+    /// The longest time until the cluster's own retry brings the availability group back; `None` if a person
+    /// must act.
+    pub recovers_after: Option<Millis>,
+    /// The reason why the availability group stays down.
     pub cause: OfflineCause,
-    /// The manual failover that the group needs, if any.
+    /// The manual failover that the availability group needs, if any.
     pub failover: Option<Failover>,
     /// The data lost by continuing without the failed replica.
-    pub loss: DataLoss,
-    /// Whether another random choice ends better.
-    pub by_chance: bool,
+    pub data_loss: DataLoss,
+    /// Whether the same faults end better under another random choice.
+    pub depends_on_chance: bool,
 }
 
-/// How bad it is that a group stays down. Greater is worse.
+/// The severity of an availability group staying down. Greater is worse.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Severity {
+enum DowntimeSeverity {
     UntilRetry,
     NeedsPerson,
     DataAtRisk,
 }
 
-impl Downtime {
-    fn severity(&self) -> Severity {
-        match (self.back_after, self.loss) {
-            (Some(_), _) => Severity::UntilRetry,
-            (None, DataLoss::None) => Severity::NeedsPerson,
-            (None, _) => Severity::DataAtRisk,
+impl GroupDowntime {
+    fn severity(&self) -> DowntimeSeverity {
+        match (self.recovers_after, self.data_loss) {
+            (Some(_), _) => DowntimeSeverity::UntilRetry,
+            (None, DataLoss::None) => DowntimeSeverity::NeedsPerson,
+            (None, _) => DowntimeSeverity::DataAtRisk,
         }
     }
 
-    /// Whether two results concern the same group and need the same remedy.
-    fn is_like(&self, other: &Downtime) -> bool {
-        let has_same_remedy = match (&self.cause, &other.cause) {
+    /// Returns whether two downtimes concern the same availability group and need the same remedy.
+    fn has_same_remedy(&self, other: &GroupDowntime) -> bool {
+        let is_same_recovery = match (&self.cause, &other.cause) {
             (OfflineCause::AvailabilityGroup(a), OfflineCause::AvailabilityGroup(b)) => {
-                (a.name(), a.recovery, &a.absent) == (b.name(), b.recovery, &b.absent)
+                (a.cause_name(), a.recovery, &a.unavailable_replicas)
+                    == (b.cause_name(), b.recovery, &b.unavailable_replicas)
             }
             (a, b) => a == b,
         };
-        has_same_remedy
-            && (self.availability_group, self.severity(), self.by_chance)
-                == (other.availability_group, other.severity(), other.by_chance)
+        is_same_recovery
+            && (self.availability_group, self.severity(), self.depends_on_chance)
+                == (other.availability_group, other.severity(), other.depends_on_chance)
     }
 }
 
 impl GroupSweep {
     /// Simulates the sweep's permanent faults that concern an availability group, and their pairs if the
     /// sweep allows more than one fault.
-    pub fn of(vocabulary: &Scenario, settings: &Settings, stop: &AtomicBool) -> GroupSweep {
-        let estate = &vocabulary.estate;
+    pub fn run(fault_list: &Scenario, settings: &Settings, stop: &AtomicBool) -> GroupSweep {
+        let estate = &fault_list.estate;
         if estate.availability_groups.is_empty() {
             return GroupSweep::default();
         }
-        let faults = relevant_faults(vocabulary);
-        let scenario = Scenario { horizon: SimTime::START + HORIZON, ..Scenario::of_nothing(estate.clone()) };
+        let faults = relevant_faults(fault_list);
+        let scenario =
+            Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate.clone()) };
         let mut search = DowntimeSearch {
             chain: Chain { scenario, turns: Vec::new(), ends: Ends::AtRest },
             max_outcomes: if settings.textbook { 1 } else { MAX_OUTCOMES },
-            runs_left: BUDGET / estate.resources.len(),
-            stop,
-            found: GroupSweep::default(),
+            runs_left: WORK_BUDGET / estate.resources.len(),
+            stop_flag: stop,
+            result: GroupSweep::default(),
         };
-        let alone: Vec<_> = faults.iter().map(|fault| search.try_sequence(&[fault], false, &[])).collect();
+        let single_fault_results: Vec<_> =
+            faults.iter().map(|fault| search.try_sequence(&[fault], false, &[])).collect();
         // Pairs of early faults come first, so that the budget goes to nodes and sites.
         for second in (0..faults.len()).filter(|_| settings.faults > 1) {
             for first in 0..=second {
-                let (known, is_repeated) = ([&alone[first], &alone[second]], first == second);
+                let (known, is_repeated) =
+                    ([&single_fault_results[first], &single_fault_results[second]], first == second);
                 let orders = [
                     ([first, second], true, settings.mode != Mode::Settled && !is_repeated),
                     ([first, second], false, settings.mode != Mode::Stormy),
@@ -136,22 +142,22 @@ impl GroupSweep {
                 }
             }
         }
-        let mut found = search.found;
+        let mut found = search.result;
         found.downtimes.sort_by_key(|one| (one.sequences[0].faults.len(), std::cmp::Reverse(one.severity())));
         found
     }
 }
 
-/// The permanent faults, except those of unrelated roles. Losses of nodes and sites come first.
-fn relevant_faults(vocabulary: &Scenario) -> Vec<&Action> {
-    let estate = &vocabulary.estate;
+/// Returns the permanent faults that can affect an availability group. Losses of nodes and sites come first.
+fn relevant_faults(fault_list: &Scenario) -> Vec<&Action> {
+    let estate = &fault_list.estate;
     let is_relevant = |fault: &&Action| match (fault, fault.target().0) {
         (Action::Interruption { .. }, _) => false,
         (_, Object::Resource(one)) => hosts_replicas(estate, estate.resources[one].group),
         _ => true,
     };
     let mut faults: Vec<&Action> =
-        vocabulary.script.iter().map(|step| &step.action).filter(is_relevant).collect();
+        fault_list.script.iter().map(|step| &step.action).filter(is_relevant).collect();
     faults.sort_by_key(|fault| match FaultClass::of(fault) {
         Some(FaultClass::Nodes | FaultClass::Sites) => 0,
         Some(FaultClass::Witness | FaultClass::Services) => 1,
@@ -161,44 +167,51 @@ fn relevant_faults(vocabulary: &Scenario) -> Vec<&Action> {
     faults
 }
 
-/// Whether a role has an availability group with replicas, or a failover cluster instance that is one of them.
+/// Returns whether a role has an availability group with replicas, or a failover cluster instance that is one
+/// of them.
 fn hosts_replicas(estate: &Estate, role: GroupId) -> bool {
     estate.replicas.iter().any(|replica| {
         estate.resources[replica.availability_group].group == role
-            || matches!(replica.instance, Instance::Clustered(one) if estate.resources[one].group == role)
+            || matches!(replica.instance, ReplicaInstance::Clustered(one) if estate.resources[one].group == role)
     })
 }
 
-type Severities = BTreeMap<ResourceId, Severity>;
+type SeverityByGroup = BTreeMap<ResourceId, DowntimeSeverity>;
 
 struct DowntimeSearch<'a> {
     chain: Chain,
     max_outcomes: usize,
     runs_left: usize,
-    stop: &'a AtomicBool,
-    found: GroupSweep,
+    stop_flag: &'a AtomicBool,
+    result: GroupSweep,
 }
 
 impl DowntimeSearch<'_> {
-    /// Notes each group that a sequence leaves worse off than its faults alone do, in its worst outcome.
-    fn try_sequence(&mut self, faults: &[&Action], at_once: bool, alone: &[&Severities]) -> Severities {
-        if self.runs_left == 0 || self.stop.load(Ordering::Relaxed) {
-            self.found.untried += 1;
-            return Severities::new();
+    /// Simulates a fault sequence, and records each availability group that its worst outcome leaves worse
+    /// off than its faults do `alone`. Returns the worst severity of each group.
+    fn try_sequence(
+        &mut self,
+        faults: &[&Action],
+        at_once: bool,
+        alone: &[&SeverityByGroup],
+    ) -> SeverityByGroup {
+        if self.runs_left == 0 || self.stop_flag.load(Ordering::Relaxed) {
+            self.result.skipped_sequences += 1;
+            return SeverityByGroup::new();
         }
-        self.found.tried += 1;
+        self.result.tried_sequences += 1;
         self.set_script(faults, at_once);
-        let mut outcomes: Vec<Vec<Downtime>> = Vec::new();
+        let mut outcomes: Vec<Vec<GroupDowntime>> = Vec::new();
         let max_outcomes = self.max_outcomes;
-        Outcomes::of(&self.chain.scenario, true).for_each(max_outcomes, |choices| {
+        OutcomeEnumerator::new(&self.chain.scenario, true).for_each(max_outcomes, |choices| {
             if outcomes.len() < max_outcomes {
                 self.runs_left = self.runs_left.saturating_sub(1);
                 let simulated = chain::simulate(&self.chain, choices)
                     .expect("no turn has a moment that another could pass");
-                outcomes.push(self.downtimes(&simulated));
+                outcomes.push(self.find_downtimes(&simulated));
             }
         });
-        let mut worst: BTreeMap<ResourceId, &Downtime> = BTreeMap::new();
+        let mut worst: BTreeMap<ResourceId, &GroupDowntime> = BTreeMap::new();
         for downtime in outcomes.iter().flatten() {
             let known = worst.entry(downtime.availability_group).or_insert(downtime);
             if downtime.severity() > known.severity() {
@@ -207,12 +220,19 @@ impl DowntimeSearch<'_> {
         }
         for (group, downtime) in &worst {
             if alone.iter().all(|known| known.get(group).copied() < Some(downtime.severity())) {
-                let is_as_bad = |one: &Downtime| {
+                let is_as_bad = |one: &GroupDowntime| {
                     one.availability_group == *group && one.severity() == downtime.severity()
                 };
                 let by_chance = !outcomes.iter().all(|outcome| outcome.iter().any(is_as_bad));
-                let sequence = FaultSequence { faults: faults.iter().copied().cloned().collect(), at_once };
-                self.note(Downtime { by_chance, sequences: vec![sequence], ..Downtime::clone(downtime) });
+                let sequence = FaultSequence {
+                    faults: faults.iter().copied().cloned().collect(),
+                    is_simultaneous: at_once,
+                };
+                self.record_downtime(GroupDowntime {
+                    depends_on_chance: by_chance,
+                    sequences: vec![sequence],
+                    ..GroupDowntime::clone(downtime)
+                });
             }
         }
         worst.into_iter().map(|(group, downtime)| (group, downtime.severity())).collect()
@@ -229,8 +249,8 @@ impl DowntimeSearch<'_> {
         };
     }
 
-    /// The groups that one run leaves down; none if one of its faults can't happen.
-    fn downtimes(&mut self, simulated: &ChainOutcome) -> Vec<Downtime> {
+    /// Returns the availability groups that one run leaves down; empty if one of its faults can't happen.
+    fn find_downtimes(&mut self, simulated: &ChainOutcome) -> Vec<GroupDowntime> {
         let run = &simulated.run;
         if run.trace.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
             return Vec::new();
@@ -239,11 +259,11 @@ impl DowntimeSearch<'_> {
         let mut down = Vec::new();
         for hit in impact::roles(estate, run) {
             let group = estate
-                .availability_group_in(hit.role)
+                .availability_group_in_role(hit.role)
                 .filter(|group| hit.resources.contains(&group.resource));
             match (group, hit.offline) {
                 (Some(group), None) => down.push((group.resource, hit)),
-                (Some(_), outage) => self.found.longest_outage = self.found.longest_outage.max(outage),
+                (Some(_), outage) => self.result.longest_outage = self.result.longest_outage.max(outage),
                 (None, _) => {}
             }
         }
@@ -253,9 +273,9 @@ impl DowntimeSearch<'_> {
         let script = self.chain.script(&simulated.starts);
         with_script(&mut self.chain.scenario, script, |scenario| {
             let mut aftermath = Aftermath::default();
-            aftermath.wait(scenario, run);
+            aftermath.observe_later_recovery(scenario, run);
             let (observed, failovers) = (CompletedRun { scenario, simulated }, worst_failovers(run));
-            let losses = data_loss(&scenario.estate, run);
+            let losses = worst_data_loss(&scenario.estate, run);
             let downtime = |(group, hit): (ResourceId, impact::RoleImpact)| {
                 let failover =
                     failovers.iter().copied().find(|one| one.availability_group == group && one.at.is_none());
@@ -264,34 +284,34 @@ impl DowntimeSearch<'_> {
                     .iter()
                     .find(|one| one.resource == group && one.to.is_none())
                     .map(|one| one.from);
-                Downtime {
+                GroupDowntime {
                     availability_group: group,
                     sequences: Vec::new(),
-                    back_after: aftermath
+                    recovers_after: aftermath
                         .back_later
                         .get(&group)
                         .zip(began)
                         .map(|(back, began)| back.since(began)),
-                    cause: causes::of_role(&observed, &hit),
-                    loss: losses.get(&group).copied().unwrap_or(DataLoss::None),
+                    cause: causes::find_offline_cause(&observed, &hit),
+                    data_loss: losses.get(&group).copied().unwrap_or(DataLoss::None),
                     failover,
-                    by_chance: false,
+                    depends_on_chance: false,
                 }
             };
             down.into_iter().map(downtime).collect()
         })
     }
 
-    fn note(&mut self, new: Downtime) {
-        match self.found.downtimes.iter_mut().find(|known| known.is_like(&new)) {
+    fn record_downtime(&mut self, new: GroupDowntime) {
+        match self.result.downtimes.iter_mut().find(|known| known.has_same_remedy(&new)) {
             Some(known) => {
                 known.sequences.extend(new.sequences);
-                known.back_after = known.back_after.max(new.back_after);
-                if new.loss > known.loss {
-                    (known.loss, known.failover) = (new.loss, new.failover);
+                known.recovers_after = known.recovers_after.max(new.recovers_after);
+                if new.data_loss > known.data_loss {
+                    (known.data_loss, known.failover) = (new.data_loss, new.failover);
                 }
             }
-            None => self.found.downtimes.push(new),
+            None => self.result.downtimes.push(new),
         }
     }
 }

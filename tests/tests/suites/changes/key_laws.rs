@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_tests::callboard_on;
 use callboard_validator::change::{Description, ESTATE_FILE, Kind, LiveCluster, Setting, Value};
 use callboard_validator::files::MemoryFiles;
-use callboard_validator::keys::{ChangedBy, DefaultValue, Effect, Form, Key, Listing, Meaning, TableKind};
+use callboard_validator::keys::{
+    ChangedBy, DefaultValue, ExportSource, Key, SettingEffect, StringKind, TableKind, ValueType,
+};
 use callboard_validator::{check, redact, settings};
 use serde_json::{Value as Json, json};
 
@@ -51,7 +53,7 @@ fn files(estates: &[(&str, &Json)]) -> MemoryFiles {
 
 /// The key under which a table stands.
 fn holder_of(table: TableKind) -> Option<Key> {
-    Key::ALL.iter().copied().find(|key| key.row().form == Form::Table(table))
+    Key::ALL.iter().copied().find(|key| key.row().value_type == ValueType::Table(table))
 }
 
 /// The first table of an estate that has a key. It is added if the estate has none.
@@ -60,7 +62,7 @@ fn table_for(estate: &mut Json, key: Key) -> &mut Json {
     match &mut table_for(estate, holder)[holder] {
         Json::Array(all) => {
             let fits = |table: &&mut Json| {
-                key.row().types.first().is_none_or(|kind| table[Key::Type] == type_name(*kind))
+                key.row().resource_types.first().is_none_or(|kind| table[Key::Type] == type_name(*kind))
             };
             all.iter_mut().find(fits).unwrap()
         }
@@ -79,20 +81,20 @@ fn owner_of(key: Key) -> String {
     table_for(&mut estate(), key)["name"].as_str().filter(|_| !is_single).unwrap_or_default().to_owned()
 }
 
-fn text_of(meaning: Meaning) -> &'static str {
+fn text_of(meaning: StringKind) -> &'static str {
     match meaning {
-        Meaning::Node => "N2",
-        Meaning::Network => "Backup",
-        Meaning::IpAddress => "192.0.2.99",
-        Meaning::SubnetMask => "255.255.255.255",
-        Meaning::Account | Meaning::Accounts => r"CORP\zebra",
-        Meaning::Path => r"\\FS2\zebra",
-        Meaning::Volume => r"S:\zebra",
-        Meaning::RegistryKey => r"SOFTWARE\Zebra",
-        Meaning::AccountFlag => "NOT_DELEGATED",
-        Meaning::Right => "Modify",
-        Meaning::WindowsRelease | Meaning::SqlRelease => "2019",
-        Meaning::Verb => "node-power-off",
+        StringKind::Node => "N2",
+        StringKind::Network => "Backup",
+        StringKind::IpAddress => "192.0.2.99",
+        StringKind::SubnetMask => "255.255.255.255",
+        StringKind::Account | StringKind::AccountList => r"CORP\zebra",
+        StringKind::Path => r"\\FS2\zebra",
+        StringKind::Volume => r"S:\zebra",
+        StringKind::RegistryKey => r"SOFTWARE\Zebra",
+        StringKind::AccountFlag => "NOT_DELEGATED",
+        StringKind::FolderRight => "Modify",
+        StringKind::WindowsRelease | StringKind::SqlRelease => "2019",
+        StringKind::Verb => "node-power-off",
         _ => "Zebra",
     }
 }
@@ -101,43 +103,49 @@ fn text_of(meaning: Meaning) -> &'static str {
 fn sample(key: Key) -> Option<Json> {
     let row = key.row();
     let is_new = |number: &u32| row.default_number() != Some(*number);
-    Some(match row.form {
-        Form::Flag => json!([1, 0].into_iter().find(is_new)),
-        Form::Number(min, max) => json!([min.max(1), max].into_iter().find(is_new)),
-        Form::Time(_, min, max) => json!([(min + 60_001).min(max), min].into_iter().find(is_new)),
-        Form::Coded(codes) => {
+    Some(match row.value_type {
+        ValueType::Flag => json!([1, 0].into_iter().find(is_new)),
+        ValueType::Number(min, max) => json!([min.max(1), max].into_iter().find(is_new)),
+        ValueType::Time(_, min, max) => json!([(min + 60_001).min(max), min].into_iter().find(is_new)),
+        ValueType::NumericEnum(codes) => {
             json!(codes.iter().map(|(code, _)| *code).filter(is_new).find(|code| *code > 0))
         }
-        Form::Word(words) => json!(
+        ValueType::NamedEnum(words) => json!(
             words
                 .iter()
                 .map(|words| words[0])
-                .rfind(|word| !matches!(row.default, DefaultValue::Word(default) if default == *word))
+                .rfind(|word| !matches!(row.default, DefaultValue::Keyword(default) if default == *word))
         ),
-        Form::Hour | Form::NodeId | Form::Spread(_) | Form::Amount => json!(2),
+        ValueType::HourOfDay | ValueType::NodeId | ValueType::TimeDistribution(_) | ValueType::Amount => {
+            json!(2)
+        }
         // The content of a file counts, and `diff_settings` and `redact` have tests with files.
-        Form::Text(Meaning::RegistryFile | Meaning::ConfigurationFile) | Form::Table(_) | Form::Entries => {
+        ValueType::Text(StringKind::RegistryFile | StringKind::ConfigurationFile)
+        | ValueType::Table(_)
+        | ValueType::Entries => {
             return None;
         }
-        Form::Text(meaning) => json!(text_of(meaning)),
-        Form::Set(Meaning::Node) => json!(["N1"]),
-        Form::Set(meaning) | Form::Sequence(meaning) => json!([text_of(meaning)]),
-        Form::Dependencies => json!(["Disk", "IP", "Name"]),
+        ValueType::Text(meaning) => json!(text_of(meaning)),
+        ValueType::Set(StringKind::Node) => json!(["N1"]),
+        ValueType::Set(meaning) | ValueType::Sequence(meaning) => json!([text_of(meaning)]),
+        ValueType::Dependencies => json!(["Disk", "IP", "Name"]),
     })
 }
 
 /// Values that a key does not accept.
 fn bad_values(key: Key) -> Vec<Json> {
-    match key.row().form {
-        Form::Flag | Form::Coded(_) => vec![json!(7)],
-        Form::Number(min, max) | Form::Time(_, min, max) => [i64::from(min) - 1, i64::from(max) + 1]
-            .into_iter()
-            .filter(|number| *number != -1)
-            .map(Json::from)
-            .collect(),
-        Form::Text(Meaning::IpAddress) => vec![json!("192.0.2.300")],
-        Form::Text(Meaning::SubnetMask) => vec![json!("255.0.255.0")],
-        Form::Text(Meaning::Network) => vec![json!("Nowhere")],
+    match key.row().value_type {
+        ValueType::Flag | ValueType::NumericEnum(_) => vec![json!(7)],
+        ValueType::Number(min, max) | ValueType::Time(_, min, max) => {
+            [i64::from(min) - 1, i64::from(max) + 1]
+                .into_iter()
+                .filter(|number| *number != -1)
+                .map(Json::from)
+                .collect()
+        }
+        ValueType::Text(StringKind::IpAddress) => vec![json!("192.0.2.300")],
+        ValueType::Text(StringKind::SubnetMask) => vec![json!("255.0.255.0")],
+        ValueType::Text(StringKind::Network) => vec![json!("Nowhere")],
         _ => Vec::new(),
     }
 }
@@ -153,7 +161,7 @@ fn is_settable(key: Key) -> bool {
         [TableKind::Cluster, TableKind::Quorum, TableKind::Node, TableKind::Role, TableKind::Resource],
     );
     tables.contains(&row.table)
-        && row.not_for_set.is_none()
+        && row.set_rejection_help.is_none()
         && matches!(row.changed_by, ChangedBy::Property | ChangedBy::Command | ChangedBy::Person)
         && ![Key::QuorumType, Key::QuorumResource].contains(&key)
 }
@@ -208,25 +216,25 @@ fn by_plan(key: Key, value: &Json) -> Outcome {
 
 #[test]
 fn set_and_plan_report_the_same_interruption() {
-    compare_interruptions(|effect| effect != Effect::AtOnce);
+    compare_interruptions(|effect| effect != SettingEffect::AtOnce);
 }
 
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_set_and_plan_agree_on_the_keys_that_count_at_once() {
-    compare_interruptions(|effect| effect == Effect::AtOnce);
+    compare_interruptions(|effect| effect == SettingEffect::AtOnce);
 }
 
-fn compare_interruptions(is_tried: fn(Effect) -> bool) {
+fn compare_interruptions(is_tried: fn(SettingEffect) -> bool) {
     let mut wrong = Vec::new();
     for (key, value) in samples().filter(|(key, _)| is_settable(*key) && is_tried(key.row().effect)) {
         let (set, plan) = (by_set(key, &value), by_plan(key, &value));
         let follows_row = match (&set, key.row().effect) {
             // The second network is not for clients, and `UseNetworkName` needs a name.
             (Outcome::Refused, _) => [Key::Network, Key::UseNetworkName].contains(&key),
-            (Outcome::NotSimulated, effect) => effect == Effect::NotSimulated,
+            (Outcome::NotSimulated, effect) => effect == SettingEffect::NotSimulated,
             (Outcome::Interrupts(hit), effect) => {
-                effect != Effect::NotSimulated && hit.is_empty() != effect.needs_restart()
+                effect != SettingEffect::NotSimulated && hit.is_empty() != effect.needs_restart()
             }
         };
         if set != plan || !follows_row {
@@ -255,7 +263,7 @@ fn set_plan_and_serve_refuse_the_same_values() {
                 "{key} = {value}"
             );
             let written =
-                cluster.clone().write(&Setting::of_key(&owner_of(key), key), &Value::Other(value.clone()));
+                cluster.clone().write(&Setting::from_key(&owner_of(key), key), &Value::Other(value.clone()));
             assert!(written.is_err(), "{key} = {value}");
         }
     }
@@ -288,7 +296,7 @@ fn only_a_new_stored_value_restarts_its_resource() {
 fn a_new_service_account_stops_a_live_instance() {
     let (mut cluster, state) = (live(), Setting::State("SQL".to_owned()));
     cluster
-        .write(&Setting::of_key("SQL", Key::SqlServiceAccount), &Value::Text(r"CORP\new".to_owned()))
+        .write(&Setting::from_key("SQL", Key::SqlServiceAccount), &Value::Text(r"CORP\new".to_owned()))
         .unwrap();
     cluster.simulate(|simulation| simulation.settle(callboard_sim::live::PATIENCE));
     assert_eq!(cluster.read(&state), Value::OFFLINE);
@@ -300,7 +308,7 @@ fn stating_a_default_changes_nothing_in_the_model() {
         format!("{:?}", check::estate(&files(&[("a.toml", estate)]), "a.toml").estate.unwrap())
     };
     let plain = model(&estate());
-    for key in Key::ALL.iter().copied().filter(|key| Kind::of_table(key.row().table).is_some()) {
+    for key in Key::ALL.iter().copied().filter(|key| Kind::from_table(key.row().table).is_some()) {
         if let Some(default) = key.row().default_number() {
             assert!(model(&with(estate(), key, &json!(default))) == plain, "{key}");
         }
@@ -330,7 +338,7 @@ fn diff_shows_each_key_and_ignores_its_unit() {
         };
         let keys: Vec<_> = changes(&json!({})).into_iter().filter_map(|change| change.key).collect();
         assert_eq!(keys, [key.name()]);
-        if let Some(unit) = key.row().form.unit() {
+        if let Some(unit) = key.row().value_type.unit() {
             assert_eq!(changes(&only(key, &json!(format!("{value} {}", unit.name())))), []);
         }
     }
@@ -340,12 +348,12 @@ fn diff_shows_each_key_and_ignores_its_unit() {
 fn redact_keeps_each_key_and_no_name_in_it() {
     for (key, value) in samples() {
         let mut original = only(key, &value);
-        original[Key::WindowsServer] = json!(text_of(Meaning::WindowsRelease));
+        original[Key::WindowsServer] = json!(text_of(StringKind::WindowsRelease));
         let copy = redact::redact(&files(&[("a.toml", &original)]), "a.toml").unwrap().files;
         let text = String::from_utf8(copy.0["estate.toml"].clone()).unwrap();
         let kept = table_for(&mut toml::from_str(&text).unwrap(), key)[key].clone();
         assert!(!kept.is_null() && !text.to_lowercase().contains("zebra"), "{key}: {text}");
-        if key.row().form.meaning().is_none() && key.row().form != Form::Dependencies {
+        if key.row().value_type.string_kind().is_none() && key.row().value_type != ValueType::Dependencies {
             let same = files(&[("a.toml", &only(key, &value)), ("b.toml", &only(key, &kept))]);
             assert_eq!(settings::differences(&same, "a.toml", "b.toml"), [], "{key}");
         }
@@ -362,7 +370,7 @@ fn properties() -> Vec<(Key, &'static str, Json)> {
     };
     samples()
         .filter(|(key, _)| is_plain(key))
-        .filter_map(|(key, value)| Some((key, key.row().windows?, value)))
+        .filter_map(|(key, value)| Some((key, key.row().windows_name?, value)))
         .collect()
 }
 
@@ -395,8 +403,9 @@ fn import_reads_each_property_under_its_name_in_windows() {
         let shown = shown.as_str().map_or_else(|| shown.to_string(), str::to_owned);
         let listing = key.row().read_by.unwrap();
         let objects = parts.entry(part_of(listing).unwrap()).or_default();
-        if listing == Listing::Parameters {
-            let resource = if Kind::of(*key) == Kind::Quorum { "Witness".to_owned() } else { owner_of(*key) };
+        if listing == ExportSource::Parameters {
+            let resource =
+                if Kind::from_key(*key) == Kind::Quorum { "Witness".to_owned() } else { owner_of(*key) };
             objects.push(json!({ "ClusterObject": resource, "Name": name, "Value": shown }));
         } else {
             objects[0][*name] = json!(shown);
@@ -422,7 +431,7 @@ fn import_reads_each_property_under_its_name_in_windows() {
             Json::Array(all) => all.iter().find(|table| table["name"] == owner_of(*key).as_str()).unwrap(),
             single => single,
         };
-        assert_eq!(&table[key.row().other_name.unwrap_or(key.name())], value, "{key}");
+        assert_eq!(&table[key.row().alternative_name.unwrap_or(key.name())], value, "{key}");
     }
 }
 
@@ -432,7 +441,9 @@ fn serve_shows_each_property_under_its_name_in_windows() {
     std::fs::write(&file, toml::to_string(&with_all_properties()).unwrap()).unwrap();
     let said = crate::changes::serve::answers(file.path().to_str().unwrap(), &[json!({ "do": "sync" })]);
     let objects = said[0]["changed"].as_object().unwrap();
-    for (key, name, value) in properties().into_iter().filter(|(key, ..)| key.row().not_served.is_none()) {
+    for (key, name, value) in
+        properties().into_iter().filter(|(key, ..)| key.row().not_served_reason.is_none())
+    {
         let (class, owner) = match key.row().table {
             TableKind::Cluster => ("Cluster/", "CL".to_owned()),
             TableKind::Quorum => ("ClusterResource/", "Witness".to_owned()),
@@ -447,8 +458,8 @@ fn serve_shows_each_property_under_its_name_in_windows() {
             .find(|(id, object)| id.starts_with(class) && object["Name"] == owner.as_str())
             .unwrap();
         let shown = match key.row().read_by {
-            Some(Listing::Parameters) => &object["Parameters"][name],
-            Some(Listing::Volumes) => &object["Partitions"][0][name],
+            Some(ExportSource::Parameters) => &object["Parameters"][name],
+            Some(ExportSource::Volumes) => &object["Partitions"][0][name],
             _ => &object[name],
         };
         assert_eq!(shown.as_bool().map_or(shown.clone(), |yes| json!(u8::from(yes))), value, "{key}");
@@ -474,7 +485,7 @@ fn replicas_and_the_site_of_a_witness_survive_changes_and_redaction() {
     let mut cluster =
         LiveCluster::new(Description::read(&files, "a.toml").unwrap(), Description::default()).unwrap();
     let before = replicas_and_shares(&cluster);
-    cluster.write(&Setting::of_key("", Key::SameSubnetThreshold), &Value::Number(30)).unwrap();
+    cluster.write(&Setting::from_key("", Key::SameSubnetThreshold), &Value::Number(30)).unwrap();
     cluster.rename(Kind::Role, "Orders", "Billing").unwrap();
     cluster.rename(Kind::Resource, "Orders AG", "Billing AG").unwrap();
     assert_eq!(replicas_and_shares(&cluster), before.replace("Orders AG", "Billing AG"));

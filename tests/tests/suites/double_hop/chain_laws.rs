@@ -4,11 +4,11 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_sim::call_chain::{
-    AccountChange, ChainAnswer, Change, Fix, Query, ServiceChange, answers, follow,
+    AccountChange, ChainAnswer, ChainQuery, Fix, RouteChange, ServiceChange, evaluate_chains, simulate_chain,
 };
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::service_type::SERVICE_TYPES;
-use callboard_sim::second_hop::placement::Placement;
+use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_sim::sweep::coupling::Coupling;
 use callboard_tests::chains::{ESTATE, ask, chains, edited, estate, rule_cases, text};
 use callboard_tests::{Overlay, callboard_on, drawn};
@@ -147,12 +147,12 @@ fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_fir
 
 /// Whether a change is there for a reason that the chain does not show: it ends unconstrained delegation, serves
 /// the browser service, or moves an SPN along with its service.
-fn is_beyond_the_chain(change: &Change, fix: &Fix) -> bool {
-    let Change::Account(_, change) = change else { return false };
+fn is_beyond_the_chain(change: &RouteChange, fix: &Fix) -> bool {
+    let RouteChange::Account(_, change) = change else { return false };
     let moves_service =
-        fix.changes.iter().any(|one| matches!(one, Change::Service(_, ServiceChange::RunAs(_))));
+        fix.changes.iter().any(|one| matches!(one, RouteChange::Service(_, ServiceChange::RunAs(_))));
     let is_for_browser = |spn: &str| {
-        SERVICE_TYPES.iter().filter_map(|row| row.browser_class).any(|class| spn.starts_with(class))
+        SERVICE_TYPES.iter().filter_map(|row| row.browser_spn_class).any(|class| spn.starts_with(class))
     };
     *change == AccountChange::ClearUnconstrained
         || change.spn().is_some_and(is_for_browser)
@@ -160,19 +160,24 @@ fn is_beyond_the_chain(change: &Change, fix: &Fix) -> bool {
 }
 
 /// The steps of a fix without which the verdict, the protocols and the use of a TGT are the same everywhere.
-fn needless_steps<'a>(answer: &ChainAnswer, fix: &'a Fix, placements: &[Placement]) -> Vec<&'a [Change]> {
-    let is_one_step = |first: &Change, second: &Change| {
-        matches!((first, second), (Change::Account(one, first), Change::Account(other, second))
+fn needless_steps<'a>(
+    answer: &ChainAnswer,
+    fix: &'a Fix,
+    placements: &[RolePlacement],
+) -> Vec<&'a [RouteChange]> {
+    let is_one_step = |first: &RouteChange, second: &RouteChange| {
+        matches!((first, second), (RouteChange::Account(one, first), RouteChange::Account(other, second))
             if one == other && std::mem::discriminant(first) == std::mem::discriminant(second))
     };
-    let is_needless = |step: &&[Change]| {
+    let is_needless = |step: &&[RouteChange]| {
         let mut route = answer.route.clone();
         fix.changes
             .iter()
             .filter(|change| !step.contains(change))
             .for_each(|change| change.apply(&mut route));
         placements.iter().all(|placement| {
-            let [with, without] = [&fix.route, &route].map(|route| follow(route, placement, Mode::Windows));
+            let [with, without] =
+                [&fix.route, &route].map(|route| simulate_chain(route, placement, KdcMode::Windows));
             with.behaves_like(&without) && with.uses_forwarded_tgt() == without.uses_forwarded_tgt()
         })
     };
@@ -189,9 +194,9 @@ fn no_fix_has_a_step_that_can_be_dropped() {
     for written in estates() {
         let files = Overlay([(ESTATE.to_owned(), text(&written).into_bytes())].into());
         let report = check::estate(&files, ESTATE);
-        let estate = report.any_estate().unwrap();
-        for answer in answers(estate, Query::default()).unwrap() {
-            let placements = Placement::all_for(estate, &answer.route.roles(), 64).unwrap();
+        let estate = report.estate_for_calls().unwrap();
+        for answer in evaluate_chains(estate, ChainQuery::default()).unwrap() {
+            let placements = RolePlacement::all_for_roles(estate, &answer.route.roles(), 64).unwrap();
             for fix in answer.fixes.iter().flatten() {
                 tried += 1;
                 let needless = needless_steps(&answer, fix, &placements);
@@ -308,7 +313,7 @@ fn a_chain_couples_the_roles_on_it() {
         let files = Overlay([(ESTATE.to_owned(), text(&estate).into_bytes())].into());
         let estate = check::estate(&files, ESTATE).estate.unwrap();
         let role = |name: &str| estate.groups.find(|group| group.name == name).unwrap();
-        assert_eq!(Coupling::of(&estate).are_coupled(role("Sales"), role("Files")), are_coupled);
+        assert_eq!(Coupling::from_estate(&estate).are_coupled(role("Sales"), role("Files")), are_coupled);
     }
 }
 

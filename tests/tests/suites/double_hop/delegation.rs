@@ -6,37 +6,37 @@
 use std::sync::{LazyLock, OnceLock};
 
 use callboard_sim::delegation::hop::FirstHop;
-use callboard_sim::delegation::mode::Mode;
-use callboard_sim::delegation::play::play;
-use callboard_sim::delegation::played::{Arrival, Played};
+use callboard_sim::delegation::mode::KdcMode;
+use callboard_sim::delegation::play::simulate_hop;
+use callboard_sim::delegation::played::{Arrival, HopTrace};
 use callboard_sim::delegation::refusal::{KrbError, Refusal};
-use callboard_sim::delegation::rules::{self, RULES, Standing};
+use callboard_sim::delegation::rules::{self, DelegationRuleCoverage, RULES};
 use callboard_sim::delegation::step::StepKind;
 use callboard_tests::delegation::{List, Placement, Setting, User};
 
-fn played(setting: &Setting, mode: Mode) -> Played {
+fn played(setting: &Setting, mode: KdcMode) -> HopTrace {
     let (directory, hop) = setting.build();
-    play(&directory, mode, &hop)
+    simulate_hop(&directory, mode, &hop)
 }
 
 /// Played once for all tests.
-fn allowed(setting: &Setting, mode: Mode) -> bool {
-    static MODES_THAT_ALLOW: LazyLock<Vec<OnceLock<Vec<Mode>>>> =
+fn allowed(setting: &Setting, mode: KdcMode) -> bool {
+    static MODES_THAT_ALLOW: LazyLock<Vec<OnceLock<Vec<KdcMode>>>> =
         LazyLock::new(|| vec![OnceLock::new(); Setting::COUNT]);
     let modes = MODES_THAT_ALLOW[setting.position()].get_or_init(|| {
         let (directory, hop) = setting.build();
-        Mode::ALL.into_iter().filter(|mode| play(&directory, *mode, &hop).is_ok()).collect()
+        KdcMode::ALL.into_iter().filter(|mode| simulate_hop(&directory, *mode, &hop).is_ok()).collect()
     });
     modes.contains(&mode)
 }
 
 /// Adds a right to every setting that lacks it. What it turns from allowed to denied is `excepted`, and such there is
 /// exactly when `excepted` is not empty.
-fn monotone(add: fn(Setting) -> Setting, excepted: fn(&Setting, Mode) -> bool) -> usize {
+fn monotone(add: fn(Setting) -> Setting, excepted: fn(&Setting, KdcMode) -> bool) -> usize {
     let mut exceptions = 0;
     for setting in Setting::all() {
         let more = add(setting);
-        for mode in Mode::ALL.into_iter().filter(|_| more != setting) {
+        for mode in KdcMode::ALL.into_iter().filter(|_| more != setting) {
             if allowed(&setting, mode) && !allowed(&more, mode) {
                 assert!(excepted(&setting, mode), "{mode:?} {setting:?}");
                 exceptions += 1;
@@ -46,7 +46,7 @@ fn monotone(add: fn(Setting) -> Setting, excepted: fn(&Setting, Mode) -> bool) -
     exceptions
 }
 
-fn never(_: &Setting, _: Mode) -> bool {
+fn never(_: &Setting, _: KdcMode) -> bool {
     false
 }
 
@@ -56,8 +56,8 @@ fn every_combination_ends_and_every_step_cites_a_rule() {
     for (position, setting) in Setting::all().enumerate() {
         assert_eq!(setting.position(), position);
         let (directory, hop) = setting.build();
-        for mode in Mode::ALL {
-            let played = play(&directory, mode, &hop);
+        for mode in KdcMode::ALL {
+            let played = simulate_hop(&directory, mode, &hop);
             for step in &played.steps {
                 assert!(!step.rules.is_empty(), "{mode:?} {setting:?} {step:?}");
                 cited.extend(step.rules.iter().copied());
@@ -70,16 +70,16 @@ fn every_combination_ends_and_every_step_cites_a_rule() {
     }
     for id in cited {
         let rule = rules::by_id(id).unwrap_or_else(|| panic!("{id} is not a known rule"));
-        assert_eq!(rule.standing, Standing::Decides, "{id}");
+        assert_eq!(rule.standing, DelegationRuleCoverage::Decides, "{id}");
     }
 }
 
 #[test]
 fn nobody_arrives_whom_no_right_lets_through() {
     for setting in Setting::all() {
-        for mode in Mode::ALL.into_iter().filter(|mode| allowed(&setting, *mode)) {
+        for mode in KdcMode::ALL.into_iter().filter(|mode| allowed(&setting, *mode)) {
             let by_resource =
-                setting.may_act == List::Right && setting.resource_based && mode != Mode::Samba417;
+                setting.may_act == List::Right && setting.resource_based && mode != KdcMode::Samba417;
             let by_list = setting.list == List::Right;
             assert!(setting.trusted_for_delegation || by_list || by_resource, "{mode:?} {setting:?}");
             assert_eq!(setting.back_spn, Placement::Right, "{mode:?} {setting:?}");
@@ -137,7 +137,7 @@ fn d_15_the_first_entry_of_a_list_takes_users_without_a_ticket_from_resource_bas
         },
         |setting, mode| {
             let without_ticket = setting.first_hop != FirstHop::Kerberos;
-            mode == Mode::Windows
+            mode == KdcMode::Windows
                 && without_ticket
                 && !setting.trusted_to_auth
                 && setting.may_act == List::Right
@@ -179,7 +179,7 @@ fn d_25_registering_the_front_spn_hurts_only_users_who_bring_a_ticket_that_is_no
 #[test]
 fn d_30_a_missing_name_is_told_before_a_missing_right() {
     for setting in Setting::all().filter(|setting| setting.back_spn == Placement::Missing) {
-        for mode in Mode::ALL {
+        for mode in KdcMode::ALL {
             let played = played(&setting, mode);
             let Some(step) = played.step(StepKind::S4u2Proxy) else { continue };
             let error = step.refusal().and_then(|refusal| refusal.krb_error()).unwrap();
@@ -192,7 +192,7 @@ fn d_30_a_missing_name_is_told_before_a_missing_right() {
 #[test]
 fn d_20_to_d_23_windows_says_which_check_refused() {
     for setting in Setting::all().filter(|setting| setting.back_spn == Placement::Right) {
-        let played = played(&setting, Mode::Windows);
+        let played = played(&setting, KdcMode::Windows);
         let Some(step) = played.step(StepKind::S4u2Proxy) else { continue };
         let by_resource = setting.resource_based && setting.may_act == List::Right;
         let expected = match (setting.list, setting.resource_based) {
@@ -210,7 +210,7 @@ fn d_20_to_d_23_windows_says_which_check_refused() {
 }
 
 /// Whether the ticket that S4U2Proxy was shown is forwardable.
-fn evidence(played: &Played) -> bool {
+fn evidence(played: &HopTrace) -> bool {
     let step = played.step(StepKind::S4u2Self).or(played.step(StepKind::ClientTgs)).unwrap();
     step.ticket().unwrap().flags.forwardable
 }
@@ -220,14 +220,14 @@ fn evidence(played: &Played) -> bool {
 fn d_15_d_16_when_the_ticket_to_oneself_is_forwardable() {
     let mut seen = 0;
     for setting in Setting::all() {
-        for mode in Mode::ALL {
+        for mode in KdcMode::ALL {
             let played = played(&setting, mode);
             let Some(ticket) = played.step(StepKind::S4u2Self).and_then(|step| step.ticket()) else {
                 continue;
             };
             let ordinary = setting.user == User::Ordinary;
             let expected = match mode {
-                Mode::Windows => ordinary && (setting.trusted_to_auth || setting.list == List::Empty),
+                KdcMode::Windows => ordinary && (setting.trusted_to_auth || setting.list == List::Empty),
                 _ => {
                     let user = ordinary || setting.user == User::Protected;
                     user && setting.trusted_to_auth && !setting.front_sensitive

@@ -6,11 +6,11 @@
 use std::sync::LazyLock;
 
 use callboard_sim::delegation::hop::{FirstHop, ImpersonationLevel, Mechanism};
-use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::ntlm::ANONYMOUS_LOGON;
-use callboard_sim::delegation::play::play;
-use callboard_sim::delegation::played::{Arrival, Played};
-use callboard_sim::delegation::rules::{self, Standing};
+use callboard_sim::delegation::play::simulate_hop;
+use callboard_sim::delegation::played::{Arrival, HopTrace};
+use callboard_sim::delegation::rules::{self, DelegationRuleCoverage};
 use callboard_sim::delegation::step::StepKind;
 use callboard_tests::delegation::{BOOLS, List, Placement, Setting, User};
 
@@ -26,7 +26,7 @@ struct Case {
     level: ImpersonationLevel,
     credential_guard: bool,
     impersonates: bool,
-    mode: Mode,
+    mode: KdcMode,
 }
 
 /// Without what only a client that insists has, the users who do not exist, and the names that two accounts own, which
@@ -48,17 +48,17 @@ fn programs(setting: Setting) -> impl Iterator<Item = Case> {
     let impersonating = clients.map(|(level, credential_guard)| (level, credential_guard, true));
     let alone = (ImpersonationLevel::Delegate, false, false);
     impersonating.chain([alone]).flat_map(move |(level, credential_guard, impersonates)| {
-        Mode::ALL.map(|mode| Case { setting, level, credential_guard, impersonates, mode })
+        KdcMode::ALL.map(|mode| Case { setting, level, credential_guard, impersonates, mode })
     })
 }
 
 impl Case {
-    fn played(&self) -> Played {
+    fn played(&self) -> HopTrace {
         let (directory, mut hop) = self.setting.build();
         hop.client.level = self.level;
         hop.client.credential_guard = self.credential_guard;
         hop.front.impersonates = self.impersonates;
-        play(&directory, self.mode, &hop)
+        simulate_hop(&directory, self.mode, &hop)
     }
 }
 
@@ -81,7 +81,10 @@ fn with(case: Case, change: impl FnOnce(&mut Setting)) -> Case {
 #[test]
 fn there_are_some_hundred_thousand_and_both_answers_are_frequent() {
     let allowed = CASES.iter().filter(|(_, allowed)| *allowed).count();
-    assert_eq!(CASES.len(), 2 * 2 * 3 * 3 * 2 * 3 * 3 * 2 * 3 * 3 * (LEVELS.len() * 2 + 1) * Mode::ALL.len());
+    assert_eq!(
+        CASES.len(),
+        2 * 2 * 3 * 3 * 2 * 3 * 3 * 2 * 3 * 3 * (LEVELS.len() * 2 + 1) * KdcMode::ALL.len()
+    );
     assert!(allowed > 5_000 && CASES.len() - allowed > 100_000, "{allowed} of {}", CASES.len());
 }
 
@@ -103,7 +106,7 @@ fn every_step_and_every_refusal_cites_a_rule_that_decides() {
     }
     for id in cited {
         let rule = rules::by_id(id).unwrap_or_else(|| panic!("{id} is not a known rule"));
-        assert_eq!(rule.standing, Standing::Decides, "{id}");
+        assert_eq!(rule.standing, DelegationRuleCoverage::Decides, "{id}");
     }
 }
 
@@ -197,7 +200,7 @@ fn d_15_only_the_first_entry_of_a_list_takes_anything_away() {
         assert!(!lost.is_empty(), "Windows' empty list is worth something");
         for case in lost {
             let by_resource = case.setting.may_act == List::Right && case.setting.resource_based;
-            let row_two = case.mode == Mode::Windows && !case.setting.trusted_to_auth && by_resource;
+            let row_two = case.mode == KdcMode::Windows && !case.setting.trusted_to_auth && by_resource;
             let came_without_ticket = case.setting.first_hop != FirstHop::Kerberos;
             assert!(row_two && came_without_ticket && case.impersonates, "{case:?}");
             let after = add(case).played();
@@ -252,7 +255,7 @@ fn d_62_credential_guard_denies_only_what_no_list_allows() {
         let listed = case.setting.list == List::Right;
         let may_act = case.setting.may_act == List::Right && case.setting.resource_based;
         assert!(!listed, "{case:?}");
-        assert!(!may_act || case.mode == Mode::Samba417, "{case:?}");
+        assert!(!may_act || case.mode == KdcMode::Samba417, "{case:?}");
     }
 }
 

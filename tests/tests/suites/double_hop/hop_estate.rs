@@ -460,8 +460,11 @@ fn ssis_that_is_set_apart_is_in_one_role() {
     let estate =
         callboard_validator::check::estate(&Overlay::default(), "scenarios/estates/k2.toml").estate.unwrap();
     let ssis = estate.intended[0].resource;
-    let apart =
-        callboard_sim::second_hop::regroup::apart(&estate, ssis, estate.cluster.nodes.ids().next().unwrap());
+    let apart = callboard_sim::second_hop::regroup::with_ssis_in_own_role(
+        &estate,
+        ssis,
+        estate.cluster.nodes.ids().next().unwrap(),
+    );
     let holders: Vec<_> =
         apart.groups.ids().filter(|role| apart.groups[*role].resources.contains(&ssis)).collect();
     assert_eq!(holders, [apart.resources[ssis].group]);

@@ -3,12 +3,12 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_sim::delegation::directory::Directory;
-use callboard_sim::delegation::forwarded_tgt::Withheld;
+use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::delegation::hop::{FirstHop, Hop, ImpersonationLevel, Mechanism, SameMachine};
 use callboard_sim::delegation::message::messages;
-use callboard_sim::delegation::mode::Mode;
-use callboard_sim::delegation::play::play;
-use callboard_sim::delegation::played::{Arrival, Played};
+use callboard_sim::delegation::mode::KdcMode;
+use callboard_sim::delegation::play::simulate_hop;
+use callboard_sim::delegation::played::{Arrival, HopTrace};
 use callboard_sim::delegation::rules;
 use callboard_sim::delegation::step::StepKind;
 use callboard_tests::delegation::{List, Placement, Setting, User, programs};
@@ -38,8 +38,8 @@ fn directories() -> [Directory; 3] {
 fn every_program_ends_and_every_step_cites_a_rule() {
     for (hop, directory) in programs().flat_map(|hop| directories().map(|directory| (hop.clone(), directory)))
     {
-        for mode in Mode::ALL {
-            let played = play(&directory, mode, &hop);
+        for mode in KdcMode::ALL {
+            let played = simulate_hop(&directory, mode, &hop);
             assert!(!played.steps.is_empty(), "{hop:?}");
             for step in &played.steps {
                 let known = step.rules.iter().all(|id| rules::by_id(id).is_some());
@@ -63,23 +63,25 @@ fn d_50_to_d_54_and_d_62_a_program_that_allows_more_is_denied_nothing() {
         for (directory, add) in directories.iter().flat_map(|directory| more.map(|add| (directory, add))) {
             let mut after = hop.clone();
             add(&mut after);
-            let (before, after) =
-                (play(directory, Mode::Windows, &hop), play(directory, Mode::Windows, &after));
+            let (before, after) = (
+                simulate_hop(directory, KdcMode::Windows, &hop),
+                simulate_hop(directory, KdcMode::Windows, &after),
+            );
             assert!(!before.is_ok() || after.is_ok(), "{hop:?}");
         }
     }
 }
 
-fn hop_in(directory: &Directory, change: impl FnOnce(&mut Hop)) -> Played {
+fn hop_in(directory: &Directory, change: impl FnOnce(&mut Hop)) -> HopTrace {
     let mut hop = programs().next().unwrap();
     (hop.client.first_hop, hop.negotiates) = (FirstHop::Negotiate, true);
     hop.client.level = ImpersonationLevel::Delegate;
     (hop.front.lets_in, hop.front.impersonates) = (true, true);
     change(&mut hop);
-    play(directory, Mode::Windows, &hop)
+    simulate_hop(directory, KdcMode::Windows, &hop)
 }
 
-fn texts(played: &Played) -> String {
+fn texts(played: &HopTrace) -> String {
     messages(played).into_iter().map(|message| message.text).collect::<Vec<_>>().join("\n")
 }
 
@@ -89,7 +91,7 @@ fn d_62_credential_guard_stops_the_forwarded_tgt_and_leaves_the_list() {
     let with = |guard| hop_in(&everything, |hop| hop.client.credential_guard = guard);
     assert_eq!(with(false).mechanism, Some(Mechanism::ForwardedTgt));
     assert_eq!(with(true).mechanism, Some(Mechanism::S4u2Proxy));
-    assert_eq!(with(true).withheld, Some(Withheld::CredentialGuard));
+    assert_eq!(with(true).withheld, Some(TgtWithheldReason::CredentialGuard));
     assert!(with(true).is_ok());
 }
 

@@ -5,8 +5,8 @@
 use callboard_sim::canonical::canonical;
 use callboard_sim::chain::{self, Chain};
 use callboard_sim::choices::Nominal;
-use callboard_sim::decisions::availability::GroupView;
-use callboard_sim::decisions::availability::catalog::{self, CatalogDuty};
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::decisions::availability::catalog::{self, SsisdbTask};
 use callboard_sim::decisions::availability::listener::ClientDelay;
 use callboard_sim::decisions::availability::recovery::RecoveryAction;
 use callboard_sim::live::{SETTLE_TIMEOUT, Simulation};
@@ -14,7 +14,7 @@ use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::{Action, Scenario};
 use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::properties::ALWAYS;
+use callboard_sim::properties::INVARIANTS;
 use callboard_sim::record::RecordKind;
 use callboard_sim::run::{self, MissingFact, Run};
 use callboard_sim::sweep::encoding::Encoding;
@@ -82,7 +82,7 @@ fn a_run_lists_each_failover_with_its_loss() {
 
 #[test]
 fn a_failover_names_the_fact_that_nobody_stated() {
-    let rests_on = |estate: &str| simulate(estate, "lose N1").1.failovers[0].rests_on;
+    let rests_on = |estate: &str| simulate(estate, "lose N1").1.failovers[0].missing_fact;
     let unread = estate(PAIR, &[("failover-mode", "unknown = [\"synchronization-state\"]\nfailover-mode")]);
     assert_eq!(rests_on(&unread), Some(MissingFact::SynchronizationState));
     assert_eq!(rests_on(&estate(PAIR, &[])), None);
@@ -103,7 +103,7 @@ fn a_group_that_is_down_has_a_way_forward() {
         (&estate(SITES, &[]), "lose N1 N2", Some((true, RecoveryAction::ForcedFailover, true))),
     ] {
         let (estate, run) = simulate(text, line);
-        let recovery = GroupView::all(&estate, &run.last).next().unwrap().recovery();
+        let recovery = AvailabilityGroupView::all(&estate, &run.last).next().unwrap().recovery_procedure();
         assert_eq!(
             recovery.map(|way| (way.forces_quorum, way.action, way.can_lose_data)),
             expected,
@@ -172,11 +172,11 @@ fn ssisdb_needs_more_than_a_failover() {
     let duties = |text: &str| {
         let (estate, _) = simulate(text, "pause N2");
         let group = &estate.availability_groups[0];
-        (catalog::at_failover(&estate, group).get(1).copied(), catalog::at_update(group))
+        (catalog::tasks_after_failover(&estate, group).get(1).copied(), catalog::task_before_update(group))
     };
-    let update = Some(CatalogDuty::RemoveBeforeUpdate);
-    assert_eq!(duties(&with_catalog("\"2014\"")), (Some(CatalogDuty::EncryptMasterKey), update));
-    assert_eq!(duties(&with_catalog("\"2016\"")), (Some(CatalogDuty::EnableAlwaysOnSupport), update));
+    let update = Some(SsisdbTask::RemoveBeforeUpdate);
+    assert_eq!(duties(&with_catalog("\"2014\"")), (Some(SsisdbTask::EncryptMasterKey), update));
+    assert_eq!(duties(&with_catalog("\"2016\"")), (Some(SsisdbTask::EnableAlwaysOnSupport), update));
     assert_eq!(duties(&estate(PAIR, &[])), (None, None));
 }
 
@@ -244,7 +244,7 @@ fn a_live_simulation_keeps_its_replicas_when_the_estate_changes() {
         )],
     );
     simulation.reconfigure(simulate(&renumbered, "pause N3").0);
-    let view = GroupView::all(simulation.estate(), simulation.world()).next().unwrap();
+    let view = AvailabilityGroupView::all(simulation.estate(), simulation.world()).next().unwrap();
     assert_eq!(view.estate.replicas[view.primary()].server_name, "N3");
     assert!(
         view.has_active_primary()
@@ -312,8 +312,8 @@ proptest! {
         let (estate, encoding) = (&scenario.estate, Encoding::of(&scenario.estate));
         let mut broken = Vec::new();
         let run = run::observe(&scenario, &mut Nominal, |world| {
-            broken.extend(ALWAYS.iter().flat_map(|property| (property.violations)(estate, world)));
-            let view = GroupView::all(estate, world).next().unwrap();
+            broken.extend(INVARIANTS.iter().flat_map(|property| (property.violations)(estate, world)));
+            let view = AvailabilityGroupView::all(estate, world).next().unwrap();
             if world.serving(estate, view.group.resource) && !view.has_active_primary() {
                 broken.push(format!("it serves without its primary at {}", world.now));
             }

@@ -8,7 +8,7 @@ use callboard_sim::choices::{Nominal, Recording, Replay, Seeded};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::polls::Polls;
-use callboard_sim::properties::ALWAYS;
+use callboard_sim::properties::INVARIANTS;
 use callboard_sim::queue::Queue;
 use callboard_sim::run::{Run, observe, run, run_every_poll};
 use callboard_sim::world::World;
@@ -39,8 +39,8 @@ fn genes() -> impl Strategy<Value = Vec<u8>> {
 
 fn assert_always(scenario: &Scenario, seed: Option<u64>) -> Run {
     let look = |world: &World| {
-        for property in ALWAYS {
-            let violations = (property.violations)(scenario.in_force(world.estate), world);
+        for property in INVARIANTS {
+            let violations = (property.violations)(scenario.estate_version(world.estate), world);
             assert!(violations.is_empty(), "at {}: {}: {violations:?}", world.now, property.name);
         }
     };

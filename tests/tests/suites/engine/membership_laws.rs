@@ -5,7 +5,7 @@
 use callboard::library::Library;
 use callboard_sim::chain;
 use callboard_sim::choices::Seeded;
-use callboard_sim::properties::ALWAYS;
+use callboard_sim::properties::INVARIANTS;
 use callboard_sim::quiescence::Quiescence;
 use callboard_sim::run::observe;
 use callboard_sim::world::{ResourceState, World};
@@ -42,15 +42,15 @@ fn hold(estate: &str, steps: &[String], seed: u64) {
     assert!(played.rest < Quiescence::UnderWay, "it never becomes stable: {case}");
     scenario.horizon = played.run.last.now;
     observe(&scenario, &mut Seeded::new(seed), |world: &World| {
-        for property in ALWAYS {
+        for property in INVARIANTS {
             assert!(
-                (property.violations)(scenario.in_force(world.estate), world).is_empty(),
+                (property.violations)(scenario.estate_version(world.estate), world).is_empty(),
                 "{}: {case}",
                 property.name
             );
         }
     });
-    let (world, cluster) = (&played.run.last, &scenario.in_force(played.run.last.estate).cluster);
+    let (world, cluster) = (&played.run.last, &scenario.estate_version(played.run.last.estate).cluster);
     // A machine that stands still to the end finds out nothing.
     if steps.iter().any(|step| step.starts_with("node-hang") && !step.contains("lasts")) {
         return;

@@ -96,7 +96,7 @@ fn disturbed_scenarios_run_as_their_golden() {
             .collect();
         moments.dedup();
         let faults = |verbs: &[&str]| {
-            let mut all = vocabulary::faults(&scenario.estate, &FaultClass::WITH_SITES).unwrap();
+            let mut all = vocabulary::faults(&scenario.estate, &FaultClass::ALL_WITH_SITES).unwrap();
             all.retain(|action| verbs.contains(&action.verb().info().name));
             all
         };
@@ -129,7 +129,7 @@ fn disturbed_scenarios_run_as_their_golden() {
 fn each_listed_fault_exists() {
     let path = "scenarios/ssis/failover/s02-different-group-failover.toml";
     let estate = check::scenario(&Overlay::default(), path).1.unwrap().scenario.estate;
-    let faults = vocabulary::faults(&estate, &FaultClass::WITH_SITES).unwrap();
+    let faults = vocabulary::faults(&estate, &FaultClass::ALL_WITH_SITES).unwrap();
     for name in FAULTS {
         assert!(faults.iter().any(|fault| fault.verb().info().name == *name), "{name}");
     }

@@ -8,7 +8,7 @@ use callboard_tests::{callboard, workspace};
 use callboard_validator::check;
 use callboard_validator::files::{MemoryFiles, Origin};
 use callboard_validator::finding::Severity;
-use callboard_validator::import::{ESTATE, Imported, Options, QUERY, import};
+use callboard_validator::import::{ESTATE, Imported, Options, REPLICA_QUERY, import};
 use callboard_validator::source::text::decode;
 use callboard_validator::words::releases;
 
@@ -218,7 +218,7 @@ fn importing_again_replaces_the_replicas_and_keeps_what_people_added() {
 #[test]
 fn the_query_is_printed_and_only_reads() {
     let said = callboard(&["import", "--query"]);
-    assert_eq!((said.code, said.out.as_str()), (0, QUERY));
-    let statement = QUERY.lines().filter(|line| !line.starts_with("--")).collect::<String>();
+    assert_eq!((said.code, said.out.as_str()), (0, REPLICA_QUERY));
+    let statement = REPLICA_QUERY.lines().filter(|line| !line.starts_with("--")).collect::<String>();
     assert!(statement.starts_with("SELECT ") && !statement.contains(';') && !statement.contains("INTO"));
 }

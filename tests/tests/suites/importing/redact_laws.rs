@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard::difference::estates::{faults, idle};
+use callboard::difference::estates::{faults, idle_simulation};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::ScriptStep;
@@ -31,7 +31,7 @@ fn findings(report: &Report) -> Vec<(&str, Severity, Option<usize>)> {
 /// Records hold ids and no names, so those of a copy must be the very same, after each single fault.
 fn assert_same_runs(original: Estate, copy: Estate) {
     let faults = faults(&original).unwrap();
-    let mut scenarios = [original, copy].map(|estate| idle(estate).scenario);
+    let mut scenarios = [original, copy].map(|estate| idle_simulation(estate).scenario);
     for (line, fault) in faults {
         let [original, copy] = scenarios.each_mut().map(|scenario| {
             scenario.horizon = SimTime::START + Millis::hours(1);

@@ -1,31 +1,31 @@
 //! The table of keys against what is not generated from it: the collector and the PowerShell module.
 
 use callboard_tests::fresh::read;
-use callboard_validator::keys::{Key, Listing, Row};
+use callboard_validator::keys::{ExportSource, Key, KeyInfo};
 use callboard_validator::words::resource_types::ResourceType;
 
 /// The part of the collected file that holds a listing.
-pub(crate) fn part_of(listing: Listing) -> Option<&'static str> {
+pub(crate) fn part_of(listing: ExportSource) -> Option<&'static str> {
     Some(match listing {
-        Listing::Cluster => "cluster",
-        Listing::Quorum => "quorum",
-        Listing::Nodes => "nodes",
-        Listing::Networks => "networks",
-        Listing::Interfaces => "network_interfaces",
-        Listing::FaultDomains => "fault_domains",
-        Listing::Roles => "groups",
-        Listing::PreferredOwners => "preferred_owners",
-        Listing::Resources => "resources",
-        Listing::PossibleOwners => "possible_owners",
-        Listing::Dependencies => "dependencies",
-        Listing::Parameters => "parameters",
-        Listing::Checkpoints => "checkpoints",
-        Listing::ResourceTypes => "resource_types",
-        Listing::GroupSets => "group_sets",
-        Listing::AffinityRules => "affinity_rules",
-        Listing::Volumes => "volumes",
-        Listing::Services => "services",
-        Listing::Accounts => "accounts",
+        ExportSource::Cluster => "cluster",
+        ExportSource::Quorum => "quorum",
+        ExportSource::Nodes => "nodes",
+        ExportSource::Networks => "networks",
+        ExportSource::Interfaces => "network_interfaces",
+        ExportSource::FaultDomains => "fault_domains",
+        ExportSource::Roles => "groups",
+        ExportSource::PreferredOwners => "preferred_owners",
+        ExportSource::Resources => "resources",
+        ExportSource::PossibleOwners => "possible_owners",
+        ExportSource::Dependencies => "dependencies",
+        ExportSource::Parameters => "parameters",
+        ExportSource::Checkpoints => "checkpoints",
+        ExportSource::ResourceTypes => "resource_types",
+        ExportSource::GroupSets => "group_sets",
+        ExportSource::AffinityRules => "affinity_rules",
+        ExportSource::Volumes => "volumes",
+        ExportSource::Services => "services",
+        ExportSource::Accounts => "accounts",
         _ => return None,
     })
 }
@@ -40,8 +40,8 @@ fn names(text: &str, name: &str) -> bool {
 }
 
 /// The rows that a text lacks without a reason, or has in spite of one.
-fn disagreements(has: &dyn Fn(&Row, &str) -> bool, reason: fn(&Row) -> Option<&str>) -> Vec<String> {
-    let rows = Key::ALL.iter().filter_map(|key| Some((key.row(), key.row().windows?)));
+fn disagreements(has: &dyn Fn(&KeyInfo, &str) -> bool, reason: fn(&KeyInfo) -> Option<&str>) -> Vec<String> {
+    let rows = Key::ALL.iter().filter_map(|key| Some((key.row(), key.row().windows_name?)));
     let wrong = rows.filter(|(row, name)| has(row, name) == reason(row).is_some());
     wrong.map(|(row, name)| format!("{name} of {:?}", row.table)).collect()
 }
@@ -49,10 +49,10 @@ fn disagreements(has: &dyn Fn(&Row, &str) -> bool, reason: fn(&Row) -> Option<&s
 #[test]
 fn the_collector_asks_for_each_row_or_the_row_says_why_not() {
     let script = read("validator/src/import/collect.ps1");
-    let asks = |row: &Row, name: &str| {
+    let asks = |row: &KeyInfo, name: &str| {
         row.read_by.and_then(part_of).is_some_and(|part| names(section(&script, "Read-Part ", part), name))
     };
-    let wrong = disagreements(&asks, |row| row.not_collected);
+    let wrong = disagreements(&asks, |row| row.not_collected_reason);
     assert!(
         wrong.is_empty(),
         "collect.ps1 must name each of these, or its row needs `not_collected`, but not both: {wrong:?}"
@@ -63,25 +63,25 @@ fn the_collector_asks_for_each_row_or_the_row_says_why_not() {
 fn the_module_shows_each_row_or_the_row_says_why_not() {
     let module = |file: &str| read(&format!("cli/powershell/modules/FailoverClusters/{file}"));
     let (types, cim) = (module("Types.cs"), module("Cim.cs"));
-    let shows = |row: &Row, name: &str| {
+    let shows = |row: &KeyInfo, name: &str| {
         let class = match row.read_by {
             // The server lists them, which `key_laws` checks.
-            Some(Listing::Parameters) => return row.not_served.is_none(),
-            Some(Listing::Volumes | Listing::Services) => return names(&cim, name),
-            Some(Listing::Cluster) => "Cluster",
-            Some(Listing::Quorum) => "ClusterQuorumSettings",
-            Some(Listing::Nodes) => "ClusterNode",
-            Some(Listing::Networks) => "ClusterNetwork",
-            Some(Listing::Roles) => "ClusterGroup",
-            Some(Listing::Resources) => "ClusterResource",
-            Some(Listing::PreferredOwners | Listing::PossibleOwners) => "ClusterOwnerNodeList",
-            Some(Listing::Dependencies) => "ClusterResourceDependency",
-            Some(Listing::ResourceTypes) => "ClusterResourceType",
+            Some(ExportSource::Parameters) => return row.not_served_reason.is_none(),
+            Some(ExportSource::Volumes | ExportSource::Services) => return names(&cim, name),
+            Some(ExportSource::Cluster) => "Cluster",
+            Some(ExportSource::Quorum) => "ClusterQuorumSettings",
+            Some(ExportSource::Nodes) => "ClusterNode",
+            Some(ExportSource::Networks) => "ClusterNetwork",
+            Some(ExportSource::Roles) => "ClusterGroup",
+            Some(ExportSource::Resources) => "ClusterResource",
+            Some(ExportSource::PreferredOwners | ExportSource::PossibleOwners) => "ClusterOwnerNodeList",
+            Some(ExportSource::Dependencies) => "ClusterResourceDependency",
+            Some(ExportSource::ResourceTypes) => "ClusterResourceType",
             _ => return false,
         };
         names(section(&types, "public partial class ", class), name)
     };
-    let wrong = disagreements(&shows, |row| row.not_served);
+    let wrong = disagreements(&shows, |row| row.not_served_reason);
     assert!(
         wrong.is_empty(),
         "Types.cs must have each of these, or its row needs `not_served`, but not both: {wrong:?}"

@@ -151,7 +151,7 @@ fn pieces_give_the_text_of_the_whole() {
     let utf16 = encode(&text, Encoding::Utf16Le);
     for bytes in [&utf16, &utf16[2..], &encode(&text, Encoding::Utf16Be), &encode(&text, Encoding::Utf8Bom)] {
         let mut read = String::new();
-        input::pieces(&|_: &str| Ok(bytes.to_vec()), "x", Origin::Named)
+        input::stream_utf8(&|_: &str| Ok(bytes.to_vec()), "x", Origin::Named)
             .unwrap()
             .read_to_string(&mut read)
             .unwrap();

@@ -112,10 +112,10 @@ fn what_could_mean_something_else_is_not_guessed() {
         assert_eq!(releases::windows(release), None, "{release}");
     }
     assert_eq!(releases::sql_server("Windows Server 2016"), None);
-    assert_eq!((keywords::yes_or_no("-1"), keywords::number("5 (0x6)")), (None, None));
+    assert_eq!((keywords::parse_bool("-1"), keywords::number("5 (0x6)")), (None, None));
     assert!(!accounts::same_account(r"COM\eva", "eva@contoso.com"));
     for account in [r"NT SERVICE\x", r"CONTOSO\gmsa$", r".\eva"] {
-        assert!(!accounts::includes("Domain Users", account), "{account}");
+        assert!(!accounts::entry_includes("Domain Users", account), "{account}");
     }
 }
 

@@ -31,18 +31,19 @@ fn every_cited_id_is_in_the_table() {
         messages::entries().flat_map(|entry| entry.sources).filter(|source| !source.starts_with("https://")),
     );
     ids.extend(coverage::statements().iter().map(|statement| statement.id));
-    ids.extend(coverage::tensions().iter().map(|tension| tension.id));
+    ids.extend(coverage::page_conflicts().iter().map(|tension| tension.id));
     ids.extend(coverage::advice().iter().map(|advice| advice.id));
     ids.sort_unstable();
     ids.dedup();
-    ids.retain(|id| citations::of(id).is_none());
+    ids.retain(|id| citations::for_source_id(id).is_none());
     assert!(ids.is_empty(), "add these to cli/src/reference/citations/ids.txt: {ids:?}");
 }
 
 #[test]
 fn a_documented_clustering_rule_names_a_page() {
     for claim in fidelity::claims() {
-        let pages = citations::of(&claim.source_id()).unwrap_or_else(|| panic!("{} has no row", claim.id));
+        let pages =
+            citations::for_source_id(&claim.source_id()).unwrap_or_else(|| panic!("{} has no row", claim.id));
         assert!(claim.grade != Grade::Documented || !pages.is_empty(), "{}", claim.id);
     }
 }
@@ -55,7 +56,7 @@ fn a_rule_page_ends_with_the_sources_of_its_rule() {
         let page = read(&name);
         let rule = RULES.iter().find(|rule| page.starts_with(&format!("# {} ", rule.code))).unwrap();
         let body = page.split("\n**Sources.**").next().unwrap().trim_end();
-        assert_fresh(&name, &format!("{body}\n\n{}", citations::section(rule)));
+        assert_fresh(&name, &format!("{body}\n\n{}", citations::format_sources_section(rule)));
         assert_eq!(ids_in(body), [""; 0], "{name}");
         checked += 1;
     }
@@ -65,12 +66,12 @@ fn a_rule_page_ends_with_the_sources_of_its_rule() {
 #[test]
 fn a_citation_has_title_place_and_address() {
     assert_eq!(
-        citations::of("seed:059").unwrap()[0].to_string(),
+        citations::for_source_id("seed:059").unwrap()[0].to_string(),
         "Integration Services (SSIS) in a Cluster (procedure 2, step 7): \
          https://learn.microsoft.com/sql/integration-services/service/integration-services-ssis-in-a-cluster"
     );
-    assert_eq!(citations::of("wsfc:W-RG-05"), Some(Vec::new()), "an assumption has no page");
-    assert_eq!(citations::of("seed:999"), None);
+    assert_eq!(citations::for_source_id("wsfc:W-RG-05"), Some(Vec::new()), "an assumption has no page");
+    assert_eq!(citations::for_source_id("seed:999"), None);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard::coverage::{EvidenceIndex, StatementKind, advice, statements, tensions};
+use callboard::coverage::{EvidenceIndex, StatementKind, advice, page_conflicts, statements};
 use callboard_tests::callboard;
 use callboard_tests::fresh::{assert_fresh, read};
 
@@ -23,11 +23,12 @@ fn every_statement_is_carried_for_everything_it_asks_for() {
 #[test]
 fn every_tension_and_every_piece_of_advice_is_carried() {
     let index = EvidenceIndex::new();
-    let ids = tensions().iter().map(|tension| tension.id).chain(advice().iter().map(|advice| advice.id));
+    let ids =
+        page_conflicts().iter().map(|tension| tension.id).chain(advice().iter().map(|advice| advice.id));
     for id in ids {
         assert!(!index.of(id).is_empty(), "nothing carries {id}");
     }
-    assert_eq!((tensions().len(), advice().len()), (16, 25));
+    assert_eq!((page_conflicts().len(), advice().len()), (16, 25));
 }
 
 /// A source that is misspelt carries nothing, and nobody would miss it.
@@ -36,7 +37,7 @@ fn scenarios_name_sources_that_exist() {
     let index = EvidenceIndex::new();
     for source in index.sources_of_scenarios() {
         let is_statement = statements().iter().any(|statement| statement.id == source);
-        let is_tension = tensions().iter().any(|tension| tension.id == source);
+        let is_tension = page_conflicts().iter().any(|tension| tension.id == source);
         let is_rule = callboard_sim::delegation::rules::by_id(source).is_some();
         assert!(
             is_statement || is_tension || is_rule,

@@ -13,7 +13,7 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::verb::{VERBS, Verb};
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::run::{self, Run};
-use callboard_sim::ssis::Effective;
+use callboard_sim::ssis::EffectiveConfig;
 use callboard_tests::manual::{Block, EXAMPLE, K2, Manual};
 use callboard_validator::check;
 use callboard_validator::finding::Severity;
@@ -83,5 +83,5 @@ fn every_key_of_an_expectation_has_an_example() {
         assert!(manual.examples(&["scenario", "script"]).any(uses_it), "{key}");
     }
     assert_eq!(manual.lacks(RequestVerdict::ALL.map(RequestVerdict::name)), [""; 0]);
-    assert_eq!(manual.lacks(Effective::ALL.map(Effective::name)), [""; 0]);
+    assert_eq!(manual.lacks(EffectiveConfig::ALL.map(EffectiveConfig::name)), [""; 0]);
 }

@@ -6,7 +6,8 @@ use callboard_tests::callboard;
 use callboard_tests::fresh::assert_fresh;
 use callboard_tests::manual::Manual;
 use callboard_validator::keys::{
-    ChangedBy, DefaultValue, Effect, Form, Key, Listing, Meaning, NOT_SET, Row, TableKind, UNKNOWN,
+    ChangedBy, DefaultValue, ExportSource, Key, KeyInfo, NOT_SET, SettingEffect, StringKind, TableKind,
+    UNKNOWN_KEY, ValueType,
 };
 use serde_json::Value;
 
@@ -55,7 +56,7 @@ fn description(property: &Value) -> String {
 
 /// Lists the dotted names under which a table can occur, such as `node.service`.
 fn headers(table: TableKind) -> Vec<String> {
-    let holders = Key::ALL.iter().filter(|key| key.row().form == Form::Table(table));
+    let holders = Key::ALL.iter().filter(|key| key.row().value_type == ValueType::Table(table));
     holders
         .flat_map(|key| match headers(key.row().table) {
             outer if outer.is_empty() => vec![key.to_string()],
@@ -64,70 +65,76 @@ fn headers(table: TableKind) -> Vec<String> {
         .collect()
 }
 
-fn noun(meaning: Meaning) -> &'static str {
+fn noun(meaning: StringKind) -> &'static str {
     match meaning {
-        Meaning::Node => "node",
-        Meaning::Role => "role",
-        Meaning::Resource => "resource",
-        Meaning::Network => "network",
-        Meaning::Name | Meaning::Site | Meaning::Instance | Meaning::Service | Meaning::Package => "name",
-        Meaning::Host | Meaning::NetworkName | Meaning::Endpoint | Meaning::Domain => "name",
-        Meaning::ResourceType => "resource type",
-        Meaning::IpAddress => "IP address",
-        Meaning::SubnetMask => "subnet mask",
-        Meaning::Account | Meaning::Accounts => "account",
-        Meaning::AccountFlag => "flag",
-        Meaning::Right => "right",
-        Meaning::Path | Meaning::Volume => "path",
-        Meaning::RegistryKey => "registry key",
-        Meaning::RegistryFile | Meaning::ConfigurationFile => "file beside the estate",
-        Meaning::WindowsRelease | Meaning::SqlRelease => "release",
-        Meaning::Verb => "verb",
-        Meaning::Secret => "text that is never shown",
-        Meaning::Prose | Meaning::ServiceClass | Meaning::Other => "text",
+        StringKind::Node => "node",
+        StringKind::Role => "role",
+        StringKind::Resource => "resource",
+        StringKind::Network => "network",
+        StringKind::ObjectName
+        | StringKind::Site
+        | StringKind::Instance
+        | StringKind::Service
+        | StringKind::Package => "name",
+        StringKind::Host | StringKind::NetworkName | StringKind::Endpoint | StringKind::Domain => "name",
+        StringKind::ResourceType => "resource type",
+        StringKind::IpAddress => "IP address",
+        StringKind::SubnetMask => "subnet mask",
+        StringKind::Account | StringKind::AccountList => "account",
+        StringKind::AccountFlag => "flag",
+        StringKind::FolderRight => "right",
+        StringKind::Path | StringKind::Volume => "path",
+        StringKind::RegistryKey => "registry key",
+        StringKind::RegistryFile | StringKind::ConfigurationFile => "file beside the estate",
+        StringKind::WindowsRelease | StringKind::SqlRelease => "release",
+        StringKind::Verb => "verb",
+        StringKind::Secret => "text that is never shown",
+        StringKind::FreeText | StringKind::ServiceClass | StringKind::Other => "text",
     }
 }
 
-fn values(row: &Row) -> String {
+fn values(row: &KeyInfo) -> String {
     let range = |min, max| if max == u32::MAX { format!("{min} or more") } else { format!("{min} to {max}") };
-    let plain = match row.form {
-        Form::Flag => "0 or 1".to_owned(),
-        Form::Number(min, max) => range(min, max),
-        Form::Time(unit, min, max) => format!("{} {}", range(min, max), unit.name()),
-        Form::Coded(codes) => {
+    let plain = match row.value_type {
+        ValueType::Flag => "0 or 1".to_owned(),
+        ValueType::Number(min, max) => range(min, max),
+        ValueType::Time(unit, min, max) => format!("{} {}", range(min, max), unit.name()),
+        ValueType::NumericEnum(codes) => {
             let word =
                 |words: &[&'static str]| words.iter().copied().find(|word| word.parse::<u32>().is_err());
             let all =
                 codes.iter().map(|(code, words)| format!("{code} ({})", word(words).unwrap_or_default()));
             all.collect::<Vec<_>>().join(", ")
         }
-        Form::Word(synonyms) => synonyms.iter().map(|words| words[0]).collect::<Vec<_>>().join(", "),
-        Form::Hour => "0 to 23".to_owned(),
-        Form::NodeId => "NodeID".to_owned(),
-        Form::Spread(unit) => format!("duration or distribution, in {}", unit.name()),
-        Form::Amount => "amount".to_owned(),
-        Form::Text(meaning) => noun(meaning).to_owned(),
-        Form::Set(meaning) => format!("list: {}", noun(meaning)),
-        Form::Sequence(meaning) => format!("ordered list: {}", noun(meaning)),
-        Form::Dependencies => "dependency expression".to_owned(),
-        Form::Table(_) | Form::Entries => "table".to_owned(),
+        ValueType::NamedEnum(synonyms) => {
+            synonyms.iter().map(|words| words[0]).collect::<Vec<_>>().join(", ")
+        }
+        ValueType::HourOfDay => "0 to 23".to_owned(),
+        ValueType::NodeId => "NodeID".to_owned(),
+        ValueType::TimeDistribution(unit) => format!("duration or distribution, in {}", unit.name()),
+        ValueType::Amount => "amount".to_owned(),
+        ValueType::Text(meaning) => noun(meaning).to_owned(),
+        ValueType::Set(meaning) => format!("list: {}", noun(meaning)),
+        ValueType::Sequence(meaning) => format!("ordered list: {}", noun(meaning)),
+        ValueType::Dependencies => "dependency expression".to_owned(),
+        ValueType::Table(_) | ValueType::Entries => "table".to_owned(),
     };
-    row.not_set.map_or(plain.clone(), |meaning| format!("{plain}; {NOT_SET} is \"{meaning}\""))
+    row.not_set_meaning.map_or(plain.clone(), |meaning| format!("{plain}; {NOT_SET} is \"{meaning}\""))
 }
 
 /// Completes the description of a key by its first release and its default, unless it states them.
-fn meaning(row: &Row, property: &Value) -> String {
+fn meaning(row: &KeyInfo, property: &Value) -> String {
     let mut text = description(property);
     if let Some(release) = row.since.filter(|release| !text.contains(&release.to_string())) {
         text += &format!(" Windows Server {release} and later.");
     }
     let default = match row.default {
-        DefaultValue::Unstated | DefaultValue::Needed | DefaultValue::Empty => None,
+        DefaultValue::Unknown | DefaultValue::Required | DefaultValue::Empty => None,
         DefaultValue::Number(number) => Some(number.to_string()),
-        DefaultValue::Word(text)
+        DefaultValue::Keyword(text)
         | DefaultValue::Derived(text)
-        | DefaultValue::OfCluster(text, _)
-        | DefaultValue::OfResource(text, _) => Some(text.to_owned()),
+        | DefaultValue::FromCluster(text, _)
+        | DefaultValue::FromResource(text, _) => Some(text.to_owned()),
     };
     if let Some(default) = default.filter(|_| !text.to_lowercase().contains("default")) {
         text += &format!(" Default: {default}.");
@@ -136,29 +143,29 @@ fn meaning(row: &Row, property: &Value) -> String {
 }
 
 /// Returns the cells that say how a key is read and changed, or `None` if all would be empty.
-fn change_cells(row: &Row) -> Option<[String; 5]> {
+fn change_cells(row: &KeyInfo) -> Option<[String; 5]> {
     let who = match row.changed_by {
         ChangedBy::Property | ChangedBy::Command => "script",
         ChangedBy::Person => "person",
         ChangedBy::Cluster => "cluster",
-        ChangedBy::Nobody | ChangedBy::Table => "",
+        ChangedBy::Nobody | ChangedBy::EnclosingTable => "",
     };
     let effect = match row.effect {
         _ if matches!(who, "" | "cluster") => "",
-        Effect::AtOnce => "at once",
-        Effect::NextStart => "at next start",
-        Effect::StopsResource => "stops the resource",
-        Effect::NotSimulated => "not simulated",
+        SettingEffect::AtOnce => "at once",
+        SettingEffect::NextStart => "at next start",
+        SettingEffect::StopsResource => "stops the resource",
+        SettingEffect::NotSimulated => "not simulated",
     };
     let command = row.read_by.map(|listing| match listing.command().strip_suffix(" | Format-List *") {
         Some(cmdlets) => format!("`{}`", cmdlets.replace('|', r"\|")),
-        None if listing == Listing::Replicas => "`import --query`".to_owned(),
-        None if row.not_collected.is_some() => String::new(),
+        None if listing == ExportSource::Replicas => "`import --query`".to_owned(),
+        None if row.not_collected_reason.is_some() => String::new(),
         None => "`collect.ps1`".to_owned(),
     });
     let command = command.unwrap_or_default();
     let name = format!("`{}`", row.name);
-    let cells = [name.as_str(), row.windows.unwrap_or_default(), who, effect, command.as_str()];
+    let cells = [name.as_str(), row.windows_name.unwrap_or_default(), who, effect, command.as_str()];
     cells[1..].iter().any(|cell| !cell.is_empty()).then(|| cells.map(str::to_owned))
 }
 
@@ -193,7 +200,7 @@ fn estate_section(schema: &Value, table: TableKind) -> String {
         .as_object()
         .into_iter()
         .flatten()
-        .filter(|(name, _)| *name != UNKNOWN && table.keys().all(|key| key.name() != *name))
+        .filter(|(name, _)| *name != UNKNOWN_KEY && table.keys().all(|key| key.name() != *name))
         .map(|(name, property)| [format!("`{name}`"), String::new(), description(property)]);
     section(&title(table), ["Key", "Values", "Meaning"], rows.chain(spellings))
 }
@@ -212,10 +219,10 @@ fn scenario_sections(schema: &Value, table: &Value, header: &str) -> String {
     text
 }
 
-fn exceptions(title: &str, reason: fn(&Row) -> Option<&'static str>) -> String {
+fn exceptions(title: &str, reason: fn(&KeyInfo) -> Option<&'static str>) -> String {
     let mut by_reason: Vec<(&str, Vec<String>)> = Vec::new();
     for (key, why) in Key::ALL.iter().filter_map(|key| Some((key, reason(key.row())?))) {
-        let name = format!("`{}`", key.row().windows.unwrap_or(key.name()));
+        let name = format!("`{}`", key.row().windows_name.unwrap_or(key.name()));
         match by_reason.iter_mut().find(|(known, _)| *known == why) {
             Some((_, names)) => names.push(name),
             None => by_reason.push((why, vec![name])),
@@ -237,8 +244,8 @@ fn page() -> String {
         let columns = ["Key", "In Windows", "Changed by", "Takes effect", "Read by"];
         page += &section(&title(*table), columns, table.keys().filter_map(|key| change_cells(key.row())));
     }
-    page += &exceptions("Not in the file of `collect.ps1`", |row| row.not_collected);
-    page + &exceptions("Not in the simulated cluster of `serve`", |row| row.not_served)
+    page += &exceptions("Not in the file of `collect.ps1`", |row| row.not_collected_reason);
+    page + &exceptions("Not in the simulated cluster of `serve`", |row| row.not_served_reason)
 }
 
 #[test]

@@ -7,15 +7,15 @@ use std::io::Cursor;
 
 use callboard::coverage::{Evidence, EvidenceIndex, StatementKind, statements};
 use callboard::io::Io;
-use callboard::lessons::{self, Answer, answer, cited};
+use callboard::lessons::{self, Answer, answer, find_citation};
 use callboard::library::Library;
 use callboard::render;
 use callboard_tests::fresh::assert_golden;
 use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
-use callboard_validator::lesson::{Asks, Lesson, Question, read};
+use callboard_validator::lesson::{Lesson, Question, QuestionKind, read};
 
 fn all() -> impl Iterator<Item = (&'static str, Lesson)> {
-    lessons::names().map(|name| (name, lessons::named(name).unwrap().unwrap()))
+    lessons::names().map(|name| (name, lessons::load_lesson(name).unwrap().unwrap()))
 }
 
 fn questions(lesson: &Lesson) -> impl Iterator<Item = &Question> {
@@ -89,7 +89,7 @@ fn every_lesson_plays_and_every_answer_agrees_with_its_run() {
 fn what_a_client_was_told_is_what_run_says() {
     for (name, lesson) in all() {
         for question in questions(&lesson) {
-            let Asks::Client { scenario, client } = &question.asks else { continue };
+            let QuestionKind::Client { scenario, client } = &question.asks else { continue };
             let said = callboard(&["run", scenario, "--format", "json"]);
             let runs: serde_json::Value = serde_json::from_str(&said.out).unwrap();
             let told = runs["runs"][0]["clients"].as_array().unwrap();
@@ -101,9 +101,11 @@ fn what_a_client_was_told_is_what_run_says() {
 
 #[test]
 fn the_four_seats_are_those_of_s03() {
-    let lesson = lessons::named("double-hop").unwrap().unwrap();
+    let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let seats = questions(&lesson).filter_map(|question| match &question.asks {
-        Asks::Client { client, .. } => Some((client.clone(), answer(&Library, question).unwrap().result)),
+        QuestionKind::Client { client, .. } => {
+            Some((client.clone(), answer(&Library, question).unwrap().result))
+        }
         _ => None,
     });
     let seats: Vec<(String, String)> = seats.collect();
@@ -114,7 +116,7 @@ fn the_four_seats_are_those_of_s03() {
 
 #[test]
 fn the_double_hop_defines_each_term_before_it_uses_it_and_begins_without_ssis() {
-    let lesson = lessons::named("double-hop").unwrap().unwrap();
+    let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let terms: Vec<&str> = lesson.terms.iter().map(|(name, _)| name.as_str()).collect();
     assert!(["SPN", "ticket", "delegation"].iter().all(|word| terms.contains(word)), "{terms:?}");
     for (at, (name, says)) in lesson.terms.iter().enumerate() {
@@ -145,7 +147,7 @@ fn a_lesson_fits_a_terminal_of_80_by_24() {
 
 #[test]
 fn a_lesson_that_the_engine_does_not_bear_out_teaches_nothing() {
-    let lesson = lessons::named("double-hop").unwrap().unwrap();
+    let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     for question in questions(&lesson) {
         let came = answer(&Library, question).unwrap();
         // The explanation belongs to another result than the one that comes.
@@ -163,7 +165,7 @@ fn a_lesson_that_the_engine_does_not_bear_out_teaches_nothing() {
 
 #[test]
 fn another_estate_changes_the_answer() {
-    let lesson = lessons::named("double-hop").unwrap().unwrap();
+    let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let question = questions(&lesson).nth(5).unwrap();
     assert_eq!(answer(&Library, question).unwrap().result, "denied-double-hop");
     let path = "scenarios/ssis/client-access/s03b-third-computer-different-group.toml";
@@ -175,17 +177,17 @@ fn another_estate_changes_the_answer() {
 
 #[test]
 fn what_is_asked_for_must_be_there() {
-    let lesson = lessons::named("double-hop").unwrap().unwrap();
+    let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let question = questions(&lesson).next().unwrap();
     let scenario = "scenarios/ssis/client-access/s03a-third-computer-same-group.toml".to_owned();
     let table = "scenarios/lessons/double-hop.json".to_owned();
     for asks in [
-        Asks::Client { scenario: scenario.clone(), client: "C9".to_owned() },
-        Asks::Client { scenario: "scenarios/none.toml".to_owned(), client: "C1".to_owned() },
-        Asks::State { scenario, object: "C9".to_owned(), at: None },
-        Asks::Arrival { table, case: "none".to_owned() },
-        Asks::Chain { estate: "scenarios/estates/k2.toml".to_owned(), change: String::new() },
-        Asks::Arrival { table: "scenarios/none.json".to_owned(), case: "listed".to_owned() },
+        QuestionKind::Client { scenario: scenario.clone(), client: "C9".to_owned() },
+        QuestionKind::Client { scenario: "scenarios/none.toml".to_owned(), client: "C1".to_owned() },
+        QuestionKind::State { scenario, object: "C9".to_owned(), at: None },
+        QuestionKind::Arrival { table, case: "none".to_owned() },
+        QuestionKind::Chain { estate: "scenarios/estates/k2.toml".to_owned(), change: String::new() },
+        QuestionKind::Arrival { table: "scenarios/none.json".to_owned(), case: "listed".to_owned() },
     ] {
         assert!(answer(&Library, &Question { asks: asks.clone(), ..question.clone() }).is_err(), "{asks:?}");
     }
@@ -239,7 +241,7 @@ fn every_rule_that_is_cited_exists_and_says_how_far_to_trust_it() {
         for question in questions(&lesson) {
             assert!(!question.rules.is_empty(), "{name}: {}", question.text);
             for id in &question.rules {
-                let known = cited(id).unwrap_or_else(|| panic!("{name} cites {id}"));
+                let known = find_citation(id).unwrap_or_else(|| panic!("{name} cites {id}"));
                 assert!(known.grade.is_some() || id.starts_with("tension:"), "{id}");
             }
         }
@@ -278,7 +280,7 @@ fn a_lesson_that_does_not_exist_is_exit_2_and_the_nearest_is_named() {
 
 #[test]
 fn on_a_terminal_it_waits_and_tells_right_from_wrong() {
-    let lesson = lessons::named("double-hop").unwrap().unwrap();
+    let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let right: String = answers(&lesson)
         .into_iter()
         .flatten()
@@ -295,7 +297,7 @@ fn on_a_terminal_it_waits_and_tells_right_from_wrong() {
 
 #[test]
 fn an_explanation_comes_after_its_prediction_and_not_before() {
-    let lesson = lessons::named("quorum").unwrap().unwrap();
+    let lesson = lessons::load_lesson("quorum").unwrap().unwrap();
     let said = typed(b"a\n", &["lesson", "quorum"]);
     let shown: Vec<bool> = answers(&lesson)
         .into_iter()

@@ -4,10 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use callboard::coverage::tensions;
+use callboard::coverage::page_conflicts;
 use callboard::fidelity::claims;
 use callboard::io::Io;
-use callboard::messages::find::{MOST, find};
+use callboard::messages::find::{MAX_MATCHES, find};
 use callboard::messages::{Code, Entry, SECTIONS, entries};
 use callboard_tests::fresh::read;
 use callboard_tests::{Overlay, Said, callboard};
@@ -221,7 +221,7 @@ fn every_source_exists() {
     for entry in entries() {
         assert!(!entry.sources.is_empty(), "{}", entry.id);
         for source in entry.sources {
-            let is_tension = tensions().iter().any(|tension| tension.id == *source);
+            let is_tension = page_conflicts().iter().any(|tension| tension.id == *source);
             let is_address = source.starts_with("https://");
             assert!(
                 is_tension || is_address || known.contains(source),
@@ -408,7 +408,7 @@ fn the_list_has_a_line_for_each_and_an_answer_is_a_handful() {
     assert!(ids && said.out.contains("\nadvice    ssis:D-13 "));
     let everything: String =
         entries().flat_map(|entry| entry.texts).step_by(40).map(|text| format!("{text}\n")).collect();
-    assert_eq!(find(&everything).len(), MOST);
+    assert_eq!(find(&everything).len(), MAX_MATCHES);
 }
 
 /// `callboard explain - < dialog.txt`.

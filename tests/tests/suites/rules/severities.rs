@@ -52,7 +52,7 @@ fn on_a_day(text: &str, today: Option<&str>) -> (Vec<Severity>, Vec<Severity>) {
     let k2 = String::from_utf8(files.read("scenarios/estates/k2.toml").unwrap()).unwrap();
     files.0.insert("scenarios/estates/accepted.toml".to_owned(), format!("{k2}\n{text}").into_bytes());
     let today = today.map(|day| day.parse().unwrap());
-    let report = check::check_on(&files, "scenarios/estates/accepted.toml", today);
+    let report = check::check_as_of(&files, "scenarios/estates/accepted.toml", today);
     let of = |code: &str| {
         let found = report.findings.iter().filter(|finding| finding.code == code);
         found.map(|finding| finding.severity).collect::<Vec<_>>()

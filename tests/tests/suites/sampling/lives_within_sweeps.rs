@@ -19,7 +19,7 @@ use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::sample::sampled_estate::SampledEstate;
 use callboard_sim::sample::simulated_run::RunSimulator;
 use callboard_sim::sample::watch::Availability;
-use callboard_sim::sweep::{Settings, explore_and_look, vocabulary};
+use callboard_sim::sweep::{Settings, explore_with_observer, vocabulary};
 use callboard_sim::world::World;
 use callboard_tests::cases::cases;
 use callboard_tests::estates::made;
@@ -82,7 +82,7 @@ fn whatever_a_life_comes_to_a_sweep_has_seen() {
         let look = |world: &World| {
             seen.lock().expect("nobody panics with it").insert(standing(world));
         };
-        let found = explore_and_look(&vocabulary, &settings, &AtomicBool::new(false), &look);
+        let found = explore_with_observer(&vocabulary, &settings, &AtomicBool::new(false), &look);
         if !found.is_complete() {
             return Ok(());
         }

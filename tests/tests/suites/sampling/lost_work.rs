@@ -128,7 +128,7 @@ fn packages_have_the_fate_that_the_engine_gives_them_when_it_plays_each() {
                 script.extend(starts(runs, &trace, horizon));
             }
             script.sort_by_key(|line| line.at);
-            let played = Scenario { script, horizon, ..Scenario::of_nothing(estate.clone()) };
+            let played = Scenario { script, horizon, ..Scenario::without_script(estate.clone()) };
             let played = run(&played, &mut Nominal);
             for (runs, work) in estate.rates.package_runs.iter().zip(&tally.work) {
                 let package = &estate.packages[runs.package];

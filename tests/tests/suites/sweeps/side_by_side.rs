@@ -15,7 +15,7 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::run::{observe, run};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::coupling::Coupling;
-use callboard_sim::sweep::side_by_side::each_outcome;
+use callboard_sim::sweep::side_by_side::for_each_outcome;
 use callboard_sim::sweep::{Exploration, Mode, Settings, explore, explore_completely, vocabulary};
 use callboard_tests::cases::cases;
 use callboard_tests::workspace;
@@ -192,7 +192,7 @@ fn a_client_couples_ssis_with_the_instance_that_it_serves() {
         + "[[promise]]\nclient = 'C1'\ncan = 'list-msdb'\nafter = 'any-one-loss'\n";
     let estate = estate_with(&text, files.into());
     let role = |name: &str| estate.groups.find(|group| group.name == name).unwrap();
-    assert!(Coupling::of(&estate).are_coupled(role("SQLG"), role("ISG")));
+    assert!(Coupling::from_estate(&estate).are_coupled(role("SQLG"), role("ISG")));
     assert!(!is_shorter(
         &vocabulary::scenario(&estate, &[FaultClass::Nodes]).unwrap(),
         &Settings::default(),
@@ -215,10 +215,11 @@ fn crowded(nodes: usize, roles: usize, role: &str) -> Estate {
 fn every_independent_role_visits_every_node_in_as_many_runs_as_there_are_nodes() {
     let script =
         vec![ScriptStep { at: SimTime(60_000), action: Action::NodePowerOff(NodeId::from_index(0)) }];
-    let scenario = Scenario { script, horizon: SimTime(600_000), ..Scenario::of_nothing(crowded(5, 10, "")) };
+    let scenario =
+        Scenario { script, horizon: SimTime(600_000), ..Scenario::without_script(crowded(5, 10, "")) };
     let (mut runs, mut places) = (0, BTreeSet::new());
-    let tried = each_outcome(
-        &Coupling::of_scenario(&scenario),
+    let tried = for_each_outcome(
+        &Coupling::from_scenario(&scenario),
         |site| site == ChoicePoint::Placement,
         100,
         |choices| {
@@ -244,8 +245,8 @@ fn a_sweep_that_coupling_cuts_short_names_the_roles() {
 #[test]
 fn the_idle_paths_that_are_left_out_cost_nothing() {
     let estate = crowded(5, 2, "");
-    let (fewer, left_out) = vocabulary::for_sequences(&estate, &[FaultClass::Disks], 1).unwrap();
-    let (all, none) = vocabulary::for_sequences(&estate, &[FaultClass::Disks], 2).unwrap();
+    let (fewer, left_out) = vocabulary::scenario_for_sweep(&estate, &[FaultClass::Disks], 1).unwrap();
+    let (all, none) = vocabulary::scenario_for_sweep(&estate, &[FaultClass::Disks], 2).unwrap();
     // Three of the four other nodes, for each of two disks, as a lasting fault and as a short one.
     assert_eq!((left_out, none, all.script.len() - fewer.script.len()), (12, 0, 12));
     let costs = |scenario: &Scenario| -> Vec<_> {
@@ -268,7 +269,8 @@ fn the_outages_of_many_roles_are_those_of_looking_at_every_resource() {
     let found = explore(&vocabulary, &settings, &AtomicBool::new(false));
     for (fault, step) in (0..).zip(&vocabulary.script) {
         let script = vec![ScriptStep { at: SimTime(60_000), action: step.action.clone() }];
-        let scenario = Scenario { script, horizon: SimTime(800_000), ..Scenario::of_nothing(estate.clone()) };
+        let scenario =
+            Scenario { script, horizon: SimTime(800_000), ..Scenario::without_script(estate.clone()) };
         let mut worlds = Vec::new();
         observe(&scenario, &mut Nominal, |world| worlds.push(world.clone()));
         for disk in estate.resources.ids() {

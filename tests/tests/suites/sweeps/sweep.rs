@@ -297,7 +297,7 @@ fn the_page_names_every_class_of_faults_with_its_verbs() {
     let row =
         |class: FaultClass| page.lines().find(|line| line.starts_with(&format!("| `{}` |", class.name())));
     let report = check::estate(&DiskFiles, workspace().join("scenarios/estates/k2.toml").to_str().unwrap());
-    for class in FaultClass::WITH_SITES {
+    for class in FaultClass::ALL_WITH_SITES {
         let row = row(class).unwrap_or_else(|| panic!("{}", class.name()));
         let faults = vocabulary::scenario(report.estate.as_deref().unwrap(), &[class]).unwrap();
         // K2 has no sites.

@@ -119,13 +119,13 @@ fn a_canonical_world_has_the_same_future() {
         let mut world = worlds[at % worlds.len()].clone();
         let now = world.now;
         let on_scale = |at: SimTime| NOW + at.since(now) - now.since(at);
-        let mut form = canonical(scenario.in_force(world.estate), &world);
-        prop_assert_eq!(&form, &canonical(scenario.in_force(world.estate), &form), "canonical once and for all");
+        let mut form = canonical(scenario.estate_version(world.estate), &world);
+        prop_assert_eq!(&form, &canonical(scenario.estate_version(world.estate), &form), "canonical once and for all");
         let later = Scenario { horizon: on_scale(scenario.horizon), ..scenario.clone() };
         let before: Vec<Record> =
             trace(&scenario, &mut world, seed).iter().map(|record| restated(record, on_scale)).collect();
         prop_assert_eq!(before, trace(&later, &mut form, seed));
-        let estate = scenario.in_force(world.estate);
+        let estate = scenario.estate_version(world.estate);
         prop_assert_eq!(canonical(estate, &world), canonical(estate, &form));
     });
 }
@@ -220,7 +220,7 @@ fn remembering_changes_nothing_among_health_checks_and_twins() {
     proptest!(cases(40), |(genes in genes(), limit in 0..90_000u64)| {
         let settings = Settings { faults: 2, mode: Mode::Settled, textbook: true, most_states: 300, ..Settings::default() };
         let estate = promising(&made_for_health_checks(&genes), &[limit, 0]);
-        assert_remembers(&estate, &FaultClass::WITH_SITES, &settings)?;
+        assert_remembers(&estate, &FaultClass::ALL_WITH_SITES, &settings)?;
     });
     proptest!(cases(60), |(genes in proptest::collection::vec(any::<u8>(), 90), textbook in any::<bool>(), faults in 2..4usize)| {
         let classes = [FaultClass::Nodes, FaultClass::Resources];
@@ -323,7 +323,7 @@ fn whatever_chance_leads_to_a_sweep_has_visited() {
 /// The files of a counter-example that was written beside its estate.
 fn assert_breaks(estate: &str, promise: &Promise, example: &CounterExample) {
     assert!(example.is_confirmed(promise), "{:?}", example.run.judgements);
-    let text = written::scenario(&example.scenario, "estate.toml", &["a comment".to_owned()], &[]);
+    let text = written::render_scenario(&example.scenario, "estate.toml", &["a comment".to_owned()], &[]);
     let (report, rehearsal) =
         check::scenario(&memory(&[("estate.toml", estate), ("s.toml", &text)]), "s.toml");
     let read = rehearsal.unwrap_or_else(|| panic!("{:?}\n{text}", report.findings)).scenario;
@@ -336,7 +336,7 @@ fn every_counter_example_breaks_its_promise_when_it_is_run() {
     COUNT.set([0; 3]);
     proptest!(cases(60), |(genes in genes(), limit in 0..90_000u64, storm in any::<bool>())| {
         let estate = promising(&made(&genes), &[limit, limit, 0, 0]);
-        let Some(scenario) = swept(&estate, &FaultClass::WITH_SITES) else { return Ok(()) };
+        let Some(scenario) = swept(&estate, &FaultClass::ALL_WITH_SITES) else { return Ok(()) };
         let mode = if storm { Mode::Stormy } else { Mode::Settled };
         let settings = Settings { faults: 2, most_states: 60, mode, ..Settings::default() };
         let found = of(&scenario, &settings);

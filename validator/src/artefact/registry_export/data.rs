@@ -2,11 +2,11 @@
 
 use std::ops::Range;
 
-use super::{ExportParser, ExportedData, HeaderVersion, trimmed};
+use super::{ExportedData, HeaderVersion, RegFileParser, trim_span};
 use crate::artefact::ProblemClass;
 use crate::artefact::problems::Excerpt;
 use crate::source::Located;
-use crate::words::names::after;
+use crate::words::names::strip_prefix_ignore_case;
 
 const REG_SZ: u32 = 1;
 const REG_EXPAND_SZ: u32 = 2;
@@ -17,7 +17,7 @@ const REG_MULTI_SZ: u32 = 7;
 const DATA_HELP: &str = "data is a string in quotes, `dword:`, `hex:`, `hex(n):` or `-`";
 const HEX_HELP: &str = "bytes are two hexadecimal digits each, with a comma between them";
 
-impl ExportParser<'_> {
+impl RegFileParser<'_> {
     /// Parses the data in the trimmed span `right`. `named` is the span of the name and the `=`, for errors.
     pub(super) fn parse_data(
         &mut self,
@@ -30,15 +30,15 @@ impl ExportParser<'_> {
             self.expect_end_of_line(string.place.span().end..right.end)?;
             return Some(string.map(ExportedData::Sz));
         }
-        let word = self.without_comment(right);
+        let word = self.strip_comment(right);
         let content = &self.text[word.clone()];
         if content.is_empty() {
             let message = format_args!("`{}` has no data", Excerpt(&self.text[named.clone()]));
             self.report_malformed(named, message, DATA_HELP);
             None
         } else if content == "-" {
-            Some(Located::new(ExportedData::Deleted, self.problems.place(word)))
-        } else if let Some(digits) = after(content, "dword:") {
+            Some(Located::new(ExportedData::Deleted, self.problems.place_of_span(word)))
+        } else if let Some(digits) = strip_prefix_ignore_case(content, "dword:") {
             self.parse_dword(digits.trim(), word)
         } else if let Some((kind, digits)) = split_hex_prefix(content) {
             self.parse_hex(kind, word.end - digits.len()..word.end, word.start)
@@ -53,7 +53,7 @@ impl ExportParser<'_> {
     }
 
     fn expect_end_of_line(&mut self, rest: Range<usize>) -> Option<()> {
-        let rest = trimmed(self.text, rest);
+        let rest = trim_span(self.text, rest);
         if self.is_end_of_line(&rest) {
             return Some(());
         }
@@ -68,10 +68,11 @@ impl ExportParser<'_> {
             self.report_malformed(word, message, "a dword has one to eight hexadecimal digits");
             return None;
         };
-        Some(Located::new(ExportedData::Dword(number), self.problems.place(word)))
+        Some(Located::new(ExportedData::Dword(number), self.problems.place_of_span(word)))
     }
 
-    /// Reads bytes from `segment` and the lines that continue it; the data as a whole starts at `start`.
+    /// Parses the hexadecimal bytes of a registry value, from `segment` and the lines that continue it. The
+    /// value's data as a whole starts at offset `start`.
     fn parse_hex(
         &mut self,
         kind: u32,
@@ -98,13 +99,13 @@ impl ExportParser<'_> {
             return None;
         }
         let data = self.decode_bytes(kind, bytes.bytes, start..segment.end)?;
-        Some(Located::new(data, self.problems.place(start..segment.end)))
+        Some(Located::new(data, self.problems.place_of_span(start..segment.end)))
     }
 
     fn parse_hex_segment(&mut self, segment: Range<usize>, bytes: &mut HexBytes) {
         let mut from = segment.start;
         for (index, token) in self.text[segment].split(',').enumerate() {
-            let span = trimmed(self.text, from..from + token.len());
+            let span = trim_span(self.text, from..from + token.len());
             if index > 0 {
                 let comma = from - 1;
                 if bytes.byte_may_follow {
@@ -141,23 +142,23 @@ impl ExportParser<'_> {
 
     /// Consumes the next line that continues a hex value, skipping comments. Stops at a new key or value.
     fn next_continuation_line(&mut self) -> Option<Range<usize>> {
-        let mut before = self.lines.next;
+        let mut before = self.lines.next_offset;
         while let Some(line) = self.lines.next() {
-            let line = trimmed(self.text, line);
+            let line = trim_span(self.text, line);
             match self.text.as_bytes().get(line.start).filter(|_| !line.is_empty()) {
-                Some(b';') => before = self.lines.next,
+                Some(b';') => before = self.lines.next_offset,
                 None => {}
                 Some(b'[' | b'"' | b'@') => break,
-                Some(_) => return Some(self.without_comment(line)),
+                Some(_) => return Some(self.strip_comment(line)),
             }
         }
-        self.lines.next = before;
+        self.lines.next_offset = before;
         None
     }
 
-    fn without_comment(&self, span: Range<usize>) -> Range<usize> {
+    fn strip_comment(&self, span: Range<usize>) -> Range<usize> {
         let end = self.text[span.clone()].find(';').map_or(span.end, |comment| span.start + comment);
-        trimmed(self.text, span.start..end)
+        trim_span(self.text, span.start..end)
     }
 
     fn decode_bytes(&mut self, kind: u32, bytes: Vec<u8>, span: Range<usize>) -> Option<ExportedData> {
@@ -205,23 +206,23 @@ impl ExportParser<'_> {
         if text.contains(char::REPLACEMENT_CHARACTER) {
             let message = format_args!("some bytes are not readable characters");
             let help = format_args!("export the key again: `reg export \"KEY\" FILE.reg`");
-            self.problems.report(ProblemClass::Suspicious, span, message, help);
+            self.problems.push_problem(ProblemClass::Suspicious, span, message, help);
         }
         Some(text.trim_end_matches('\0').to_owned())
     }
 }
 
-/// Bytes read so far, across the lines of one value.
+/// The bytes of a hexadecimal registry value that have been parsed so far, across its lines.
 struct HexBytes {
     bytes: Vec<u8>,
-    /// Whether a byte is allowed next: at the start, or after a comma.
+    /// Whether the next token of a hexadecimal value may be a byte: at the start, or after a comma.
     byte_may_follow: bool,
     is_valid: bool,
 }
 
 /// Splits `hex:...` or `hex(n):...` into the registry type and the digits.
 fn split_hex_prefix(content: &str) -> Option<(u32, &str)> {
-    let rest = after(content, "hex")?;
+    let rest = strip_prefix_ignore_case(content, "hex")?;
     if let Some(digits) = rest.strip_prefix(':') {
         return Some((REG_BINARY, digits));
     }

@@ -13,7 +13,7 @@ fn read_text(text: &str) -> (RegistryExport, Vec<Problem>) {
 }
 
 /// Parses one value line in a version 5 file, and asserts that there are no problems.
-fn data_of(line: &str) -> ExportedData {
+fn parse_value_line(line: &str) -> ExportedData {
     let text = format!("Windows Registry Editor Version 5.00\n\n[K]\n{line}\n");
     let (export, problems) = read_text(&text);
     assert_eq!(problems, [], "{line}");
@@ -21,15 +21,15 @@ fn data_of(line: &str) -> ExportedData {
 }
 
 /// Returns the offending text and the message of each problem.
-fn problems_of(text: &str) -> Vec<(&str, String)> {
+fn problems_in_file(text: &str) -> Vec<(&str, String)> {
     let (_, problems) = read_text(text);
     problems.iter().map(|problem| (&text[problem.place.span()], problem.message.clone())).collect()
 }
 
-/// As [`problems_of`], for lines below a key.
-fn problems_in(lines: &str) -> Vec<(String, String)> {
+/// Returns the offending text and the message of each problem in lines that follow a valid key.
+fn problems_below_key(lines: &str) -> Vec<(String, String)> {
     let text = format!("REGEDIT4\n[K]\n{lines}");
-    problems_of(&text).into_iter().map(|(place, message)| (place.to_owned(), message)).collect()
+    problems_in_file(&text).into_iter().map(|(place, message)| (place.to_owned(), message)).collect()
 }
 
 #[test]
@@ -67,19 +67,19 @@ fn comments_blanks_and_deletions() {
 #[test]
 fn every_form_of_data() {
     let binary = |kind, bytes: &[u8]| ExportedData::Binary { kind, bytes: bytes.to_vec() };
-    assert_eq!(data_of("@=dword:0000001f"), ExportedData::Dword(31));
-    assert_eq!(data_of("@=DWORD:F ; fifteen"), ExportedData::Dword(15));
-    assert_eq!(data_of("@=hex:"), binary(3, &[]));
-    assert_eq!(data_of("@=Hex:00, fF ,1"), binary(3, &[0, 255, 1]));
-    assert_eq!(data_of("@=hex(b):01,02"), binary(11, &[1, 2]));
-    assert_eq!(data_of("@=hex(4):01,02,00,00"), ExportedData::Dword(0x201));
-    assert_eq!(data_of("@=hex(4):01,02"), binary(4, &[1, 2]));
-    assert_eq!(data_of("@=hex(1):61,00,00,00"), ExportedData::Sz("a".into()));
-    assert_eq!(data_of("@=HEX(2):25,00,ac,20,\\\r\n  00,00"), ExportedData::ExpandSz("%€".into()));
+    assert_eq!(parse_value_line("@=dword:0000001f"), ExportedData::Dword(31));
+    assert_eq!(parse_value_line("@=DWORD:F ; fifteen"), ExportedData::Dword(15));
+    assert_eq!(parse_value_line("@=hex:"), binary(3, &[]));
+    assert_eq!(parse_value_line("@=Hex:00, fF ,1"), binary(3, &[0, 255, 1]));
+    assert_eq!(parse_value_line("@=hex(b):01,02"), binary(11, &[1, 2]));
+    assert_eq!(parse_value_line("@=hex(4):01,02,00,00"), ExportedData::Dword(0x201));
+    assert_eq!(parse_value_line("@=hex(4):01,02"), binary(4, &[1, 2]));
+    assert_eq!(parse_value_line("@=hex(1):61,00,00,00"), ExportedData::Sz("a".into()));
+    assert_eq!(parse_value_line("@=HEX(2):25,00,ac,20,\\\r\n  00,00"), ExportedData::ExpandSz("%€".into()));
     let list = |strings: &[&str]| ExportedData::MultiSz(strings.iter().map(ToString::to_string).collect());
-    assert_eq!(data_of("@=hex(7):61,00,00,00,62,00,00,00,00,00"), list(&["a", "b"]));
-    assert_eq!(data_of("@=hex(7):00,00"), list(&[]));
-    assert_eq!(data_of("@=hex(7):"), list(&[]));
+    assert_eq!(parse_value_line("@=hex(7):61,00,00,00,62,00,00,00,00,00"), list(&["a", "b"]));
+    assert_eq!(parse_value_line("@=hex(7):00,00"), list(&[]));
+    assert_eq!(parse_value_line("@=hex(7):"), list(&[]));
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn hex_data_can_span_lines() {
 
 #[test]
 fn headers() {
-    let header = |text| problems_of(text).into_iter().map(|(place, _)| place).collect::<Vec<_>>();
+    let header = |text| problems_in_file(text).into_iter().map(|(place, _)| place).collect::<Vec<_>>();
     assert_eq!(header("REGEDIT4"), Vec::<&str>::new());
     assert_eq!(header("Windows Registry Editor Version 5.00 \r\n"), Vec::<&str>::new());
     assert_eq!(header(""), [""]);
@@ -131,7 +131,7 @@ fn each_wrong_line_is_reported_at_its_place_and_reading_goes_on() {
         ("[L\n[L]\n", "[L", "`[L` has no closing `]`"),
         ("[L] x\n", "x", "unexpected `x` after the key"),
     ] {
-        assert_eq!(problems_in(line), [(place.to_owned(), message.to_owned())], "{line}");
+        assert_eq!(problems_below_key(line), [(place.to_owned(), message.to_owned())], "{line}");
         let text = format!("REGEDIT4\n[K]\n{line}\"after\"=\"x\"\n");
         let (export, problems) = read_text(&text);
         assert_eq!(problems[0].class, ProblemClass::Malformed);
@@ -143,14 +143,14 @@ fn each_wrong_line_is_reported_at_its_place_and_reading_goes_on() {
 #[test]
 fn sixteen_bit_text_needs_an_even_number_of_bytes() {
     let text = "Windows Registry Editor Version 5.00\n[K]\n@=hex(2):61,00,62\n";
-    assert_eq!(problems_of(text), [("hex(2):61,00,62", "3 bytes are not UTF-16 text".into())]);
+    assert_eq!(problems_in_file(text), [("hex(2):61,00,62", "3 bytes are not UTF-16 text".into())]);
 }
 
 #[test]
 fn values_without_a_readable_key_are_dropped() {
     let text = "REGEDIT4\n@=hex:00,\\\n  01\n[K\n\"lost\"=\"x\"\n[L]\n@=\"x\"\n";
     assert_eq!(
-        problems_of(text),
+        problems_in_file(text),
         [
             ("@=", "a value comes before the first key".to_owned()),
             ("[K", "`[K` has no closing `]`".to_owned())
@@ -181,7 +181,7 @@ fn large_inputs_stay_linear() {
     }
 }
 
-fn encode(keys: &[(String, Vec<(String, ExportedData)>)]) -> String {
+fn format_reg_file(keys: &[(String, Vec<(String, ExportedData)>)]) -> String {
     let quoted = |text: &str| format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""));
     let hex = |kind: u32, bytes: &[u8]| {
         let digits: Vec<String> = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
@@ -239,7 +239,7 @@ proptest! {
     fn an_encoded_export_is_read_back(keys in prop::collection::vec(
         ("[^\0\n\r\\[\\]-][^\0\n\r\\[\\]]{0,12}[a-z]",
          prop::collection::vec(("[^\0\n\r]{0,8}", any_data()), 0..5)), 0..4)) {
-        let (export, problems) = read_text(&encode(&keys));
+        let (export, problems) = read_text(&format_reg_file(&keys));
         let lossless = problems.iter().all(|problem| problem.message.contains("not readable characters"));
         prop_assert!(lossless, "{:?}", problems);
         let read: Vec<_> = export.keys.into_iter().map(|key| {

@@ -3,64 +3,64 @@
 use std::ops::Range;
 
 use super::FolderKind;
-use super::nearest::nearest;
+use super::nearest::find_similar_name;
 use super::parser::{ConfigurationParser, ElementContext, ValueTarget, unqualified_name};
 use crate::artefact::ProblemClass;
-use crate::artefact::problems::{Excerpt, Problems};
-use crate::artefact::xml::{Attribute, Element, SCHEMA_INSTANCE};
+use crate::artefact::problems::{Excerpt, ProblemCollector};
+use crate::artefact::xml::{SCHEMA_INSTANCE_NAMESPACE, XmlAttribute, XmlElement};
 use crate::source::Located;
 
 const NAME_ELEMENT: &str = "Name";
 
 /// A `Folder` element that is still being parsed.
 pub(super) struct OpenFolder {
-    pub(super) at: Range<usize>,
+    pub(super) span: Range<usize>,
     /// The type of the folder. `None` if it is invalid, in which case either location element is accepted.
     pub(super) kind: Option<FolderKind>,
     name_seen: bool,
     location_seen: bool,
-    /// Child elements that look like misspellings. They are reported at the end tag, when it is known what is
-    /// missing.
-    pub(super) misspelt: Vec<MisspelledElement>,
+    /// The child elements that look like misspellings. They are reported at the end tag, when it is known
+    /// which elements are missing.
+    pub(super) misspelled_children: Vec<MisspelledElement>,
     pub(super) name: Option<Located<String>>,
     pub(super) location: Option<Located<String>>,
 }
 
 /// An unknown child element whose name is close to a known one.
 pub(super) struct MisspelledElement {
-    pub(super) at: Range<usize>,
+    pub(super) span: Range<usize>,
     pub(super) name: String,
-    pub(super) near: &'static str,
+    pub(super) suggestion: &'static str,
 }
 
 impl OpenFolder {
     pub(super) fn new(at: Range<usize>, kind: Option<FolderKind>) -> Self {
         OpenFolder {
-            at,
+            span: at,
             kind,
             name_seen: false,
             location_seen: false,
-            misspelt: Vec::new(),
+            misspelled_children: Vec::new(),
             name: None,
             location: None,
         }
     }
 
     /// Returns the element names that this folder accepts for its location.
-    fn locations(&self) -> Vec<&'static str> {
+    fn location_element_names(&self) -> Vec<&'static str> {
         let kinds = FolderKind::ALL.into_iter().filter(|kind| self.kind.is_none_or(|known| known == *kind));
         kinds.map(FolderKind::location_element).collect()
     }
 
     /// Finishes the folder, and reports misspelled and missing elements. Returns `None` if its type is
     /// invalid.
-    pub(super) fn close(mut self, problems: &mut Problems) -> Option<(FolderKind, OpenFolder)> {
-        for misspelt in std::mem::take(&mut self.misspelt) {
-            self.report_misspelt(&misspelt, problems);
+    pub(super) fn close(mut self, problems: &mut ProblemCollector) -> Option<(FolderKind, OpenFolder)> {
+        for misspelt in std::mem::take(&mut self.misspelled_children) {
+            self.report_misspelled_element(&misspelt, problems);
         }
         let mut missing = |element: &str, class| {
             let message = format_args!("a folder has no `<{element}>`");
-            problems.report(class, self.at.clone(), message, format_args!("add `<{element}>`"));
+            problems.push_problem(class, self.span.clone(), message, format_args!("add `<{element}>`"));
         };
         if !self.name_seen {
             missing(NAME_ELEMENT, ProblemClass::Suspicious);
@@ -72,8 +72,8 @@ impl OpenFolder {
     }
 
     /// Reports a misspelled element. It is more severe if the correctly spelled element is missing.
-    fn report_misspelt(&mut self, misspelt: &MisspelledElement, problems: &mut Problems) {
-        let MisspelledElement { at, name, near } = misspelt;
+    fn report_misspelled_element(&mut self, misspelt: &MisspelledElement, problems: &mut ProblemCollector) {
+        let MisspelledElement { span: at, name, suggestion: near } = misspelt;
         let is_location = self.kind.is_some_and(|kind| kind.location_element() == *near);
         let lacks = if is_location { !self.location_seen } else { *near == NAME_ELEMENT && !self.name_seen };
         let class = if is_location && lacks { ProblemClass::Incomplete } else { ProblemClass::Suspicious };
@@ -83,10 +83,10 @@ impl OpenFolder {
                 "the service ignores the unknown element `<{}>`, so the folder has no `<{near}>`",
                 Excerpt(name)
             );
-            problems.report(class, at.clone(), message, help);
+            problems.push_problem(class, at.clone(), message, help);
         } else {
             let message = format_args!("the service ignores the unknown element `<{}>`", Excerpt(name));
-            problems.report(class, at.clone(), message, help);
+            problems.push_problem(class, at.clone(), message, help);
         }
         // This message already covers the missing element, so do not report it again.
         self.name_seen |= *near == NAME_ELEMENT;
@@ -95,36 +95,37 @@ impl OpenFolder {
 }
 
 impl ConfigurationParser {
-    pub(super) fn parse_folder_kind(&mut self, element: &Element<'_>) -> Option<FolderKind> {
-        let is_type =
-            |attribute: &&Attribute<'_>| attribute.namespace == SCHEMA_INSTANCE && attribute.local == "type";
+    pub(super) fn parse_folder_kind(&mut self, element: &XmlElement<'_>) -> Option<FolderKind> {
+        let is_type = |attribute: &&XmlAttribute<'_>| {
+            attribute.namespace == SCHEMA_INSTANCE_NAMESPACE && attribute.local_name == "type"
+        };
         let Some(written) = element.attributes.iter().find(is_type) else {
             let message = format_args!("a folder has no `xsi:type`");
             let help =
                 format_args!("write `xsi:type=\"SqlServerFolder\"` or `xsi:type=\"FileSystemFolder\"`");
-            self.report_invalid(&element.at, message, help);
+            self.report_invalid(&element.span, message, help);
             return None;
         };
         let kind = FolderKind::ALL.into_iter().find(|kind| kind.type_name() == written.value);
         if kind.is_none() {
             let known = FolderKind::ALL.map(FolderKind::type_name);
             let message = format_args!("`{}` is not a folder type", Excerpt(&written.value));
-            match nearest(&written.value, &known) {
+            match find_similar_name(&written.value, &known) {
                 Some(near) => {
-                    self.report_invalid(&written.at, message, format_args!("did you mean `{near}`?"));
+                    self.report_invalid(&written.span, message, format_args!("did you mean `{near}`?"));
                 }
                 None => {
                     let help = format_args!("write `{}` or `{}`", known[0], known[1]);
-                    self.report_invalid(&written.at, message, help);
+                    self.report_invalid(&written.span, message, help);
                 }
             }
         }
         kind
     }
 
-    pub(super) fn start_folder_child(&mut self, element: &Element<'_>) -> ElementContext {
-        let Some(folder) = &mut self.folder else { return ElementContext::Skipped };
-        let locations = folder.locations();
+    pub(super) fn start_folder_child(&mut self, element: &XmlElement<'_>) -> ElementContext {
+        let Some(folder) = &mut self.open_folder else { return ElementContext::Skipped };
+        let locations = folder.location_element_names();
         let seen = match unqualified_name(element) {
             Some(NAME_ELEMENT) => std::mem::replace(&mut folder.name_seen, true),
             Some(name) if locations.contains(&name) => std::mem::replace(&mut folder.location_seen, true),
@@ -133,13 +134,14 @@ impl ConfigurationParser {
                 if let (Some(_), Some(kind)) = (other, folder.kind) {
                     return self.report_wrong_location_element(element, kind);
                 }
-                return self.report_unknown(element, &[&[NAME_ELEMENT], locations.as_slice()].concat());
+                return self
+                    .report_unknown_element(element, &[&[NAME_ELEMENT], locations.as_slice()].concat());
             }
         };
         if seen {
-            return self.report_repeated(element);
+            return self.report_repeated_element(element);
         }
-        ElementContext::Value(if element.local == NAME_ELEMENT {
+        ElementContext::Value(if element.local_name == NAME_ELEMENT {
             ValueTarget::Name
         } else {
             ValueTarget::Location
@@ -147,13 +149,17 @@ impl ConfigurationParser {
     }
 
     /// Reports a location element that belongs to the other kind of folder.
-    fn report_wrong_location_element(&mut self, element: &Element<'_>, kind: FolderKind) -> ElementContext {
-        let (name, of, takes) = (element.local, kind.type_name(), kind.location_element());
-        let message = format_args!("the service ignores `<{name}>` in a `{of}`");
+    fn report_wrong_location_element(
+        &mut self,
+        element: &XmlElement<'_>,
+        kind: FolderKind,
+    ) -> ElementContext {
+        let (name, folder_type, expected) = (element.local_name, kind.type_name(), kind.location_element());
+        let message = format_args!("the service ignores `<{name}>` in a `{folder_type}`");
         self.report_suspicious(
-            &element.at,
+            &element.span,
             message,
-            format_args!("write `<{takes}>`, or change the `xsi:type`"),
+            format_args!("write `<{expected}>`, or change the `xsi:type`"),
         );
         ElementContext::Skipped
     }
@@ -165,8 +171,8 @@ impl ConfigurationParser {
             let help = format_args!("use a valid file name, without `\" < > | : * ? \\ /`");
             self.report_suspicious(&span, message, help);
         }
-        let name = Located::new(name, self.problems.place(span));
-        if let Some(folder) = &mut self.folder {
+        let name = Located::new(name, self.problems.place_of_span(span));
+        if let Some(folder) = &mut self.open_folder {
             folder.name = Some(name);
         }
     }

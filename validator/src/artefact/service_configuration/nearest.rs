@@ -1,7 +1,7 @@
 //! Suggests corrections for misspelled XML names.
 
 /// Returns the most similar word in `known` that is at most two edits from `word`, ignoring case.
-pub(super) fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
+pub(super) fn find_similar_name<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     const MAX_EDITS: usize = 2;
     // Longer words never match, and would be slow to compare.
     const MAX_WORD_LEN: usize = 64;
@@ -20,11 +20,11 @@ mod tests {
     #[test]
     fn case_and_up_to_two_edits_still_match() {
         let known = ["Name", "ServerName", "StorePath"];
-        assert_eq!(nearest("Servername", &known), Some("ServerName"));
-        assert_eq!(nearest("StoragePath", &known), Some("StorePath"));
-        assert_eq!(nearest("nam", &known), Some("Name"));
-        assert_eq!(nearest("Server", &known), None);
-        assert_eq!(nearest("", &known), None);
-        assert_eq!(nearest(&"x".repeat(1_000_000), &known), None);
+        assert_eq!(find_similar_name("Servername", &known), Some("ServerName"));
+        assert_eq!(find_similar_name("StoragePath", &known), Some("StorePath"));
+        assert_eq!(find_similar_name("nam", &known), Some("Name"));
+        assert_eq!(find_similar_name("Server", &known), None);
+        assert_eq!(find_similar_name("", &known), None);
+        assert_eq!(find_similar_name(&"x".repeat(1_000_000), &known), None);
     }
 }

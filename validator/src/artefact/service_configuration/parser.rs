@@ -4,10 +4,10 @@ use std::fmt::Arguments;
 use std::ops::Range;
 
 use super::folder::{MisspelledElement, OpenFolder};
-use super::nearest::nearest;
+use super::nearest::find_similar_name;
 use super::{Folder, FolderKind, ServiceConfiguration};
-use crate::artefact::problems::{Excerpt, MAX_PROBLEMS, Problems};
-use crate::artefact::xml::{ESCAPED_BRACKETS_HELP, Element, Event, Namespace, WHITESPACE, XmlError};
+use crate::artefact::problems::{Excerpt, MAX_PROBLEMS, ProblemCollector};
+use crate::artefact::xml::{ESCAPED_BRACKETS_HELP, Namespace, WHITESPACE, XmlElement, XmlError, XmlEvent};
 use crate::artefact::{Problem, ProblemClass};
 use crate::source::{Located, SourceId};
 
@@ -18,17 +18,17 @@ const FOLDER_ELEMENT: &str = "Folder";
 
 /// The state of the parser for an SSIS configuration file.
 pub(super) struct ConfigurationParser {
-    pub(super) problems: Problems,
-    /// The stack of open elements, outermost first.
-    open: Vec<ElementContext>,
+    pub(super) problems: ProblemCollector,
+    /// The stack of XML elements whose end tags have not been read yet, outermost first.
+    open_elements: Vec<ElementContext>,
     configuration: Option<ServiceConfiguration>,
     shutdown_seen: bool,
     folders_seen: bool,
-    pub(super) folder: Option<OpenFolder>,
-    value: OpenValue,
+    pub(super) open_folder: Option<OpenFolder>,
+    open_value: OpenValue,
     /// Whether stray text was already reported since the last tag. Entity references split one text into
     /// several events.
-    stray_reported: bool,
+    stray_text_reported: bool,
 }
 
 /// The role of an open element in the configuration file.
@@ -60,59 +60,64 @@ struct OpenValue {
 impl ConfigurationParser {
     pub(super) fn new(source: SourceId) -> Self {
         ConfigurationParser {
-            problems: Problems::new(source),
-            open: Vec::new(),
+            problems: ProblemCollector::new(source),
+            open_elements: Vec::new(),
             configuration: None,
             shutdown_seen: false,
             folders_seen: false,
-            folder: None,
-            value: OpenValue::default(),
-            stray_reported: false,
+            open_folder: None,
+            open_value: OpenValue::default(),
+            stray_text_reported: false,
         }
     }
 
-    pub(super) fn event(&mut self, event: Event<'_>) {
+    pub(super) fn handle_event(&mut self, event: XmlEvent<'_>) {
         match event {
-            Event::Start(element) => {
-                self.stray_reported = false;
+            XmlEvent::Start(element) => {
+                self.stray_text_reported = false;
                 let context = self.start_element(&element);
                 if let ElementContext::Value(_) = context {
-                    self.value = OpenValue { tag: element.at, text: String::new() };
+                    self.open_value = OpenValue { tag: element.span, text: String::new() };
                 }
-                self.open.push(context);
+                self.open_elements.push(context);
             }
-            Event::Text(content, at) => self.handle_text(&content, at),
-            Event::End(at) => {
-                self.stray_reported = false;
+            XmlEvent::Text(content, at) => self.handle_text(&content, at),
+            XmlEvent::End(at) => {
+                self.stray_text_reported = false;
                 self.end_element(&at);
             }
         }
     }
 
-    pub(super) fn error(&mut self, error: XmlError) {
-        let XmlError { at, message, help, .. } = error;
-        self.problems.report(ProblemClass::Malformed, at, format_args!("{message}"), format_args!("{help}"));
+    pub(super) fn report_xml_error(&mut self, error: XmlError) {
+        let XmlError { span: at, message, help, .. } = error;
+        self.problems.push_problem(
+            ProblemClass::Malformed,
+            at,
+            format_args!("{message}"),
+            format_args!("{help}"),
+        );
     }
 
     pub(super) fn finish(self) -> (Option<ServiceConfiguration>, Vec<Problem>) {
         let configuration = self.configuration.filter(|_| !self.problems.has_fatal_problem());
-        (configuration, self.problems.into_found())
+        (configuration, self.problems.into_problems())
     }
 
-    fn start_element(&mut self, element: &Element<'_>) -> ElementContext {
-        match self.open.last() {
+    fn start_element(&mut self, element: &XmlElement<'_>) -> ElementContext {
+        match self.open_elements.last() {
             None => self.start_root(element),
             Some(ElementContext::Configuration) => self.start_setting(element),
             Some(ElementContext::Folders) if unqualified_name(element) == Some(FOLDER_ELEMENT) => {
                 let kind = self.parse_folder_kind(element);
-                self.folder = Some(OpenFolder::new(element.at.clone(), kind));
+                self.open_folder = Some(OpenFolder::new(element.span.clone(), kind));
                 ElementContext::Folder
             }
-            Some(ElementContext::Folders) => self.report_unknown(element, &[FOLDER_ELEMENT]),
+            Some(ElementContext::Folders) => self.report_unknown_element(element, &[FOLDER_ELEMENT]),
             Some(ElementContext::Folder) => self.start_folder_child(element),
             Some(ElementContext::Value(_)) => {
                 let message = format_args!("unexpected `<{}>` inside a value", Excerpt(element.name));
-                self.report_invalid(&element.at, message, format_args!("write the value as plain text"));
+                self.report_invalid(&element.span, message, format_args!("write the value as plain text"));
                 ElementContext::Skipped
             }
             Some(ElementContext::Skipped) => ElementContext::Skipped,
@@ -120,8 +125,8 @@ impl ConfigurationParser {
     }
 
     fn handle_text(&mut self, content: &str, at: Range<usize>) {
-        match self.open.last() {
-            Some(ElementContext::Value(_)) => self.value.text.push_str(content),
+        match self.open_elements.last() {
+            Some(ElementContext::Value(_)) => self.open_value.text.push_str(content),
             Some(ElementContext::Configuration | ElementContext::Folders | ElementContext::Folder) => {
                 self.report_stray_text(content, at);
             }
@@ -130,14 +135,15 @@ impl ConfigurationParser {
     }
 
     fn end_element(&mut self, at: &Range<usize>) {
-        match self.open.pop() {
+        match self.open_elements.pop() {
             Some(ElementContext::Value(field)) => self.end_value(field, at),
             Some(ElementContext::Folder) => {
-                if let (Some(folder), Some(configuration)) = (self.folder.take(), &mut self.configuration)
+                if let (Some(folder), Some(configuration)) =
+                    (self.open_folder.take(), &mut self.configuration)
                     && let Some((kind, folder)) = folder.close(&mut self.problems)
                 {
-                    let OpenFolder { at, name, location, .. } = folder;
-                    let place = self.problems.place(at);
+                    let OpenFolder { span: at, name, location, .. } = folder;
+                    let place = self.problems.place_of_span(at);
                     configuration.folders.push(Folder { place, kind, name, location });
                 }
             }
@@ -146,10 +152,10 @@ impl ConfigurationParser {
         }
     }
 
-    fn start_root(&mut self, element: &Element<'_>) -> ElementContext {
+    fn start_root(&mut self, element: &XmlElement<'_>) -> ElementContext {
         if unqualified_name(element) == Some(ROOT_ELEMENT) {
             self.configuration = Some(ServiceConfiguration {
-                root: self.problems.place(element.at.clone()),
+                root: self.problems.place_of_span(element.span.clone()),
                 stop_executing_packages_on_shutdown: None,
                 folders: Vec::new(),
             });
@@ -158,14 +164,14 @@ impl ConfigurationParser {
         let message = format_args!("the root element is `<{}>`", Excerpt(element.name));
         if element.namespace == Namespace::NONE {
             self.report_invalid(
-                &element.at,
+                &element.span,
                 message,
                 format_args!("it must be `<{ROOT_ELEMENT}>`, in exactly this case"),
             );
         } else {
             let message = format_args!("{message} in a namespace");
             self.report_invalid(
-                &element.at,
+                &element.span,
                 message,
                 format_args!("it must be `<{ROOT_ELEMENT}>` without prefix and `xmlns=`"),
             );
@@ -173,9 +179,9 @@ impl ConfigurationParser {
         ElementContext::Skipped
     }
 
-    fn start_setting(&mut self, element: &Element<'_>) -> ElementContext {
+    fn start_setting(&mut self, element: &XmlElement<'_>) -> ElementContext {
         match unqualified_name(element) {
-            Some(SHUTDOWN_ELEMENT) if self.shutdown_seen => self.report_repeated(element),
+            Some(SHUTDOWN_ELEMENT) if self.shutdown_seen => self.report_repeated_element(element),
             Some(SHUTDOWN_ELEMENT) => {
                 self.shutdown_seen = true;
                 ElementContext::Value(ValueTarget::Shutdown)
@@ -186,17 +192,17 @@ impl ConfigurationParser {
                     let help = format_args!(
                         "put all folders in one; Microsoft does not document which of the two the service uses"
                     );
-                    self.report_suspicious(&element.at, message, help);
+                    self.report_suspicious(&element.span, message, help);
                 }
                 self.folders_seen = true;
                 ElementContext::Folders
             }
-            _ => self.report_unknown(element, &[SHUTDOWN_ELEMENT, FOLDERS_ELEMENT]),
+            _ => self.report_unknown_element(element, &[SHUTDOWN_ELEMENT, FOLDERS_ELEMENT]),
         }
     }
 
     fn end_value(&mut self, field: ValueTarget, end: &Range<usize>) {
-        let OpenValue { tag, text } = std::mem::take(&mut self.value);
+        let OpenValue { tag, text } = std::mem::take(&mut self.open_value);
         // An empty element has no content to point at, so its tags are the location.
         let span = if tag.end < end.start { tag.end..end.start } else { tag.start..end.end };
         // The .NET serializer drops text that is only whitespace.
@@ -205,9 +211,9 @@ impl ConfigurationParser {
             ValueTarget::Shutdown => self.set_shutdown_flag(&text, span),
             ValueTarget::Name => self.set_folder_name(text, span),
             ValueTarget::Location => {
-                self.check_one_line(&text, &span);
-                let location = Located::new(text, self.problems.place(span));
-                if let Some(folder) = &mut self.folder {
+                self.check_single_line_location(&text, &span);
+                let location = Located::new(text, self.problems.place_of_span(span));
+                if let Some(folder) = &mut self.open_folder {
                     folder.location = Some(location);
                 }
             }
@@ -216,8 +222,8 @@ impl ConfigurationParser {
 
     /// Reports a line break or tab in a location. .NET keeps those that an editor adds for layout, which
     /// makes the path invalid.
-    fn check_one_line(&mut self, location: &str, span: &Range<usize>) {
-        if let Some(kind) = self.folder.as_ref().and_then(|folder| folder.kind)
+    fn check_single_line_location(&mut self, location: &str, span: &Range<usize>) {
+        if let Some(kind) = self.open_folder.as_ref().and_then(|folder| folder.kind)
             && location.contains(char::is_control)
         {
             let class = match kind {
@@ -228,7 +234,7 @@ impl ConfigurationParser {
             let message = format_args!(
                 "`<{element}>` has a line break or a tab, which the service reads as part of the value"
             );
-            self.problems.report(
+            self.problems.push_problem(
                 class,
                 span.clone(),
                 message,
@@ -247,7 +253,7 @@ impl ConfigurationParser {
                 return self.report_invalid(&span, message, help);
             }
         };
-        let located = Located::new(value, self.problems.place(span));
+        let located = Located::new(value, self.problems.place_of_span(span));
         if let Some(configuration) = &mut self.configuration {
             configuration.stop_executing_packages_on_shutdown = Some(located);
         }
@@ -255,10 +261,10 @@ impl ConfigurationParser {
 
     fn report_stray_text(&mut self, content: &str, at: Range<usize>) {
         let trimmed = content.trim_matches(WHITESPACE);
-        if trimmed.is_empty() || self.stray_reported {
+        if trimmed.is_empty() || self.stray_text_reported {
             return;
         }
-        self.stray_reported = true;
+        self.stray_text_reported = true;
         let message = format_args!("the service ignores the text `{}`", Excerpt(trimmed));
         // An entity reference has different lengths in `content` and in the file, so the whole span is used
         // then.
@@ -277,26 +283,37 @@ impl ConfigurationParser {
     }
 
     /// Reports an element that the .NET serializer does not expect here and so ignores.
-    pub(super) fn report_unknown(&mut self, element: &Element<'_>, known: &[&'static str]) -> ElementContext {
+    pub(super) fn report_unknown_element(
+        &mut self,
+        element: &XmlElement<'_>,
+        known: &[&'static str],
+    ) -> ElementContext {
         let message = format_args!("the service ignores the unknown element `<{}>`", Excerpt(element.name));
-        match nearest(element.local, known) {
-            Some(near) if near == element.local => {
+        match find_similar_name(element.local_name, known) {
+            Some(near) if near == element.local_name => {
                 self.report_suspicious(
-                    &element.at,
+                    &element.span,
                     message,
                     format_args!("write `<{near}>` without a namespace"),
                 );
             }
             Some(near) => {
-                let within = self.folder.as_mut().filter(|folder| folder.misspelt.len() < MAX_PROBLEMS);
+                let within = self
+                    .open_folder
+                    .as_mut()
+                    .filter(|folder| folder.misspelled_children.len() < MAX_PROBLEMS);
                 match within {
                     Some(folder) => {
-                        let (at, name) = (element.at.clone(), element.name.to_owned());
-                        folder.misspelt.push(MisspelledElement { at, name, near });
+                        let (at, name) = (element.span.clone(), element.name.to_owned());
+                        folder.misspelled_children.push(MisspelledElement {
+                            span: at,
+                            name,
+                            suggestion: near,
+                        });
                     }
                     None => {
                         self.report_suspicious(
-                            &element.at,
+                            &element.span,
                             message,
                             format_args!("did you mean `<{near}>`?"),
                         );
@@ -305,16 +322,16 @@ impl ConfigurationParser {
             }
             None => {
                 let help = format_args!("allowed here: `<{}>`", known.join(">`, `<"));
-                self.report_suspicious(&element.at, message, help);
+                self.report_suspicious(&element.span, message, help);
             }
         }
         ElementContext::Skipped
     }
 
     /// Reports a repeated element, which the .NET serializer ignores.
-    pub(super) fn report_repeated(&mut self, element: &Element<'_>) -> ElementContext {
+    pub(super) fn report_repeated_element(&mut self, element: &XmlElement<'_>) -> ElementContext {
         let message = format_args!("the service ignores a second `<{}>`", Excerpt(element.name));
-        self.report_suspicious(&element.at, message, format_args!("delete one of them"));
+        self.report_suspicious(&element.span, message, format_args!("delete one of them"));
         ElementContext::Skipped
     }
 
@@ -324,7 +341,7 @@ impl ConfigurationParser {
         message: Arguments<'_>,
         help: Arguments<'_>,
     ) {
-        self.problems.report(ProblemClass::Invalid, span.clone(), message, help);
+        self.problems.push_problem(ProblemClass::Invalid, span.clone(), message, help);
     }
 
     pub(super) fn report_suspicious(
@@ -333,11 +350,11 @@ impl ConfigurationParser {
         message: Arguments<'_>,
         help: Arguments<'_>,
     ) {
-        self.problems.report(ProblemClass::Suspicious, span.clone(), message, help);
+        self.problems.push_problem(ProblemClass::Suspicious, span.clone(), message, help);
     }
 }
 
 /// Returns the name of an element, unless it is in a namespace.
-pub(super) fn unqualified_name<'a>(element: &Element<'a>) -> Option<&'a str> {
-    (element.namespace == Namespace::NONE).then_some(element.local)
+pub(super) fn unqualified_name<'a>(element: &XmlElement<'a>) -> Option<&'a str> {
+    (element.namespace == Namespace::NONE).then_some(element.local_name)
 }

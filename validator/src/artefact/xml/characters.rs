@@ -9,27 +9,27 @@ use super::{Excerpt, XmlError};
 pub(in crate::artefact) const WHITESPACE: [char; 4] = [' ', '\t', '\r', '\n'];
 
 /// Whether XML allows this character in a document.
-pub(super) fn is_allowed(character: char) -> bool {
+pub(super) fn is_xml_char(character: char) -> bool {
     matches!(character, '\t' | '\n' | '\r' | ' '..='\u{fffd}' | '\u{10000}'..)
 }
 
 /// Whether a text is a valid XML name with at most one namespace prefix.
-pub(super) fn is_name(text: &str) -> bool {
+pub(super) fn is_qualified_name(text: &str) -> bool {
     let mut parts = text.splitn(3, ':');
-    parts.clone().count() <= 2 && parts.all(is_plain_name)
+    parts.clone().count() <= 2 && parts.all(is_unprefixed_name)
 }
 
-fn is_plain_name(text: &str) -> bool {
+fn is_unprefixed_name(text: &str) -> bool {
     let mut characters = text.chars();
-    characters.next().is_some_and(starts_name)
-        && characters.all(|character| starts_name(character) || continues_name(character))
+    characters.next().is_some_and(is_name_start_char)
+        && characters.all(|character| is_name_start_char(character) || is_name_continuation_char(character))
 }
 
-fn continues_name(character: char) -> bool {
+fn is_name_continuation_char(character: char) -> bool {
     matches!(character, '-' | '.' | '0'..='9' | '\u{b7}' | '\u{300}'..='\u{36f}' | '\u{203f}' | '\u{2040}')
 }
 
-fn starts_name(character: char) -> bool {
+fn is_name_start_char(character: char) -> bool {
     // The ranges of https://www.w3.org/TR/xml/#NT-NameStartChar without the colon.
     matches!(character,
         'A'..='Z' | '_' | 'a'..='z' | '\u{c0}'..='\u{d6}' | '\u{d8}'..='\u{f6}' | '\u{f8}'..='\u{2ff}'
@@ -39,14 +39,14 @@ fn starts_name(character: char) -> bool {
 }
 
 /// Resolves an entity or character reference such as `&amp;` or `&#38;`.
-pub(super) fn reference(text: &str, at: Range<usize>) -> Result<char, XmlError> {
+pub(super) fn resolve_reference(text: &str, at: Range<usize>) -> Result<char, XmlError> {
     let name = text.trim_start_matches('&').trim_end_matches(';');
     if let Some(number) = name.strip_prefix('#') {
         let (digits, radix) = number.strip_prefix('x').map_or((number, 10), |digits| (digits, 16));
         // `from_str_radix` would also accept a sign.
         let plain = digits.bytes().all(|digit| digit.is_ascii_hexdigit());
         let code = plain.then(|| u32::from_str_radix(digits, radix).ok()).flatten();
-        return code.and_then(char::from_u32).filter(|character| is_allowed(*character)).ok_or_else(|| {
+        return code.and_then(char::from_u32).filter(|character| is_xml_char(*character)).ok_or_else(|| {
             let message = format!("`{}` is not a character that XML allows", Excerpt(text));
             XmlError::new(at, message, "write the number of a character, such as `&#38;` for `&`")
         });
@@ -57,7 +57,7 @@ pub(super) fn reference(text: &str, at: Range<usize>) -> Result<char, XmlError> 
         "gt" => Ok('>'),
         "quot" => Ok('"'),
         "apos" => Ok('\''),
-        _ if is_name(name) => {
+        _ if is_qualified_name(name) => {
             let message = format!("the entity `{}` is not supported", Excerpt(text));
             let help =
                 "only `&amp;`, `&lt;`, `&gt;`, `&quot;`, `&apos;` and numbers such as `&#38;` are known";
@@ -72,7 +72,7 @@ pub(super) fn stray_ampersand_error(at: usize) -> XmlError {
 }
 
 /// Resolves the references in an attribute value. `start` is the offset of `raw` in the file.
-pub(super) fn unescaped(raw: &str, start: usize) -> Result<Cow<'_, str>, XmlError> {
+pub(super) fn unescape_attribute_value(raw: &str, start: usize) -> Result<Cow<'_, str>, XmlError> {
     let mut value = Cow::Borrowed("");
     let mut from = 0;
     while let Some(ampersand) = raw[from..].find('&').map(|found| from + found) {
@@ -80,7 +80,7 @@ pub(super) fn unescaped(raw: &str, start: usize) -> Result<Cow<'_, str>, XmlErro
             return Err(stray_ampersand_error(start + ampersand));
         };
         let end = ampersand + length + 1;
-        let character = reference(&raw[ampersand..end], start + ampersand..start + end)?;
+        let character = resolve_reference(&raw[ampersand..end], start + ampersand..start + end)?;
         let value = value.to_mut();
         value.push_str(&raw[from..ampersand]);
         value.push(character);

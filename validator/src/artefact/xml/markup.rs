@@ -6,10 +6,10 @@ use quick_xml::errors::{Error, SyntaxError};
 
 use super::{Excerpt, XmlError, characters, tag};
 
-/// Checks the XML declaration at `at`.
+/// Checks that the `<?xml ...?>` declaration in the span `at` is valid XML 1.0.
 pub(super) fn check_declaration(text: &str, at: Range<usize>) -> Result<(), XmlError> {
     let inside = at.start + "<?xml".len()..at.end - "?>".len();
-    let attributes = tag::attributes(text, inside)?;
+    let attributes = tag::parse_attributes(text, inside)?;
     // The order is fixed, and each may stand once (XML 1.0, rules 23 and 32).
     let mut allowed = ["version", "encoding", "standalone"].into_iter();
     let is_valid = attributes.iter().all(|attribute| {
@@ -20,7 +20,7 @@ pub(super) fn check_declaration(text: &str, at: Range<usize>) -> Result<(), XmlE
         Some(first) if first.name == "version" && first.value == "1.0" && is_valid => Ok(()),
         _ => {
             let help = "write `<?xml version=\"1.0\" encoding=\"utf-8\"?>`";
-            Err(XmlError::new(at, "the XML declaration is not valid XML 1.0", help).recoverable())
+            Err(XmlError::new(at, "the XML declaration is not valid XML 1.0", help).into_recoverable())
         }
     }
 }
@@ -40,10 +40,10 @@ pub(super) fn check_comment(text: &str, at: &Range<usize>) -> Result<(), XmlErro
     }
 }
 
-pub(super) fn check_instruction(text: &str, at: Range<usize>) -> Result<(), XmlError> {
+pub(super) fn check_processing_instruction(text: &str, at: Range<usize>) -> Result<(), XmlError> {
     let target =
         text["<?".len()..text.len() - "?>".len()].split(characters::WHITESPACE).next().unwrap_or_default();
-    if characters::is_name(target) && !target.contains(':') && !target.eq_ignore_ascii_case("xml") {
+    if characters::is_qualified_name(target) && !target.contains(':') && !target.eq_ignore_ascii_case("xml") {
         return Ok(());
     }
     let message = format!("`{}` is not the name of a processing instruction", Excerpt(target));

@@ -3,8 +3,8 @@
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
-use super::tag::{RawAttribute, Tag, duplicate_attribute_error};
-use super::{Attribute, Element, Excerpt, XmlError};
+use super::tag::{RawAttribute, RawStartTag, duplicate_attribute_error};
+use super::{Excerpt, XmlAttribute, XmlElement, XmlError};
 
 /// An interned XML namespace, so that a long URI is stored only once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -16,39 +16,43 @@ impl Namespace {
 }
 
 /// The namespace of `xsi:type`.
-pub(in crate::artefact) const SCHEMA_INSTANCE: Namespace = Namespace(1);
+pub(in crate::artefact) const SCHEMA_INSTANCE_NAMESPACE: Namespace = Namespace(1);
 
-const XML: Namespace = Namespace(2);
+const XML_NAMESPACE: Namespace = Namespace(2);
 
-/// The prefixes that are bound at one point of a document.
-pub(super) struct Namespaces<'a> {
-    numbers: HashMap<String, Namespace>,
+/// The XML namespace prefixes that are bound at the current position in a document.
+pub(super) struct NamespaceScopes<'a> {
+    ids_by_uri: HashMap<String, Namespace>,
     /// The stack of bindings for each prefix, innermost last. The default namespace has the empty prefix.
-    bound: HashMap<&'a str, Vec<Namespace>>,
-    /// For each open element, the prefixes it declares.
-    declared: Vec<Vec<&'a str>>,
+    bindings_by_prefix: HashMap<&'a str, Vec<Namespace>>,
+    /// The namespace prefixes that each open XML element declares.
+    declared_prefixes: Vec<Vec<&'a str>>,
 }
 
-impl Default for Namespaces<'_> {
+impl Default for NamespaceScopes<'_> {
     fn default() -> Self {
         let numbers = HashMap::from([
             (String::new(), Namespace::NONE),
-            ("http://www.w3.org/2001/XMLSchema-instance".to_owned(), SCHEMA_INSTANCE),
-            ("http://www.w3.org/XML/1998/namespace".to_owned(), XML),
+            ("http://www.w3.org/2001/XMLSchema-instance".to_owned(), SCHEMA_INSTANCE_NAMESPACE),
+            ("http://www.w3.org/XML/1998/namespace".to_owned(), XML_NAMESPACE),
         ]);
-        let bound = HashMap::from([("", vec![Namespace::NONE]), ("xml", vec![XML])]);
-        Namespaces { numbers, bound, declared: Vec::new() }
+        let bound = HashMap::from([("", vec![Namespace::NONE]), ("xml", vec![XML_NAMESPACE])]);
+        NamespaceScopes { ids_by_uri: numbers, bindings_by_prefix: bound, declared_prefixes: Vec::new() }
     }
 }
 
-impl<'a> Namespaces<'a> {
-    /// Enters an element and resolves its names.
-    pub(super) fn element(&mut self, tag: Tag<'a>, at: Range<usize>) -> Result<Element<'a>, XmlError> {
-        self.declared.push(Vec::new());
+impl<'a> NamespaceScopes<'a> {
+    /// Opens the namespace scope of an XML element, and resolves the prefixes of its name and attributes.
+    pub(super) fn enter_element(
+        &mut self,
+        tag: RawStartTag<'a>,
+        at: Range<usize>,
+    ) -> Result<XmlElement<'a>, XmlError> {
+        self.declared_prefixes.push(Vec::new());
         let mut plain = Vec::new();
         for attribute in tag.attributes {
             match declared_prefix(attribute.name) {
-                Some(prefix) => self.declare(prefix, &attribute)?,
+                Some(prefix) => self.declare_prefix(prefix, &attribute)?,
                 None => plain.push(attribute),
             }
         }
@@ -62,47 +66,52 @@ impl<'a> Namespaces<'a> {
             let (namespace, local) = match attribute.name.split_once(':') {
                 None => (Namespace::NONE, attribute.name),
                 Some((prefix, local)) => {
-                    let name_span = attribute.at.start..attribute.at.start + attribute.name.len();
+                    let name_span = attribute.span.start..attribute.span.start + attribute.name.len();
                     (self.resolve_prefix(prefix, name_span)?, local)
                 }
             };
             if !seen.insert((namespace, local)) {
                 return Err(duplicate_attribute_error(&attribute));
             }
-            attributes.push(Attribute { local, namespace, value: attribute.value, at: attribute.at });
+            attributes.push(XmlAttribute {
+                local_name: local,
+                namespace,
+                value: attribute.value,
+                span: attribute.span,
+            });
         }
-        Ok(Element { name: tag.name, local, namespace, attributes, at })
+        Ok(XmlElement { name: tag.name, local_name: local, namespace, attributes, span: at })
     }
 
-    /// Leaves the innermost element.
-    pub(super) fn leave(&mut self) {
-        for prefix in self.declared.pop().unwrap_or_default() {
-            if let Some(bindings) = self.bound.get_mut(prefix) {
+    /// Closes the namespace scope of the innermost XML element.
+    pub(super) fn leave_element(&mut self) {
+        for prefix in self.declared_prefixes.pop().unwrap_or_default() {
+            if let Some(bindings) = self.bindings_by_prefix.get_mut(prefix) {
                 bindings.pop();
             }
         }
     }
 
-    fn declare(&mut self, prefix: &'a str, attribute: &RawAttribute<'a>) -> Result<(), XmlError> {
-        let taken_back = !prefix.is_empty() && attribute.value.is_empty();
-        if prefix == "xmlns" || taken_back {
+    fn declare_prefix(&mut self, prefix: &'a str, attribute: &RawAttribute<'a>) -> Result<(), XmlError> {
+        let is_undeclaration = !prefix.is_empty() && attribute.value.is_empty();
+        if prefix == "xmlns" || is_undeclaration {
             let message = format!("`{}` cannot be declared like this", Excerpt(attribute.name));
-            return Err(XmlError::new(attribute.at.clone(), message, "delete the attribute"));
+            return Err(XmlError::new(attribute.span.clone(), message, "delete the attribute"));
         }
-        let next = Namespace(self.numbers.len());
-        let number = match self.numbers.get(attribute.value.as_ref()) {
+        let next = Namespace(self.ids_by_uri.len());
+        let number = match self.ids_by_uri.get(attribute.value.as_ref()) {
             Some(number) => *number,
-            None => *self.numbers.entry(attribute.value.to_string()).or_insert(next),
+            None => *self.ids_by_uri.entry(attribute.value.to_string()).or_insert(next),
         };
-        self.bound.entry(prefix).or_default().push(number);
-        if let Some(declared) = self.declared.last_mut() {
+        self.bindings_by_prefix.entry(prefix).or_default().push(number);
+        if let Some(declared) = self.declared_prefixes.last_mut() {
             declared.push(prefix);
         }
         Ok(())
     }
 
     fn resolve_prefix(&self, prefix: &str, at: Range<usize>) -> Result<Namespace, XmlError> {
-        self.bound.get(prefix).and_then(|bindings| bindings.last()).copied().ok_or_else(|| {
+        self.bindings_by_prefix.get(prefix).and_then(|bindings| bindings.last()).copied().ok_or_else(|| {
             let message = format!("the prefix `{}` is not declared", Excerpt(prefix));
             let name = match prefix {
                 "xsi" => "http://www.w3.org/2001/XMLSchema-instance",

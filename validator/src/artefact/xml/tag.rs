@@ -7,34 +7,38 @@ use std::ops::Range;
 use super::characters::{self, WHITESPACE};
 use super::{Excerpt, XmlError};
 
-/// A start tag before its prefixes are resolved.
-pub(super) struct Tag<'a> {
+/// An XML start tag whose namespace prefixes are not resolved yet.
+pub(super) struct RawStartTag<'a> {
     pub(super) name: &'a str,
     pub(super) attributes: Vec<RawAttribute<'a>>,
 }
 
-/// An attribute before its prefix is resolved.
+/// An XML attribute whose namespace prefix is not resolved yet.
 pub(super) struct RawAttribute<'a> {
     pub(super) name: &'a str,
     pub(super) value: Cow<'a, str>,
     /// The span from the attribute's name to its closing quote.
-    pub(super) at: Range<usize>,
+    pub(super) span: Range<usize>,
 }
 
 /// Parses the start tag at `at`, a span that includes the angle brackets.
-pub(super) fn parse(text: &str, at: Range<usize>, empty: bool) -> Result<Tag<'_>, XmlError> {
+pub(super) fn parse_start_tag(
+    text: &str,
+    at: Range<usize>,
+    empty: bool,
+) -> Result<RawStartTag<'_>, XmlError> {
     let inside = at.start + 1..at.end - if empty { 2 } else { 1 };
     let content = &text[inside.clone()];
     let name = &content[..content.find(WHITESPACE).unwrap_or(content.len())];
     if name.contains('<') {
         return Err(unclosed_tag_error(text, at));
     }
-    if !characters::is_name(name) {
+    if !characters::is_qualified_name(name) {
         let message = format!("`{}` is not the name of an element", Excerpt(name));
         return Err(XmlError::new(at, message, "write a `<` in text as `&lt;`"));
     }
-    let attributes = attributes(text, inside.start + name.len()..inside.end)?;
-    Ok(Tag { name, attributes })
+    let attributes = parse_attributes(text, inside.start + name.len()..inside.end)?;
+    Ok(RawStartTag { name, attributes })
 }
 
 /// Creates the error for a tag without a closing `>`.
@@ -50,7 +54,7 @@ pub(super) fn unclosed_tag_error(text: &str, at: Range<usize>) -> XmlError {
 }
 
 /// Parses the attributes in `span`, which starts right after the element name.
-pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttribute<'_>>, XmlError> {
+pub(super) fn parse_attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttribute<'_>>, XmlError> {
     let mut attributes = Vec::new();
     let mut names = HashSet::new();
     let mut from = span.start;
@@ -59,15 +63,15 @@ pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttrib
         if start == span.end {
             return Ok(attributes);
         }
-        let attribute = attribute(text, start..span.end)?;
+        let attribute = parse_attribute(text, start..span.end)?;
         if start == from {
             let message = format!("a space is missing before `{}`", Excerpt(attribute.name));
-            return Err(XmlError::new(attribute.at, message, "put a space between attributes"));
+            return Err(XmlError::new(attribute.span, message, "put a space between attributes"));
         }
         if !names.insert(attribute.name) {
             return Err(duplicate_attribute_error(&attribute));
         }
-        from = attribute.at.end;
+        from = attribute.span.end;
         attributes.push(attribute);
     }
 }
@@ -75,10 +79,10 @@ pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttrib
 /// Creates the error for a duplicate attribute.
 pub(super) fn duplicate_attribute_error(attribute: &RawAttribute<'_>) -> XmlError {
     let message = format!("the attribute `{}` is given twice", Excerpt(attribute.name));
-    XmlError::new(attribute.at.clone(), message, "delete one of them")
+    XmlError::new(attribute.span.clone(), message, "delete one of them")
 }
 
-fn attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, XmlError> {
+fn parse_attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, XmlError> {
     let content = &text[span.clone()];
     let name = &content[..content.find(['=', ' ', '\t', '\r', '\n']).unwrap_or(content.len())];
     let name_span = span.start..span.start + name.len();
@@ -86,7 +90,7 @@ fn attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, XmlErro
         let message = "`<` starts a tag inside a tag";
         return Err(XmlError::new(span.start..span.start + 1, message, "end the tag before it with `>`"));
     }
-    if !characters::is_name(name) {
+    if !characters::is_qualified_name(name) {
         let message = format!("`{}` is not the name of an attribute", Excerpt(name));
         return Err(XmlError::new(
             name_span,
@@ -115,7 +119,11 @@ fn attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, XmlErro
         let help = "close the quote before it, or write the character itself as `&lt;`";
         return Err(XmlError::new(bracket..bracket + 1, message, help));
     }
-    Ok(RawAttribute { name, value: characters::unescaped(raw, value.start)?, at: span.start..value.end + 1 })
+    Ok(RawAttribute {
+        name,
+        value: characters::unescape_attribute_value(raw, value.start)?,
+        span: span.start..value.end + 1,
+    })
 }
 
 fn skip_whitespace(text: &str, span: Range<usize>) -> usize {

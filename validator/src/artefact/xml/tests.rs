@@ -4,28 +4,28 @@ use super::*;
 
 /// Summarizes a document's events in one line: `<name attribute=value>` for a start, `/` for an end, and text
 /// as it is.
-fn summarize(text: &str) -> (String, Vec<XmlError>) {
+fn summarize_events(text: &str) -> (String, Vec<XmlError>) {
     let mut reader = XmlReader::new(text);
-    let (mut summarize, mut errors) = (String::new(), Vec::new());
+    let (mut summary, mut errors) = (String::new(), Vec::new());
     loop {
         match reader.next() {
-            Ok(Some(Event::Start(element))) => {
-                assert!(text[element.at.clone()].starts_with('<') && text[element.at].ends_with('>'));
-                summarize += &format!("<{}", element.local);
+            Ok(Some(XmlEvent::Start(element))) => {
+                assert!(text[element.span.clone()].starts_with('<') && text[element.span].ends_with('>'));
+                summary += &format!("<{}", element.local_name);
                 for attribute in element.attributes {
-                    summarize += &format!(" {}={}", attribute.local, attribute.value);
+                    summary += &format!(" {}={}", attribute.local_name, attribute.value);
                 }
-                summarize += ">";
+                summary += ">";
             }
-            Ok(Some(Event::End(at))) => {
+            Ok(Some(XmlEvent::End(at))) => {
                 assert!(at.is_empty() || text[at].starts_with("</"));
-                summarize += "/";
+                summary += "/";
             }
-            Ok(Some(Event::Text(content, at))) => {
+            Ok(Some(XmlEvent::Text(content, at))) => {
                 assert!(at.end <= text.len());
-                summarize += &content;
+                summary += &content;
             }
-            Ok(None) => return (summarize, errors),
+            Ok(None) => return (summary, errors),
             Err(error) => errors.push(error),
         }
     }
@@ -33,27 +33,27 @@ fn summarize(text: &str) -> (String, Vec<XmlError>) {
 
 /// Returns the offending text and the message of the first error.
 fn first_error(text: &str) -> (&str, String) {
-    let (_, errors) = summarize(text);
+    let (_, errors) = summarize_events(text);
     let error = errors.into_iter().next().unwrap_or_else(|| panic!("{text} is well-formed"));
-    (&text[error.at], error.message)
+    (&text[error.span], error.message)
 }
 
-fn well_formed(text: &str) -> String {
-    let (summarize, errors) = summarize(text);
+fn summarize_well_formed(text: &str) -> String {
+    let (summary, errors) = summarize_events(text);
     assert_eq!(errors, [], "{text}");
-    summarize
+    summary
 }
 
 #[test]
 fn well_formed_documents() {
     let text = "<?xml version='1.0'?>\r\n<!-- - --><?pi x?><a b=\"1\" c = '&lt;\"&#x41;' >x&amp;<b/>y<![CDATA[<&]]></a >\n";
-    assert_eq!(well_formed(text), "<a b=1 c=<\"A>x&<b>/y<&/");
+    assert_eq!(summarize_well_formed(text), "<a b=1 c=<\"A>x&<b>/y<&/");
     assert_eq!(
-        well_formed("<a xmlns='u' xmlns:p='v' p:x='1' x='2'><p:b xmlns:p='w'/><p:b/></a>"),
+        summarize_well_formed("<a xmlns='u' xmlns:p='v' p:x='1' x='2'><p:b xmlns:p='w'/><p:b/></a>"),
         "<a x=1 x=2><b>/<b>//"
     );
-    assert_eq!(well_formed("<ä:ö xmlns:ä='u' xml:lang='de'/>"), "<ö lang=de>/");
-    assert_eq!(well_formed("<a>]] > <!----><!-- a-b -->\u{fffd}</a>"), "<a>]] > \u{fffd}/");
+    assert_eq!(summarize_well_formed("<ä:ö xmlns:ä='u' xml:lang='de'/>"), "<ö lang=de>/");
+    assert_eq!(summarize_well_formed("<a>]] > <!----><!-- a-b -->\u{fffd}</a>"), "<a>]] > \u{fffd}/");
 }
 
 #[test]
@@ -62,9 +62,9 @@ fn namespaces_are_scoped() {
     let mut reader = XmlReader::new(text);
     let mut seen = Vec::new();
     while let Some(event) = reader.next().unwrap() {
-        if let Event::Start(element) = event {
+        if let XmlEvent::Start(element) = event {
             let attribute =
-                element.attributes.first().map(|attribute| attribute.namespace == SCHEMA_INSTANCE);
+                element.attributes.first().map(|attribute| attribute.namespace == SCHEMA_INSTANCE_NAMESPACE);
             seen.push((element.namespace == Namespace::NONE, attribute));
         }
     }
@@ -137,18 +137,18 @@ fn errors_have_exact_locations() {
         ("\u{feff}<a/>", "\u{feff}", "a second byte order mark"),
     ] {
         assert_eq!(first_error(text), (place, message.to_owned()), "{text}");
-        assert_eq!(summarize(text).1.len(), 1, "{text}");
+        assert_eq!(summarize_events(text).1.len(), 1, "{text}");
     }
 }
 
 #[test]
 fn depth_is_limited() {
     let nested = |depth: usize| "<a>".repeat(depth) + &"</a>".repeat(depth);
-    well_formed(&nested(64));
+    summarize_well_formed(&nested(64));
     let deep = nested(10_000);
-    let (_, errors) = summarize(&deep);
+    let (_, errors) = summarize_events(&deep);
     assert_eq!(errors[0].message, "elements are nested deeper than 64 levels");
-    assert_eq!((errors[0].at.clone(), errors.len()), (64 * 3..65 * 3, 1));
+    assert_eq!((errors[0].span.clone(), errors.len()), (64 * 3..65 * 3, 1));
 }
 
 #[test]
@@ -172,18 +172,18 @@ fn large_malformed_inputs_do_not_panic() {
         "é",
     ] {
         for start in ["", "<a>", "<a ", "<a b='", "<!DOCTYPE a [", "<!--", "<a><![CDATA["] {
-            summarize(&(start.to_owned() + &unit.repeat(300_000 / unit.len())));
+            summarize_events(&(start.to_owned() + &unit.repeat(300_000 / unit.len())));
         }
     }
     let attributes: String =
         (0..20_000).map(|number| format!(" xmlns:n{number}='u' n{number}:a{number}=''")).collect();
-    well_formed(&format!("<a{attributes}/>"));
+    summarize_well_formed(&format!("<a{attributes}/>"));
 }
 
 proptest! {
     #[test]
     fn never_panics(text: String) {
-        summarize(&text);
+        summarize_events(&text);
     }
 
     #[test]
@@ -191,6 +191,6 @@ proptest! {
         prop::sample::select(&["<", ">", "/", "</", "/>", "<a", "a", ":", "b", "=", "'", "\"", " ", "&", "#", "x", ";",
             "amp", "<!--", "--", "-->", "-", "<![CDATA[", "]]>", "<?", "?>", "xml", "<!DOCTYPE", "<!", "!", "?", "[",
             "xmlns", "é", "\u{feff}", "\0", "\n"]), 0..40)) {
-        summarize(&pieces.concat());
+        summarize_events(&pieces.concat());
     }
 }

@@ -4,16 +4,16 @@ use serde::de::value::Error;
 use serde::de::{DeserializeOwned, Deserializer, Error as _, Visitor};
 
 /// Returns the serialized field names of the struct `T`.
-pub(crate) fn of<T: DeserializeOwned>() -> &'static [&'static str] {
+pub(crate) fn field_names<T: DeserializeOwned>() -> &'static [&'static str] {
     let mut keys: &[&str] = &[];
     // serde reveals field names only to a deserializer. This one records them and then fails.
-    let _ = T::deserialize(FieldNames(&mut keys));
+    let _ = T::deserialize(FieldNameCollector(&mut keys));
     keys
 }
 
-struct FieldNames<'a>(&'a mut &'static [&'static str]);
+struct FieldNameCollector<'a>(&'a mut &'static [&'static str]);
 
-impl<'de> Deserializer<'de> for FieldNames<'_> {
+impl<'de> Deserializer<'de> for FieldNameCollector<'_> {
     type Error = Error;
 
     fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, Error> {

@@ -4,19 +4,19 @@ use std::net::IpAddr;
 
 use super::TableKind;
 use crate::document::values::{Quantity, Unit};
-use crate::words::keywords::{self, Synonyms, one_of};
-use crate::words::subnets::prefix_length;
+use crate::words::keywords::{self, Synonyms, find_keyword};
+use crate::words::subnets::parse_prefix_length;
 use crate::words::times::parse_time;
 
 /// The number that Windows uses for "none", "never" or "use the default". It can also be written as -1.
 pub const NOT_SET: u32 = u32::MAX;
 
 /// The numeric codes of an enumeration, each with its accepted names. The first name is the canonical one.
-pub type Codes = &'static [(u32, &'static [&'static str])];
+pub type EnumCodes = &'static [(u32, &'static [&'static str])];
 
-/// The type, unit and range of a value.
+/// The type, unit and range of the value of an estate key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Form {
+pub enum ValueType {
     /// A boolean, stored as 0 or 1.
     Flag,
     /// An integer within these inclusive bounds.
@@ -24,23 +24,23 @@ pub enum Form {
     /// A duration within these inclusive bounds. The bounds and bare numbers are in the given unit.
     Time(Unit, u32, u32),
     /// An enumeration that Windows stores as a number.
-    Coded(Codes),
+    NumericEnum(EnumCodes),
     /// An enumeration that is written by name.
-    Word(Synonyms),
+    NamedEnum(Synonyms),
     /// An hour of the day, or -1 for none.
-    Hour,
+    HourOfDay,
     /// The NodeID of a node.
     NodeId,
     /// A duration or a distribution of durations. Bare numbers are in the given unit.
-    Spread(Unit),
+    TimeDistribution(Unit),
     /// A size, a speed or a probability.
     Amount,
-    /// A single string.
-    Text(Meaning),
+    /// A single string, with the kind of name or path that it holds.
+    Text(StringKind),
     /// An unordered list of strings.
-    Set(Meaning),
+    Set(StringKind),
     /// An ordered list of strings.
-    Sequence(Meaning),
+    Sequence(StringKind),
     /// A dependency expression, or a list of resources.
     Dependencies,
     /// A table, or a list of tables.
@@ -49,17 +49,17 @@ pub enum Form {
     Entries,
 }
 
-/// The kind of thing that a string denotes, which decides how it is normalized, compared, redacted and
-/// renamed.
+/// The kind of name, path or text that a string in an estate file holds. It decides how the string is
+/// normalized, compared, redacted and renamed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "most variants are plain words")]
-pub enum Meaning {
+pub enum StringKind {
     Node,
     Role,
     Resource,
     Network,
-    /// The name of any other object in the estate.
-    Name,
+    /// The name of an object without a variant of its own, such as a client or a group set.
+    ObjectName,
     Service,
     ResourceType,
     Site,
@@ -75,9 +75,9 @@ pub enum Meaning {
     SubnetMask,
     Account,
     /// One account, or several with commas between them.
-    Accounts,
+    AccountList,
     AccountFlag,
-    Right,
+    FolderRight,
     Path,
     /// A drive letter or a mount point.
     Volume,
@@ -91,21 +91,24 @@ pub enum Meaning {
     SqlRelease,
     Verb,
     /// Free text, such as a title or a reason.
-    Prose,
+    FreeText,
     /// A command line. It may hold a password, so it is never collected or shown.
     Secret,
-    /// A fixed keyword, a date or an identifier.
+    /// A string that is no name: a fixed keyword, a date or an identifier.
     Other,
     /// The part of an SPN before the slash.
     ServiceClass,
 }
 
-impl Form {
-    /// Returns what the strings in a value of this type denote, if it has strings.
-    pub fn meaning(self) -> Option<Meaning> {
+impl ValueType {
+    /// Returns the kind of name or path that values of this type hold, if they are strings or lists of
+    /// strings.
+    pub fn string_kind(self) -> Option<StringKind> {
         match self {
-            Form::Text(meaning) | Form::Set(meaning) | Form::Sequence(meaning) => Some(meaning),
-            Form::Dependencies => Some(Meaning::Resource),
+            ValueType::Text(meaning) | ValueType::Set(meaning) | ValueType::Sequence(meaning) => {
+                Some(meaning)
+            }
+            ValueType::Dependencies => Some(StringKind::Resource),
             _ => None,
         }
     }
@@ -114,60 +117,66 @@ impl Form {
     pub fn is_number(self) -> bool {
         matches!(
             self,
-            Form::Flag | Form::Number(..) | Form::Time(..) | Form::Coded(_) | Form::Hour | Form::NodeId
+            ValueType::Flag
+                | ValueType::Number(..)
+                | ValueType::Time(..)
+                | ValueType::NumericEnum(_)
+                | ValueType::HourOfDay
+                | ValueType::NodeId
         )
     }
 
     /// Returns the time unit of a bare number, if this type is a duration.
     pub fn unit(self) -> Option<Unit> {
         match self {
-            Form::Time(unit, ..) | Form::Spread(unit) => Some(unit),
+            ValueType::Time(unit, ..) | ValueType::TimeDistribution(unit) => Some(unit),
             _ => None,
         }
     }
 
-    /// Whether `number` is within the range of this type.
-    pub fn accepts(self, number: u32) -> bool {
+    /// Whether `number` is within the range of this value type.
+    pub fn accepts_number(self, number: u32) -> bool {
         match self {
-            Form::Flag => number <= 1,
-            Form::Number(min, max) | Form::Time(_, min, max) => (min..=max).contains(&number),
-            Form::Coded(codes) => codes.iter().any(|(code, _)| *code == number),
-            Form::Hour => number < 24,
-            Form::NodeId => true,
+            ValueType::Flag => number <= 1,
+            ValueType::Number(min, max) | ValueType::Time(_, min, max) => (min..=max).contains(&number),
+            ValueType::NumericEnum(codes) => codes.iter().any(|(code, _)| *code == number),
+            ValueType::HourOfDay => number < 24,
+            ValueType::NodeId => true,
             _ => false,
         }
     }
 
     /// Returns an error message if Windows would reject `text` as an IP address or subnet mask. An estate
     /// file may still contain such a value, which a rule then reports.
-    pub(crate) fn malformed(self, text: &str) -> Option<String> {
+    pub(crate) fn address_syntax_error(self, text: &str) -> Option<String> {
         let text = text.trim();
-        let kind = match self.meaning().filter(|_| !text.is_empty())? {
-            Meaning::IpAddress if text.parse::<IpAddr>().is_err() => "an IP address",
-            Meaning::SubnetMask if prefix_length(text).is_none() => "a subnet mask",
+        let kind = match self.string_kind().filter(|_| !text.is_empty())? {
+            StringKind::IpAddress if text.parse::<IpAddr>().is_err() => "an IP address",
+            StringKind::SubnetMask if parse_prefix_length(text).is_none() => "a subnet mask",
             _ => return None,
         };
         Some(format!("`{text}` is not {kind}"))
     }
 
-    /// Returns the numeric code for a name of this enumeration.
-    pub(crate) fn code_of(self, word: &str) -> Option<u32> {
-        let Form::Coded(codes) = self else { return None };
-        codes.iter().find(|(_, words)| one_of(word, words).is_some()).map(|(code, _)| *code)
+    /// Returns the number that Windows stores for a name of this enumeration.
+    pub(crate) fn enum_code(self, word: &str) -> Option<u32> {
+        let ValueType::NumericEnum(codes) = self else { return None };
+        codes.iter().find(|(_, words)| find_keyword(word, words).is_some()).map(|(code, _)| *code)
     }
 
     /// Converts a value to the number that Windows stores: `"15min"` is a restart period of 900000, and
     /// `"High"` a priority of 3000.
     pub(crate) fn stored_number(self, text: &str) -> Option<i64> {
-        let of_time = || (parse_time(text)?.0 / Quantity::Number(1).time(self.unit()?)?.0).try_into().ok();
+        let from_duration =
+            || (parse_time(text)?.0 / Quantity::Number(1).time(self.unit()?)?.0).try_into().ok();
         match keywords::number(text) {
             Some(-1) => Some(NOT_SET.into()),
             Some(number) => Some(number),
             None => self
-                .code_of(text)
+                .enum_code(text)
                 .map(i64::from)
-                .or_else(|| keywords::yes_or_no(text).map(i64::from))
-                .or_else(of_time),
+                .or_else(|| keywords::parse_bool(text).map(i64::from))
+                .or_else(from_duration),
         }
     }
 }

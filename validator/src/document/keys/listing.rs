@@ -10,7 +10,7 @@ use super::{Key, TableKind};
 /// writes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the variants are named after what they list")]
-pub enum Listing {
+pub enum ExportSource {
     Cluster,
     Quorum,
     Nodes,
@@ -22,7 +22,7 @@ pub enum Listing {
     Resources,
     PossibleOwners,
     Dependencies,
-    /// The private properties of resources.
+    /// The private properties (parameters) of cluster resources.
     Parameters,
     Checkpoints,
     ResourceTypes,
@@ -31,44 +31,46 @@ pub enum Listing {
     Volumes,
     Replicas,
     Services,
-    /// The registry entry, files and permissions of SSIS.
+    /// The registry value, configuration files and permissions of the SSIS service.
     Ssis,
     Accounts,
 }
 
-impl Listing {
-    /// Returns the command that produces this output, for advice to the user.
+impl ExportSource {
+    /// Returns the command that shows this data on a real cluster, as advice for the user.
     pub fn command(self) -> &'static str {
         match self {
-            Listing::Cluster => "Get-Cluster | Format-List *",
-            Listing::Quorum => "Get-ClusterQuorum | Format-List *",
-            Listing::Nodes => "Get-ClusterNode | Format-List *",
-            Listing::Networks => "Get-ClusterNetwork | Format-List *",
-            Listing::Interfaces => "Get-ClusterNetworkInterface | Format-List *",
-            Listing::FaultDomains => "Get-ClusterFaultDomain | Format-List *",
-            Listing::Roles => "Get-ClusterGroup | Format-List *",
-            Listing::PreferredOwners => "Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *",
-            Listing::Resources => "Get-ClusterResource | Format-List *",
-            Listing::PossibleOwners => "Get-ClusterResource | Get-ClusterOwnerNode | Format-List *",
-            Listing::Dependencies => "Get-ClusterResource | Get-ClusterResourceDependency | Format-List *",
-            Listing::ResourceTypes => "Get-ClusterResourceType | Format-List *",
-            Listing::GroupSets => "Get-ClusterGroupSet | Format-List *",
-            Listing::AffinityRules => "Get-ClusterAffinityRule | Format-List *",
-            Listing::Replicas => "the query for replicas, run on the primary (callboard import --query)",
+            ExportSource::Cluster => "Get-Cluster | Format-List *",
+            ExportSource::Quorum => "Get-ClusterQuorum | Format-List *",
+            ExportSource::Nodes => "Get-ClusterNode | Format-List *",
+            ExportSource::Networks => "Get-ClusterNetwork | Format-List *",
+            ExportSource::Interfaces => "Get-ClusterNetworkInterface | Format-List *",
+            ExportSource::FaultDomains => "Get-ClusterFaultDomain | Format-List *",
+            ExportSource::Roles => "Get-ClusterGroup | Format-List *",
+            ExportSource::PreferredOwners => "Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *",
+            ExportSource::Resources => "Get-ClusterResource | Format-List *",
+            ExportSource::PossibleOwners => "Get-ClusterResource | Get-ClusterOwnerNode | Format-List *",
+            ExportSource::Dependencies => {
+                "Get-ClusterResource | Get-ClusterResourceDependency | Format-List *"
+            }
+            ExportSource::ResourceTypes => "Get-ClusterResourceType | Format-List *",
+            ExportSource::GroupSets => "Get-ClusterGroupSet | Format-List *",
+            ExportSource::AffinityRules => "Get-ClusterAffinityRule | Format-List *",
+            ExportSource::Replicas => "the query for replicas, run on the primary (callboard import --query)",
             // No cmdlet is suggested, because a list of all parameters would expose the access key of a cloud
             // witness.
-            Listing::Parameters
-            | Listing::Checkpoints
-            | Listing::Volumes
-            | Listing::Services
-            | Listing::Ssis
-            | Listing::Accounts => "collect.ps1, run on each node (callboard import --collector)",
+            ExportSource::Parameters
+            | ExportSource::Checkpoints
+            | ExportSource::Volumes
+            | ExportSource::Services
+            | ExportSource::Ssis
+            | ExportSource::Accounts => "collect.ps1, run on each node (callboard import --collector)",
         }
     }
 }
 
 /// Returns the command that shows a value missing from the estate. `None` if the user must enter it by hand.
-pub fn reading_command(estate: &Estate, fact: &UnknownFact) -> Option<&'static str> {
+pub fn command_to_read_fact(estate: &Estate, fact: &UnknownFact) -> Option<&'static str> {
     let tables: &[TableKind] = match fact.of {
         Object::Network(_) => &[TableKind::Network],
         Object::Node(_) => &[TableKind::Node],
@@ -79,7 +81,7 @@ pub fn reading_command(estate: &Estate, fact: &UnknownFact) -> Option<&'static s
     let listing = match (tables.iter().find_map(|table| table.key(fact.key))?, fact.of) {
         // SQL Server sets the possible owners of an availability group from its replicas.
         (Key::PossibleOwners, Object::Resource(id)) if estate.resources[id].is_availability_group() => {
-            Listing::Replicas
+            ExportSource::Replicas
         }
         (key, _) => key.row().read_by?,
     };

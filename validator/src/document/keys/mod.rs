@@ -1,4 +1,4 @@
-//! The table of all keys of an estate file. [`Key`] identifies a key, and its [`Row`] holds its metadata.
+//! The table of all keys of an estate file. [`Key`] identifies a key, and its [`KeyInfo`] holds its metadata.
 //!
 //! Validation, `import`, `diff`, `redact`, `set`, `plan` and `serve` all use the table, and `docs/keys.md` is
 //! generated from it.
@@ -9,22 +9,22 @@ mod listing;
 mod row;
 mod table;
 
-pub use callboard_sim::model::effect::Effect;
-use callboard_sim::model::effect::{Consequence, Maintained};
-pub(crate) use fields::of;
-pub use form::{Codes, Form, Meaning, NOT_SET};
-pub use listing::{Listing, reading_command};
-pub use row::{ChangedBy, DefaultValue, Row};
+pub use callboard_sim::model::effect::SettingEffect;
+use callboard_sim::model::effect::{RuntimeProperty, SettingSideEffects};
+pub(crate) use fields::field_names;
+pub use form::{EnumCodes, NOT_SET, StringKind, ValueType};
+pub use listing::{ExportSource, command_to_read_fact};
+pub use row::{ChangedBy, DefaultValue, KeyInfo};
 pub use table::{Key, TableKind};
 
 use crate::words::resource_types::ResourceType;
 
-/// The key under which a table lists the keys that were not read from the real cluster. It has no [`Row`].
-pub const UNKNOWN: &str = "unknown";
+/// The key under which a table lists the keys that were not read from the real cluster. It has no [`KeyInfo`].
+pub const UNKNOWN_KEY: &str = "unknown";
 
-/// The name by which `TableKind::of_header` knows the table `key` within the table `parent`. It is the key itself,
-/// except that `[[service]]` at the top of a file is not the same table as `[[node.service]]`.
-pub(crate) fn header_in<'a>(parent: &str, key: &'a str) -> &'a str {
+/// Returns the header by which `TableKind` identifies the table `key` within the table `parent`. It is the
+/// key itself, except for `[[service]]` at the top of a file, which differs from `[[node.service]]`.
+pub(crate) fn table_header<'a>(parent: &str, key: &'a str) -> &'a str {
     if parent.is_empty() && key == "service" { "called-service" } else { key }
 }
 
@@ -38,28 +38,31 @@ impl Key {
     pub fn stored_number(self, stated: &serde_json::Value) -> Option<i64> {
         match stated {
             serde_json::Value::Null => self.row().default_number().map(i64::from),
-            serde_json::Value::String(text) => self.row().form.stored_number(text),
-            other => self.row().form.stored_number(&other.to_string()),
+            serde_json::Value::String(text) => self.row().value_type.stored_number(text),
+            other => self.row().value_type.stored_number(&other.to_string()),
         }
     }
 
-    /// Returns the effect of changing this key on a running cluster. It has none on a resource of a type
-    /// without the key.
-    pub(crate) fn consequence(self, of: ResourceType) -> Consequence {
+    /// Returns the effect of changing this key on a running cluster. The key's own effect does not apply to a
+    /// resource whose type lacks the key.
+    pub(crate) fn change_consequence(self, resource_type: ResourceType) -> SettingSideEffects {
         let row = self.row();
         let replaces = match self {
-            Key::RolePersistentState | Key::ResourcePersistentState => Some(Maintained::PersistentState),
-            Key::DefaultOwner => Some(Maintained::DefaultOwner),
-            Key::PreferredOwners => Some(Maintained::PreferredOwners),
-            Key::PossibleOwners => Some(Maintained::PossibleOwners),
+            Key::RolePersistentState | Key::ResourcePersistentState => Some(RuntimeProperty::PersistentState),
+            Key::DefaultOwner => Some(RuntimeProperty::DefaultOwner),
+            Key::PreferredOwners => Some(RuntimeProperty::PreferredOwners),
+            Key::PossibleOwners => Some(RuntimeProperty::PossibleOwners),
             _ => None,
         };
-        let applies = row.types.is_empty() || row.types.contains(&of);
-        Consequence { effect: if applies { row.effect } else { Effect::AtOnce }, replaces }
+        let applies = row.resource_types.is_empty() || row.resource_types.contains(&resource_type);
+        SettingSideEffects {
+            effect: if applies { row.effect } else { SettingEffect::AtOnce },
+            overwritten_property: replaces,
+        }
     }
 
-    /// Finds the first key with this name in any table.
-    pub(crate) fn in_any_table(name: &str) -> Option<Key> {
+    /// Finds the first estate key with this name in any table.
+    pub(crate) fn find_in_any_table(name: &str) -> Option<Key> {
         TableKind::ALL.iter().find_map(|table| table.key(name))
     }
 }
@@ -98,10 +101,10 @@ mod tests {
         for (name, field) in fields.iter().filter(|(name, _)| *name != "unknown") {
             let key = table.key(name);
             let key = key.unwrap_or_else(|| panic!("add a row for `{name}` to {table:?} in keys/table.rs"));
-            if let Form::Table(inner) = key.row().form {
+            if let ValueType::Table(inner) = key.row().value_type {
                 let parent = if table == TableKind::Estate { "" } else { "other" };
                 assert_eq!(
-                    TableKind::of_header(header_in(parent, name)),
+                    TableKind::from_header(table_header(parent, name)),
                     Some(inner),
                     "the header of {inner:?}"
                 );
@@ -126,8 +129,8 @@ mod tests {
     fn a_default_is_a_value_that_the_key_accepts() {
         for row in Key::ALL.iter().map(|key| key.row()) {
             if let DefaultValue::Number(number) = row.default {
-                let is_special = number == NOT_SET && row.not_set.is_some();
-                assert!(row.form.accepts(number) || is_special, "{}", row.name);
+                let is_special = number == NOT_SET && row.not_set_meaning.is_some();
+                assert!(row.value_type.accepts_number(number) || is_special, "{}", row.name);
             }
         }
     }

@@ -15,9 +15,9 @@ pub struct Corrected {
     pub name: String,
     /// The encoding that the file was saved in.
     pub encoding: Encoding,
-    /// The original text.
+    /// The file's text before the fixes.
     pub before: String,
-    /// The text with the fixes applied.
+    /// The file's text with the fixes applied.
     pub after: String,
 }
 
@@ -27,16 +27,16 @@ pub fn corrected(report: &Report, is_wanted: impl Fn(&Finding) -> bool) -> Vec<C
     let wanted = report.findings.iter().filter(|finding| is_wanted(finding));
     let mut files: BTreeMap<SourceId, Vec<&Edit>> = BTreeMap::new();
     for edit in wanted.flat_map(|finding| &finding.suggestion) {
-        if let Some(source) = source_of(report, edit) {
+        if let Some(source) = edited_file(report, edit) {
             let edits = files.entry(source).or_default();
-            if !edits.iter().any(|earlier| conflict(earlier, edit)) {
+            if !edits.iter().any(|earlier| edits_conflict(earlier, edit)) {
                 edits.push(edit);
             }
         }
     }
     let corrected = |(source, edits): (SourceId, Vec<&Edit>)| {
         let source = report.sources.get(source);
-        let after = with_edits(&source.text, &edits)?;
+        let after = apply_file_edits(&source.text, &edits)?;
         (after != source.text).then(|| Corrected {
             name: source.name.clone(),
             encoding: source.encoding,
@@ -48,7 +48,7 @@ pub fn corrected(report: &Report, is_wanted: impl Fn(&Finding) -> bool) -> Vec<C
 }
 
 /// Returns the file that an edit applies to. The estate is always the first file that was read.
-fn source_of(report: &Report, edit: &Edit) -> Option<SourceId> {
+fn edited_file(report: &Report, edit: &Edit) -> Option<SourceId> {
     match edit {
         Edit::Text { place, .. } => Some(place.source),
         Edit::Unescape(source) => Some(*source),
@@ -57,25 +57,27 @@ fn source_of(report: &Report, edit: &Edit) -> Option<SourceId> {
 }
 
 /// Whether two edits of the same file conflict.
-fn conflict(a: &Edit, b: &Edit) -> bool {
+fn edits_conflict(a: &Edit, b: &Edit) -> bool {
     let overlap = |a: Place, b: Place| a.start < b.end.max(b.start + 1) && b.start < a.end.max(a.start + 1);
     match (a, b) {
         (Edit::Text { place: a, .. }, Edit::Text { place: b, .. }) => overlap(*a, *b),
-        (Edit::Estate(a), Edit::Estate(b)) => a == b || key_of(a).is_some_and(|key| Some(key) == key_of(b)),
+        (Edit::Estate(a), Edit::Estate(b)) => {
+            a == b || overwritten_key(a).is_some_and(|key| Some(key) == overwritten_key(b))
+        }
         (Edit::Unescape(_), Edit::Unescape(_)) => true,
         _ => false,
     }
 }
 
 /// Returns the table and key that an edit overwrites, if it sets or removes a key.
-fn key_of(edit: &EstateEdit) -> Option<(EstateTable, &'static str)> {
+fn overwritten_key(edit: &EstateEdit) -> Option<(EstateTable, &'static str)> {
     match edit {
         EstateEdit::Set { table, key, .. } | EstateEdit::Unset { table, key } => Some((*table, *key)),
         EstateEdit::Depend { .. } | EstateEdit::Rename { .. } | EstateEdit::Checkpoint { .. } => None,
     }
 }
 
-fn with_edits(text: &str, edits: &[&Edit]) -> Option<String> {
+fn apply_file_edits(text: &str, edits: &[&Edit]) -> Option<String> {
     let mut places: Vec<(Place, &str)> = edits
         .iter()
         .filter_map(|edit| match edit {
@@ -92,12 +94,12 @@ fn with_edits(text: &str, edits: &[&Edit]) -> Option<String> {
     if edits.iter().any(|edit| matches!(edit, Edit::Unescape(_))) {
         text = text.replace(r"\<", "<");
     }
-    let of_estate: Vec<&EstateEdit> = edits
+    let estate_edits: Vec<&EstateEdit> = edits
         .iter()
         .filter_map(|edit| match edit {
             Edit::Estate(edit) => Some(edit),
             _ => None,
         })
         .collect();
-    if of_estate.is_empty() { Some(text) } else { estate::apply_edits(&text, &of_estate) }
+    if estate_edits.is_empty() { Some(text) } else { estate::apply_edits(&text, &estate_edits) }
 }

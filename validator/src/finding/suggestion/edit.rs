@@ -2,12 +2,12 @@
 
 use crate::source::{Place, SourceId};
 
-/// A change to one file.
+/// A change to one file, as part of an automatic fix.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Edit {
     /// Replaces a span of a configuration file or registry export.
     Text {
-        /// The span to replace.
+        /// The source location of the text to replace.
         place: Place,
         /// The replacement, already escaped for the file's format.
         with: String,
@@ -21,20 +21,20 @@ pub enum Edit {
 /// A structural edit of an estate file. Objects are identified by their index in their array of tables.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EstateEdit {
-    /// Sets a key to a value.
+    /// Sets a key of the estate file to a value.
     Set {
-        /// The table that has the key.
+        /// The TOML table that contains the key to edit.
         table: EstateTable,
-        /// The name of the key.
+        /// The name of the estate key to edit.
         key: &'static str,
-        /// The new value.
+        /// The value to which the key is set.
         value: EstateValue,
     },
-    /// Removes a key.
+    /// Removes a key from the estate file.
     Unset {
-        /// The table that has the key.
+        /// The TOML table that contains the key to edit.
         table: EstateTable,
-        /// The name of the key.
+        /// The name of the estate key to edit.
         key: &'static str,
     },
     /// Adds a dependency to a resource.
@@ -48,9 +48,9 @@ pub enum EstateEdit {
     Rename {
         /// The index of the dependent resource.
         resource: usize,
-        /// The name to replace.
+        /// The resource name to replace in the dependency expression.
         from: String,
-        /// The new name.
+        /// The resource name that replaces the old one.
         to: String,
     },
     /// Adds a registry checkpoint.
@@ -104,8 +104,15 @@ impl Edit {
     }
 
     /// Creates an edit that sets a key of a resource to a string.
-    pub fn of_resource(resource: usize, key: &'static str, text: impl Into<String>) -> Edit {
+    pub fn set_resource_key(resource: usize, key: &'static str, text: impl Into<String>) -> Edit {
         Edit::set(EstateTable::Listed("resource", resource), key, text)
+    }
+
+    /// Former name of [`Self::set_resource_key`].
+    #[deprecated(note = "renamed: `set_resource_key`")]
+    #[doc(hidden)]
+    pub fn of_resource(resource: usize, key: &'static str, text: impl Into<String>) -> Edit {
+        Self::set_resource_key(resource, key, text)
     }
 
     /// Creates an edit that makes a resource also depend on the resource named `on`.

@@ -10,14 +10,14 @@ use crate::words::lists;
 pub(super) fn apply_edits(text: &str, edits: &[&EstateEdit]) -> Option<String> {
     let mut document: DocumentMut = text.parse().ok()?;
     for edit in edits {
-        apply(&mut document, edit);
+        apply_edit(&mut document, edit);
     }
-    Some(with_line_endings_of(text, &document.to_string()))
+    Some(restore_line_endings(text, &document.to_string()))
 }
 
 /// Restores the original line endings, which `toml_edit` replaces by line feeds. A new line gets its
 /// neighbor's ending.
-fn with_line_endings_of(before: &str, after: &str) -> String {
+fn restore_line_endings(before: &str, after: &str) -> String {
     let (old, new): (Vec<&str>, Vec<&str>) = (before.lines().collect(), after.lines().collect());
     let ended = before.split_inclusive('\n').filter(|line| line.ends_with('\n'));
     let endings: Vec<&str> = ended.map(|line| if line.ends_with("\r\n") { "\r\n" } else { "\n" }).collect();
@@ -34,11 +34,11 @@ fn with_line_endings_of(before: &str, after: &str) -> String {
     text
 }
 
-fn apply(document: &mut DocumentMut, edit: &EstateEdit) {
+fn apply_edit(document: &mut DocumentMut, edit: &EstateEdit) {
     match edit {
         EstateEdit::Set { table, key, value } => {
             if let Some(table) = find_table(document, *table) {
-                set(table, key, to_toml_item(value));
+                set_key(table, key, to_toml_item(value));
             }
         }
         EstateEdit::Unset { table, key } => {
@@ -53,7 +53,7 @@ fn apply(document: &mut DocumentMut, edit: &EstateEdit) {
         }
         EstateEdit::Rename { resource, from, to } => {
             if let Some(table) = find_table(document, EstateTable::Listed("resource", *resource)) {
-                rename(table, from, to);
+                rename_dependency(table, from, to);
             }
         }
         EstateEdit::Checkpoint { resource, key } => add_checkpoint(document, resource, key),
@@ -61,7 +61,7 @@ fn apply(document: &mut DocumentMut, edit: &EstateEdit) {
 }
 
 /// Sets a key without touching the white space and the comment around the old value.
-fn set(table: &mut dyn TableLike, key: &str, mut new: Item) {
+fn set_key(table: &mut dyn TableLike, key: &str, mut new: Item) {
     if let (Some(old), Some(new)) = (table.get(key).and_then(Item::as_value), new.as_value_mut()) {
         *new.decor_mut() = old.decor().clone();
     }
@@ -83,8 +83,8 @@ fn find_table(document: &mut DocumentMut, table: EstateTable) -> Option<&mut dyn
             item.as_table_like_mut()
         }
         EstateTable::Listed(list, position) => nth_table(document.get_mut(list)?, position),
-        EstateTable::Nested(outer, of, inner, position) => {
-            nth_table(nth_table(document.get_mut(outer)?, of)?.get_mut(inner)?, position)
+        EstateTable::Nested(outer, outer_position, inner, position) => {
+            nth_table(nth_table(document.get_mut(outer)?, outer_position)?.get_mut(inner)?, position)
         }
     }
 }
@@ -129,13 +129,13 @@ fn add_dependency(table: &mut dyn TableLike, on: &str) {
                 }
                 more => format!("{more} and [{on}]"),
             };
-            set(table, DEPENDS_ON, value(joined));
+            set_key(table, DEPENDS_ON, value(joined));
         }
-        _ => set(table, DEPENDS_ON, value([on].into_iter().collect::<Array>())),
+        _ => set_key(table, DEPENDS_ON, value([on].into_iter().collect::<Array>())),
     }
 }
 
-fn rename(table: &mut dyn TableLike, from: &str, to: &str) {
+fn rename_dependency(table: &mut dyn TableLike, from: &str, to: &str) {
     match table.get_mut(DEPENDS_ON).and_then(Item::as_value_mut) {
         Some(toml_edit::Value::Array(names)) => {
             for name in names.iter_mut().filter(|name| name.as_str() == Some(from)) {
@@ -146,7 +146,7 @@ fn rename(table: &mut dyn TableLike, from: &str, to: &str) {
         }
         Some(toml_edit::Value::String(expression)) => {
             let renamed = expression.value().replace(&format!("[{from}]"), &format!("[{to}]"));
-            set(table, DEPENDS_ON, value(renamed));
+            set_key(table, DEPENDS_ON, value(renamed));
         }
         _ => {}
     }
@@ -175,28 +175,28 @@ mod tests {
 
     const ESTATE: &str = "# my cluster\nname = \"K\" # short\n\n[[resource]]\nname = \"A\"\ndepends-on = [\"B\"] # both\n\n[[resource]]\nname = \"B\"\ndepends-on = \"[x] or [y]\"\n";
 
-    fn text_after(edit: &EstateEdit) -> String {
+    fn text_after_edit(edit: &EstateEdit) -> String {
         apply_edits(ESTATE, &[edit]).unwrap()
     }
 
     #[test]
     fn comments_and_formatting_are_preserved() {
         let edit = EstateEdit::Depend { resource: 0, on: "C".to_owned() };
-        assert_eq!(text_after(&edit), ESTATE.replace("[\"B\"]", "[\"B\", \"C\"]"));
+        assert_eq!(text_after_edit(&edit), ESTATE.replace("[\"B\"]", "[\"B\", \"C\"]"));
         let edit = EstateEdit::Set {
             table: EstateTable::Listed("resource", 0),
             key: DEPENDS_ON,
             value: EstateValue::List(vec!["D".to_owned()]),
         };
-        assert_eq!(text_after(&edit), ESTATE.replace("[\"B\"]", "[\"D\"]"));
+        assert_eq!(text_after_edit(&edit), ESTATE.replace("[\"B\"]", "[\"D\"]"));
     }
 
     #[test]
     fn a_dependency_expression_stays_an_expression() {
         let edit = EstateEdit::Depend { resource: 1, on: "C".to_owned() };
-        assert!(text_after(&edit).contains("\"([x] or [y]) and [C]\""));
+        assert!(text_after_edit(&edit).contains("\"([x] or [y]) and [C]\""));
         let edit = EstateEdit::Rename { resource: 1, from: "y".to_owned(), to: "z".to_owned() };
-        assert!(text_after(&edit).contains("\"[x] or [z]\""));
+        assert!(text_after_edit(&edit).contains("\"[x] or [z]\""));
     }
 
     #[test]
@@ -222,6 +222,6 @@ mod tests {
     #[test]
     fn an_edit_of_a_missing_table_is_skipped() {
         let edit = EstateEdit::Unset { table: EstateTable::Listed("resource", 9), key: "name" };
-        assert_eq!(text_after(&edit), ESTATE);
+        assert_eq!(text_after_edit(&edit), ESTATE);
     }
 }

@@ -5,59 +5,69 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::registry::is_at_or_below;
 
-use super::Draft;
-use super::rights::grants;
-use super::roles::paths_of;
-use super::section::Section;
-use crate::import::inventory::{ALL_ENTRIES, COLLECTED, Fact, Setting, Thing};
-use crate::import::record::Kind;
+use super::EstateBuilder;
+use super::rights::parse_access_rules;
+use super::roles::volume_paths;
+use super::section::EstateSection;
+use crate::import::inventory::{COLLECTION_TIME, Fact, FactValue, HAS_ALL_REGISTRY_ENTRIES, InventoryObject};
+use crate::import::record::ObjectKind;
 use crate::source::text::{Encoding, encode};
-use crate::words::names::{after, folded, same_name};
+use crate::words::names::{folded, same_name, strip_prefix_ignore_case};
 
-/// The node, disk or share that stores a file, by its folded name.
+/// The node, disk or file share that stores a file, identified by its lowercase name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Location {
+pub(super) enum StorageLocation {
     Node(String),
     Disk(String),
     Share(String),
 }
 
-impl Location {
-    /// Returns the table headers for a file, a folder and a permission in this location.
-    fn headings(&self) -> [&'static str; 3] {
+impl StorageLocation {
+    /// Returns the TOML table headers for a file, a folder and a permission on this node, disk or share.
+    fn table_headers(&self) -> [&'static str; 3] {
         match self {
-            Location::Node(_) => ["[[node.file]]", "[[node.folder]]", "[[node.folder.grant]]"],
-            Location::Disk(_) => ["[[resource.file]]", "[[resource.folder]]", "[[resource.folder.grant]]"],
-            Location::Share(_) => ["[[share.file]]", "[[share.folder]]", "[[share.folder.grant]]"],
+            StorageLocation::Node(_) => ["[[node.file]]", "[[node.folder]]", "[[node.folder.grant]]"],
+            StorageLocation::Disk(_) => {
+                ["[[resource.file]]", "[[resource.folder]]", "[[resource.folder.grant]]"]
+            }
+            StorageLocation::Share(_) => ["[[share.file]]", "[[share.folder]]", "[[share.folder.grant]]"],
         }
     }
 }
 
-/// The generated tables for files and folders, by location.
+/// The generated TOML tables for files and folders, grouped by the node, disk or share that stores them.
 #[derive(Default)]
-pub(super) struct Contents {
-    tables: BTreeMap<Location, Vec<Section>>,
-    /// The locations where the collector looked for a file and did not find it.
-    lacking: BTreeSet<Location>,
+pub(super) struct FileTables {
+    tables: BTreeMap<StorageLocation, Vec<EstateSection>>,
+    /// The nodes and disks where `collect.ps1` looked for a file and did not find it.
+    with_missing_file: BTreeSet<StorageLocation>,
 }
 
-impl Contents {
-    /// Removes and returns a location's tables. The collector reads only files named in the registry, so others are unknown.
-    pub(super) fn take(&mut self, location: &Location, section: &mut Section) -> Vec<Section> {
+impl FileTables {
+    /// Removes and returns the file tables of a node or disk, and records in `section` whether its list of
+    /// files is known. `collect.ps1` reads only the files that the registry names.
+    pub(super) fn take_tables(
+        &mut self,
+        location: &StorageLocation,
+        section: &mut EstateSection,
+    ) -> Vec<EstateSection> {
         let tables = self.tables.remove(location).unwrap_or_default();
-        match (self.lacking.contains(location), tables.is_empty()) {
-            (true, true) => section.put("file", Setting::List(Vec::new())),
-            (false, false) => section.needs(&["file"]),
-            (false, true) if section.keys.contains_key("registry") => section.needs(&["file"]),
+        match (self.with_missing_file.contains(location), tables.is_empty()) {
+            (true, true) => section.set_value("file", FactValue::List(Vec::new())),
+            (false, false) => section.mark_unknown_if_missing(&["file"]),
+            (false, true) if section.keys.contains_key("registry") => {
+                section.mark_unknown_if_missing(&["file"])
+            }
             _ => {}
         }
         tables
     }
 }
 
-impl<'a> Draft<'a> {
-    /// Stores a file under a unique name that is valid on every operating system, and returns the name.
-    fn keep(&mut self, owner: &str, ending: &str, bytes: Vec<u8>) -> String {
+impl<'a> EstateBuilder<'a> {
+    /// Adds a generated file under a unique name that is valid on every operating system, and returns the
+    /// name.
+    fn add_output_file(&mut self, owner: &str, ending: &str, bytes: Vec<u8>) -> String {
         let stem: String =
             owner.chars().take(60).map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
         let mut name = format!("files/of-{stem}.{ending}").to_lowercase();
@@ -68,10 +78,11 @@ impl<'a> Draft<'a> {
         name
     }
 
-    /// Writes a node's registry export and returns its file name, if any registry values of the node are known.
-    pub(super) fn write_registry(&mut self, node: &Thing) -> Option<String> {
-        let values = self.inventory.below(Kind::RegistryValue, &[node.name()]);
-        if values.is_empty() && !node.has(ALL_ENTRIES) {
+    /// Writes a node's registry export and returns its file name, if any registry values of the node are
+    /// known.
+    pub(super) fn write_registry(&mut self, node: &InventoryObject) -> Option<String> {
+        let values = self.inventory.children_of(ObjectKind::RegistryValue, &[node.name()]);
+        if values.is_empty() && !node.has_fact(HAS_ALL_REGISTRY_ENTRIES) {
             return None;
         }
         let quoted = |text: &str| format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""));
@@ -79,8 +90,8 @@ impl<'a> Draft<'a> {
         for key in values.chunk_by(|a, b| a.names.get(1) == b.names.get(1)) {
             lines.extend([String::new(), format!(r"[HKEY_LOCAL_MACHINE\{}]", key[0].names.get(1)?)]);
             for value in key.iter().filter(|value| !value.name().is_empty()) {
-                let data = value.number("Dword").map_or_else(
-                    || quoted(value.text("Data").unwrap_or_default()),
+                let data = value.number_fact("Dword").map_or_else(
+                    || quoted(value.text_fact("Data").unwrap_or_default()),
                     |number| format!("dword:{number:08x}"),
                 );
                 lines.push(format!(
@@ -90,118 +101,136 @@ impl<'a> Draft<'a> {
             }
         }
         let text: String = lines.iter().map(|line| line.replace(['\r', '\n'], " ") + "\r\n").collect();
-        Some(self.keep(node.name(), "reg", encode(&text, Encoding::Utf16Le)))
+        Some(self.add_output_file(node.name(), "reg", encode(&text, Encoding::Utf16Le)))
     }
 
-    pub(super) fn place_files(&mut self) -> Contents {
-        let (mut contents, mut placed) = (Contents::default(), BTreeMap::<_, &Thing>::new());
+    /// Assigns each collected file and folder to its node, disk or share, and generates its TOML tables.
+    pub(super) fn build_file_tables(&mut self) -> FileTables {
+        let (mut contents, mut placed) = (FileTables::default(), BTreeMap::<_, &InventoryObject>::new());
         let inventory = self.inventory;
-        let mut files = inventory.all(Kind::File);
-        // Several nodes can have a copy of a disk's file. A file that the user supplied directly wins, then the newest copy.
-        let collected = |file: &Thing| inventory.get(Kind::Node, &[file.owner()])?.number(COLLECTED);
-        files.sort_by_key(|file| (file.has("Exists"), Reverse(collected(file))));
+        let mut files = inventory.objects_of_kind(ObjectKind::File);
+        // Several nodes can have a copy of a disk's file. A file that the user supplied directly wins, then
+        // the newest copy.
+        let collected = |file: &InventoryObject| {
+            inventory.get(ObjectKind::Node, &[file.parent_name()])?.number_fact(COLLECTION_TIME)
+        };
+        files.sort_by_key(|file| (file.has_fact("Exists"), Reverse(collected(file))));
         for file in files {
-            let path = if file.has("Exists") { Some(file.name()) } else { self.path_of_copy(file) };
+            let path =
+                if file.has_fact("Exists") { Some(file.name()) } else { self.configured_file_path(file) };
             let Some((path, (location, is_accessible))) =
-                path.and_then(|path| Some((path, self.location(path, file.owner())?)))
+                path.and_then(|path| Some((path, self.locate_path(path, file.parent_name())?)))
             else {
-                self.notes.find(&file.at, format!("no file says on which node or disk `{}` lies; run collect.ps1 on the node that owns SSIS", file.name()));
+                self.notes.push_finding(&file.at, format!("no file says on which node or disk `{}` lies; run collect.ps1 on the node that owns SSIS", file.name()));
                 continue;
             };
             let place = (location.clone(), folded(path));
-            if file.number("Exists") == Some(0) {
+            if file.number_fact("Exists") == Some(0) {
                 if is_accessible {
-                    // A missing file overrides an older copy only if the node owned the disk at collection time.
-                    if matches!(&location, Location::Disk(disk) if self.owner_of(disk).is_some_and(|owner| is_same_file(&owner.at, &file.at)))
+                    // A missing file overrides an older copy only if the node owned the disk at collection
+                    // time.
+                    if matches!(&location, StorageLocation::Disk(disk) if self.online_disk_owner(disk).is_some_and(|owner| is_same_file(&owner.at, &file.at)))
                     {
                         placed.entry(place).or_insert(file);
                     }
-                    contents.lacking.insert(location);
+                    contents.with_missing_file.insert(location);
                 }
             } else if let Some(first) = placed.get(&place) {
-                if first.text("Content") != file.text("Content") {
+                if first.text_fact("Content") != file.text_fact("Content") {
                     let text =
                         format!("`{path}` is not the same here as at {}, which the estate follows", first.at);
-                    self.notes.doubt(&file.at, text);
+                    self.notes.push_doubt(&file.at, text);
                 }
             } else {
                 placed.insert(place, file);
-                let tables = self.tables(file, path, &location);
+                let tables = self.tables_for_path(file, path, &location);
                 contents.tables.entry(location).or_default().extend(tables);
             }
         }
         contents
     }
 
-    /// Returns the path of a directly supplied configuration file, if all registry entries name the same one.
-    fn path_of_copy(&self, file: &Thing) -> Option<&'a str> {
-        let is_entry = |value: &&Thing| {
+    /// Returns the path on the cluster of an SSIS configuration file that the user supplied directly, if all
+    /// `ServiceConfigFile` registry entries agree on it.
+    fn configured_file_path(&self, file: &InventoryObject) -> Option<&'a str> {
+        let is_entry = |value: &&InventoryObject| {
             value.names.iter().any(|name| name.ends_with("ServiceConfigFile"))
-                && (file.owner().is_empty() || same_name(value.owner(), file.owner()))
+                && (file.parent_name().is_empty() || same_name(value.parent_name(), file.parent_name()))
         };
         let mut paths = self
             .inventory
-            .all(Kind::RegistryValue)
+            .objects_of_kind(ObjectKind::RegistryValue)
             .into_iter()
             .filter(is_entry)
-            .filter_map(|value| value.text("Data"));
+            .filter_map(|value| value.text_fact("Data"));
         paths.next().filter(|first| paths.all(|other| same_name(first, other)))
     }
 
     /// Returns the owner node of a disk that is online.
-    fn owner_of(&self, disk: &str) -> Option<&'a Fact> {
+    fn online_disk_owner(&self, disk: &str) -> Option<&'a Fact> {
         let disk = self
             .inventory
-            .get(Kind::Resource, &[disk])
-            .filter(|disk| disk.text("State") == Some("Online"))?;
-        self.inventory.get(Kind::Group, &[disk.text("group")?])?.facts.get("owner-node")
+            .get(ObjectKind::Resource, &[disk])
+            .filter(|disk| disk.text_fact("State") == Some("Online"))?;
+        self.inventory.get(ObjectKind::Group, &[disk.text_fact("group")?])?.facts.get("owner-node")
     }
 
-    /// Returns the location of a path, and whether the node had access to it.
-    fn location(&self, path: &str, node: &str) -> Option<(Location, bool)> {
+    /// Returns the node, disk or share that stores a path, and whether `node` had access to it.
+    fn locate_path(&self, path: &str, node: &str) -> Option<(StorageLocation, bool)> {
         let inventory = self.inventory;
-        if path.starts_with(r"\\") || after(path, r"C:\ClusterStorage\").is_some() {
+        if path.starts_with(r"\\") || strip_prefix_ignore_case(path, r"C:\ClusterStorage\").is_some() {
             let share: Vec<&str> =
                 path.split('\\').take(if path.starts_with('\\') { 4 } else { 3 }).collect();
-            return Some((Location::Share(folded(&share.join("\\"))), false));
+            return Some((StorageLocation::Share(folded(&share.join("\\"))), false));
         }
         let volumes = inventory
-            .all(Kind::Volume)
+            .objects_of_kind(ObjectKind::Volume)
             .into_iter()
-            .flat_map(|volume| paths_of(volume).into_iter().map(|root| (root, volume.owner())));
+            .flat_map(|volume| volume_paths(volume).into_iter().map(|root| (root, volume.parent_name())));
         if let Some((_, disk)) =
             volumes.filter(|(root, _)| is_at_or_below(path, root)).max_by_key(|(root, _)| root.len())
         {
-            let is_owner =
-                self.owner_of(disk).is_some_and(|owner| owner.value.agrees_with(&Setting::text(node)));
-            return Some((Location::Disk(folded(disk)), is_owner));
+            let is_owner = self
+                .online_disk_owner(disk)
+                .is_some_and(|owner| owner.value.eq_ignore_case(&FactValue::from_text(node)));
+            return Some((StorageLocation::Disk(folded(disk)), is_owner));
         }
-        let has_volumes = |one: &&Thing| {
-            one.text("type").is_some_and(|kind| kind != "Physical Disk")
-                || !inventory.below(Kind::Volume, &[one.name()]).is_empty()
+        let has_volumes = |resource: &&InventoryObject| {
+            resource.text_fact("type").is_some_and(|kind| kind != "Physical Disk")
+                || !inventory.children_of(ObjectKind::Volume, &[resource.name()]).is_empty()
         };
-        let is_local = after(path, "C:").is_some()
-            || inventory.listed.contains(&Kind::Resource)
-                && inventory.all(Kind::Resource).iter().all(has_volumes);
-        (is_local && !node.is_empty()).then(|| (Location::Node(folded(node)), true))
+        let is_local = strip_prefix_ignore_case(path, "C:").is_some()
+            || inventory.listed_kinds.contains(&ObjectKind::Resource)
+                && inventory.objects_of_kind(ObjectKind::Resource).iter().all(has_volumes);
+        (is_local && !node.is_empty()).then(|| (StorageLocation::Node(folded(node)), true))
     }
 
-    fn tables(&mut self, file: &Thing, path: &str, location: &Location) -> Vec<Section> {
-        let [of_file, of_folder, of_grant] = location.headings();
-        let mut table = Section::new(of_folder, &file.at);
-        table.put_text("path", Some(path));
-        if let Some(content) = file.text("Content") {
-            let (Location::Node(owner) | Location::Disk(owner) | Location::Share(owner)) = location;
-            table.put_text(
+    fn tables_for_path(
+        &mut self,
+        file: &InventoryObject,
+        path: &str,
+        location: &StorageLocation,
+    ) -> Vec<EstateSection> {
+        let [file_header, folder_header, grant_header] = location.table_headers();
+        let mut table = EstateSection::new(folder_header, &file.at);
+        table.set_text("path", Some(path));
+        if let Some(content) = file.text_fact("Content") {
+            let (StorageLocation::Node(owner) | StorageLocation::Disk(owner) | StorageLocation::Share(owner)) =
+                location;
+            table.set_text(
                 "from",
-                Some(&self.keep(owner, "ini.xml", content.chars().map(|byte| byte as u8).collect())),
+                Some(&self.add_output_file(
+                    owner,
+                    "ini.xml",
+                    content.chars().map(|byte| byte as u8).collect(),
+                )),
             );
-            return vec![Section { heading: of_file, ..table }];
+            return vec![EstateSection { header: file_header, ..table }];
         }
         if path.to_lowercase().ends_with(".xml") {
             return Vec::new();
         }
-        let rules = file.text("Rights").unwrap_or_default().lines();
+        let rules = file.text_fact("Rights").unwrap_or_default().lines();
         let inheriting_accounts: BTreeSet<&str> = rules
             .filter_map(|rule| {
                 Some(rule.strip_suffix(", Inherited")?.strip_prefix("Allow ")?.rsplit_once(": ")?.0)
@@ -213,33 +242,33 @@ impl<'a> Draft<'a> {
                 Vec::from_iter(inheriting_accounts).join(", ")
             ));
         }
-        let grants = grants(file.text("Rights").unwrap_or_default()).unwrap_or_else(|| {
-            self.notes.skip(&file.at, format!("the permissions of `{path}`, which deny somebody"));
+        let grants = parse_access_rules(file.text_fact("Rights").unwrap_or_default()).unwrap_or_else(|| {
+            self.notes.push_skipped(&file.at, format!("the permissions of `{path}`, which deny somebody"));
             BTreeMap::new()
         });
         [table]
             .into_iter()
             .chain(grants.into_iter().map(|(to, rights)| {
-                let mut grant = Section::new(of_grant, &file.at);
-                grant.put_text("to", Some(to));
-                grant.put("rights", Setting::List(rights.into_iter().map(str::to_owned).collect()));
+                let mut grant = EstateSection::new(grant_header, &file.at);
+                grant.set_text("to", Some(to));
+                grant.set_value("rights", FactValue::List(rights.into_iter().map(str::to_owned).collect()));
                 grant
             }))
             .collect()
     }
 
-    pub(super) fn add_shares(&mut self, contents: Contents) {
+    pub(super) fn add_shares(&mut self, contents: FileTables) {
         for (location, tables) in contents.tables {
-            let Location::Share(path) = location else { continue };
-            let mut share = Section::new("[[share]]", "");
-            share.put_text("path", Some(&path));
-            self.sections[0].needs(&["share"]);
+            let StorageLocation::Share(path) = location else { continue };
+            let mut share = EstateSection::new("[[share]]", "");
+            share.set_text("path", Some(&path));
+            self.sections[0].mark_unknown_if_missing(&["share"]);
             self.sections.extend([share].into_iter().chain(tables));
         }
     }
 }
 
 /// Whether two places of the form `file:line` are in the same file.
-fn is_same_file(one: &str, other: &str) -> bool {
-    one.rsplit_once(':').map(|(file, _)| file) == other.rsplit_once(':').map(|(file, _)| file)
+fn is_same_file(place: &str, other: &str) -> bool {
+    place.rsplit_once(':').map(|(file, _)| file) == other.rsplit_once(':').map(|(file, _)| file)
 }

@@ -5,13 +5,13 @@ use std::net::Ipv4Addr;
 
 use callboard_sim::model::version::{WindowsVersion, ssis_versions_of_service};
 
-use super::Draft;
-use super::artefacts::{Contents, Location};
-use super::roles::{is_placed, services_of_instance, type_of};
-use super::section::Section;
-use crate::import::inventory::{ALL_SERVICES, DEFAULTS, Setting, Thing};
-use crate::import::record::Kind;
-use crate::words::names::{after, folded};
+use super::EstateBuilder;
+use super::artefacts::{FileTables, StorageLocation};
+use super::roles::{has_known_role, instance_service_names, resource_type_of};
+use super::section::EstateSection;
+use crate::import::inventory::{FactValue, HAS_ALL_SERVICES, InventoryObject, OMITS_DEFAULTS};
+use crate::import::record::ObjectKind;
+use crate::words::names::{folded, strip_prefix_ignore_case};
 use crate::words::releases;
 use crate::words::resource_types::ResourceType;
 
@@ -22,113 +22,123 @@ const FUNCTIONAL_LEVELS: [(i64, WindowsVersion); 5] = [
     (11, WindowsVersion::Ws2022),
     (12, WindowsVersion::Ws2025),
 ];
-const CLUSTER_AND_CLIENT: i64 = 3;
+const NETWORK_ROLE_CLUSTER_AND_CLIENT: i64 = 3;
 
 /// Finds the only online file share or cloud witness. These resource types have no other use (`wsfc:W-Q-02`).
-fn only_witness<'a>(resources: &[&'a Thing]) -> Option<&'a Thing> {
-    let is_witness = |one: &&Thing| {
-        is_placed(one)
-            && matches!(type_of(one), Some(ResourceType::FileShareWitness | ResourceType::CloudWitness))
+fn find_only_witness<'a>(resources: &[&'a InventoryObject]) -> Option<&'a InventoryObject> {
+    let is_witness = |resource: &&InventoryObject| {
+        has_known_role(resource)
+            && matches!(
+                resource_type_of(resource),
+                Some(ResourceType::FileShareWitness | ResourceType::CloudWitness)
+            )
     };
-    let mut witnesses: Vec<&Thing> = resources.iter().copied().filter(is_witness).collect();
-    // One that is Offline or Failed may be left over from an earlier configuration.
-    witnesses.retain(|one| one.text("State").is_none_or(|state| state == "Online"));
+    let mut witnesses: Vec<&InventoryObject> = resources.iter().copied().filter(is_witness).collect();
+    // A witness that is Offline or Failed may be left over from an earlier configuration.
+    witnesses.retain(|resource| resource.text_fact("State").is_none_or(|state| state == "Online"));
     witnesses.pop().filter(|_| witnesses.is_empty())
 }
 
-impl Draft<'_> {
+impl EstateBuilder<'_> {
     pub(super) fn add_cluster(&mut self) {
         let inventory = self.inventory;
-        let fact = |key| inventory.cluster()?.text(key);
-        let mut cluster = inventory
-            .cluster()
-            .map_or_else(|| Section::new("[cluster]", ""), |cluster| Section::of("[cluster]", cluster));
-        if !inventory.cluster().is_some_and(|cluster| cluster.has(DEFAULTS)) {
-            cluster.needs(&["same-subnet-threshold", "cross-subnet-threshold"]);
+        let fact = |key| inventory.cluster()?.text_fact(key);
+        let mut cluster = inventory.cluster().map_or_else(
+            || EstateSection::new("[cluster]", ""),
+            |cluster| EstateSection::from_object("[cluster]", cluster),
+        );
+        if !inventory.cluster().is_some_and(|cluster| cluster.has_fact(OMITS_DEFAULTS)) {
+            cluster.mark_unknown_if_missing(&["same-subnet-threshold", "cross-subnet-threshold"]);
         }
 
-        let mut top = Section::new("", &cluster.at);
-        top.put_text("name", fact("name"));
-        top.put_text("windows-server", self.release().map(WindowsVersion::name));
-        let resources = inventory.all(Kind::Resource);
-        let ssis =
-            resources.iter().filter_map(|one| ssis_versions_of_service(one.text("service-name")?).next());
-        top.put_text("sql-server", ssis.max().map(|release| release.literals().name));
-        top.needs(&["windows-server"]);
-        let has_all_resources = inventory.listed.contains(&Kind::Resource)
-            && resources.iter().all(|one| is_placed(one) || one.is_shared_volume())
+        let mut top = EstateSection::new("", &cluster.origin);
+        top.set_text("name", fact("name"));
+        top.set_text("windows-server", self.detect_windows_version().map(WindowsVersion::name));
+        let resources = inventory.objects_of_kind(ObjectKind::Resource);
+        let ssis = resources
+            .iter()
+            .filter_map(|resource| ssis_versions_of_service(resource.text_fact("service-name")?).next());
+        top.set_text("sql-server", ssis.max().map(|release| release.literals().name));
+        top.mark_unknown_if_missing(&["windows-server"]);
+        let has_all_resources = inventory.listed_kinds.contains(&ObjectKind::Resource)
+            && resources.iter().all(|resource| has_known_role(resource) || resource.is_shared_volume())
             && !self.lacks_resources_of_a_role(&resources);
         for (key, is_known) in [
-            ("node", inventory.listed.contains(&Kind::Node)),
+            ("node", inventory.listed_kinds.contains(&ObjectKind::Node)),
             (
                 "network",
-                inventory.listed.contains(&Kind::Network) || inventory.listed.contains(&Kind::Interface),
+                inventory.listed_kinds.contains(&ObjectKind::Network)
+                    || inventory.listed_kinds.contains(&ObjectKind::Interface),
             ),
             ("resource", has_all_resources),
-            ("checkpoint", inventory.complete.contains(&Kind::Checkpoint)),
+            ("checkpoint", inventory.complete_kinds.contains(&ObjectKind::Checkpoint)),
         ] {
             if !is_known {
-                top.needs(&[key]);
+                top.mark_unknown_if_missing(&[key]);
             }
         }
 
-        let mut quorum = Section::new("[quorum]", &cluster.at);
-        let witness = fact("QuorumResource").and_then(|name| inventory.get(Kind::Resource, &[name]));
-        for (key, of, name) in [
+        let mut quorum = EstateSection::new("[quorum]", &cluster.origin);
+        let witness = fact("QuorumResource").and_then(|name| inventory.get(ObjectKind::Resource, &[name]));
+        for (key, object, name) in [
             ("quorum-resource", inventory.cluster(), "QuorumResource"),
             ("quorum-type", inventory.cluster(), "QuorumType"),
             ("arbitration-delay", witness, "ArbitrationDelay"),
         ] {
-            quorum.keys.extend(of.and_then(|of| Some((key.to_owned(), of.facts.get(name)?.clone()))));
+            quorum
+                .keys
+                .extend(object.and_then(|object| Some((key.to_owned(), object.facts.get(name)?.clone()))));
         }
         if !quorum.keys.contains_key("quorum-resource")
-            && let Some(witness) = only_witness(&resources)
+            && let Some(witness) = find_only_witness(&resources)
         {
-            self.notes.assume(format!(
+            self.notes.push_assumption(format!(
                 "`{}` is the witness, because of its type; the output of Get-ClusterQuorum tells",
                 witness.name()
             ));
-            quorum.put_text("quorum-resource", Some(witness.name()));
+            quorum.set_text("quorum-resource", Some(witness.name()));
         }
-        quorum.needs(&["quorum-resource"]);
+        quorum.mark_unknown_if_missing(&["quorum-resource"]);
         self.sections.extend([top, cluster, quorum]);
 
-        let nodes = inventory.all(Kind::Node);
+        let nodes = inventory.objects_of_kind(ObjectKind::Node);
         let has_adapters =
-            nodes.iter().all(|node| !inventory.below(Kind::Interface, &[node.name()]).is_empty());
-        for network in inventory.all(Kind::Network) {
-            let mut section = Section::of("[[network]]", network);
+            nodes.iter().all(|node| !inventory.children_of(ObjectKind::Interface, &[node.name()]).is_empty());
+        for network in inventory.objects_of_kind(ObjectKind::Network) {
+            let mut section = EstateSection::from_object("[[network]]", network);
             let members: Vec<String> = nodes
                 .iter()
-                .filter(|node| inventory.get(Kind::Interface, &[node.name(), network.name()]).is_some())
+                .filter(|node| inventory.get(ObjectKind::Interface, &[node.name(), network.name()]).is_some())
                 .map(|node| node.name().to_owned())
                 .collect();
             if has_adapters && !members.is_empty() {
-                section.put("nodes", Setting::List(members));
+                section.set_value("nodes", FactValue::List(members));
             }
-            section.needs(&["nodes", "role"]);
+            section.mark_unknown_if_missing(&["nodes", "role"]);
             self.sections.push(section);
         }
     }
 
-    /// Determines the release of Windows Server. During a rolling upgrade the cluster behaves like the older one.
-    fn release(&mut self) -> Option<WindowsVersion> {
+    /// Determines the Windows Server version of the cluster. During a rolling upgrade it behaves like its
+    /// oldest node.
+    fn detect_windows_version(&mut self) -> Option<WindowsVersion> {
         let cluster = self.inventory.cluster();
         let mut found = BTreeSet::new();
-        for thing in self.inventory.all(Kind::Node).into_iter().chain(cluster) {
-            match thing.text("BuildNumber").map(|build| releases::windows(build).ok_or(build)) {
+        for object in self.inventory.objects_of_kind(ObjectKind::Node).into_iter().chain(cluster) {
+            match object.text_fact("BuildNumber").map(|build| releases::windows(build).ok_or(build)) {
                 Some(Ok(release)) => {
                     found.insert(release);
                 }
-                Some(Err(build)) => self.notes.skip(
-                    &thing.facts["BuildNumber"].at,
+                Some(Err(build)) => self.notes.push_skipped(
+                    &object.facts["BuildNumber"].at,
                     format!("the build {build}, which is no known release of Windows Server"),
                 ),
                 None => {}
             }
         }
-        // The functional level alone does not identify the release, because it stays lower until somebody raises it.
-        let level = cluster.and_then(|cluster| cluster.number("ClusterFunctionalLevel"));
+        // The functional level alone does not identify the release, because it stays lower until somebody
+        // raises it.
+        let level = cluster.and_then(|cluster| cluster.number_fact("ClusterFunctionalLevel"));
         let behind = FUNCTIONAL_LEVELS
             .iter()
             .find(|(known, release)| Some(*known) == level && Some(release) < found.first());
@@ -138,90 +148,96 @@ impl Draft<'_> {
         {
             self.notes.remarks.push(format!("an upgrade from Windows Server {older} to {newer} is not finished; the estate has the oldest release of its nodes"));
         }
-        found.first().copied().or_else(|| WindowsVersion::named(cluster?.text("Release")?))
+        found.first().copied().or_else(|| WindowsVersion::named(cluster?.text_fact("Release")?))
     }
 
-    pub(super) fn add_nodes(&mut self, contents: &mut Contents) {
+    pub(super) fn add_nodes(&mut self, contents: &mut FileTables) {
         let inventory = self.inventory;
         let clustered: BTreeSet<String> = inventory
-            .all(Kind::Resource)
+            .objects_of_kind(ObjectKind::Resource)
             .into_iter()
-            .filter_map(services_of_instance)
+            .filter_map(instance_service_names)
             .flatten()
             .map(|service| folded(&service))
             .collect();
-        let mut nodes = inventory.all(Kind::Node);
+        let mut nodes = inventory.objects_of_kind(ObjectKind::Node);
         // A node without an id is numbered by its position, which could collide with another node's id.
-        nodes.sort_by_key(|node| node.number("node-id").unwrap_or(i64::MAX));
-        let are_numbered = nodes.iter().all(|node| node.has("node-id"))
+        nodes.sort_by_key(|node| node.number_fact("node-id").unwrap_or(i64::MAX));
+        let are_numbered = nodes.iter().all(|node| node.has_fact("node-id"))
             || nodes
                 .iter()
                 .zip(1..)
-                .all(|(node, position)| node.number("node-id").is_none_or(|id| id == position));
+                .all(|(node, position)| node.number_fact("node-id").is_none_or(|id| id == position));
         for node in nodes {
-            let mut section = Section::of("[[node]]", node);
+            let mut section = EstateSection::from_object("[[node]]", node);
             if !are_numbered && let Some(id) = section.keys.remove("node-id") {
-                self.notes.skip(
+                self.notes.push_skipped(
                     &id.at,
                     format!("the id of `{}`, because those of other nodes are in no file", node.name()),
                 );
             }
-            match node.text("State") {
-                Some("Up") => section.put("state", Setting::LeftOut),
-                state => section.put_text("state", state.filter(|state| *state != "Joining")),
+            match node.text_fact("State") {
+                Some("Up") => section.set_value("state", FactValue::LeftOut),
+                state => section.set_text("state", state.filter(|state| *state != "Joining")),
             }
-            section.put_text("subnet", self.subnet(node).as_deref());
-            section.put_text("site", self.site(node));
-            section.put_text("registry", self.write_registry(node).as_deref());
-            section.needs(&["node-id", "state"]);
-            for (key, is_known) in [("node-weight", node.has(DEFAULTS)), ("service", node.has(ALL_SERVICES))]
+            section.set_text("subnet", self.node_subnet(node).as_deref());
+            section.set_text("site", self.node_site(node));
+            section.set_text("registry", self.write_registry(node).as_deref());
+            section.mark_unknown_if_missing(&["node-id", "state"]);
+            for (key, is_known) in
+                [("node-weight", node.has_fact(OMITS_DEFAULTS)), ("service", node.has_fact(HAS_ALL_SERVICES))]
             {
                 if !is_known {
-                    section.needs(&[key]);
+                    section.mark_unknown_if_missing(&[key]);
                 }
             }
-            let files = contents.take(&Location::Node(folded(node.name())), &mut section);
+            let files = contents.take_tables(&StorageLocation::Node(folded(node.name())), &mut section);
             self.sections.push(section);
             let services = inventory
-                .below(Kind::Service, &[node.name()])
+                .children_of(ObjectKind::Service, &[node.name()])
                 .into_iter()
                 .filter(|service| !clustered.contains(&folded(service.name())));
-            self.sections
-                .extend(services.map(|service| Section::of("[[node.service]]", service)).chain(files));
+            self.sections.extend(
+                services.map(|service| EstateSection::from_object("[[node.service]]", service)).chain(files),
+            );
         }
     }
 
     /// Returns the subnet of the node's first client network.
-    fn subnet(&self, node: &Thing) -> Option<String> {
+    fn node_subnet(&self, node: &InventoryObject) -> Option<String> {
         let mut networks = self
             .inventory
-            .below(Kind::Interface, &[node.name()])
+            .children_of(ObjectKind::Interface, &[node.name()])
             .into_iter()
-            .filter_map(|adapter| self.inventory.get(Kind::Network, &[adapter.name()]));
-        let network = networks.find(|network| network.number("role") == Some(CLUSTER_AND_CLIENT))?;
+            .filter_map(|adapter| self.inventory.get(ObjectKind::Network, &[adapter.name()]));
+        let network =
+            networks.find(|network| network.number_fact("role") == Some(NETWORK_ROLE_CLUSTER_AND_CLIENT))?;
         let with_mask = || {
             Some(format!(
                 "{}/{}",
-                network.text("address")?,
-                network.text("address-mask")?.parse::<Ipv4Addr>().ok()?.to_bits().count_ones()
+                network.text_fact("address")?,
+                network.text_fact("address-mask")?.parse::<Ipv4Addr>().ok()?.to_bits().count_ones()
             ))
         };
         Some(with_mask().unwrap_or_else(|| network.name().to_owned()))
     }
 
-    fn site<'t>(&'t self, node: &'t Thing) -> Option<&'t str> {
+    fn node_site<'t>(&'t self, node: &'t InventoryObject) -> Option<&'t str> {
         /// The depth of the fault domain hierarchy: node, chassis, rack and site.
-        const LEVELS: usize = 4;
-        let named = |name: &str| self.inventory.get(Kind::FaultDomain, &[name]);
+        const FAULT_DOMAIN_LEVELS: usize = 4;
+        let named = |name: &str| self.inventory.get(ObjectKind::FaultDomain, &[name]);
         let mut upward =
-            std::iter::successors(named(node.name()), |domain| named(domain.text("ParentName")?))
-                .take(LEVELS);
+            std::iter::successors(named(node.name()), |domain| named(domain.text_fact("ParentName")?))
+                .take(FAULT_DOMAIN_LEVELS);
         let printed = || {
-            node.list("FaultDomain")?
+            node.list_fact("FaultDomain")?
                 .iter()
-                .find_map(|domain| after(domain, "Site:"))
+                .find_map(|domain| strip_prefix_ignore_case(domain, "Site:"))
                 .filter(|site| !site.is_empty())
         };
-        upward.find(|domain| domain.text("Type") == Some("Site")).map(Thing::name).or_else(printed)
+        upward
+            .find(|domain| domain.text_fact("Type") == Some("Site"))
+            .map(InventoryObject::name)
+            .or_else(printed)
     }
 }

@@ -16,33 +16,35 @@ use super::notes::Notes;
 use crate::check;
 use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
-use section::Section;
+use section::EstateSection;
 
 /// The file name of the generated estate.
 pub const ESTATE: &str = "estate.toml";
 
-const HEADER: &str = "# Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.";
-/// The limit on validation passes. Removing one value can invalidate another, and each rule reports only so many findings.
-const MAX_ROUNDS: usize = 12;
+const HEADER_COMMENT: &str = "# Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.";
+/// The limit on validation passes over the generated estate. Several are needed, because removing one invalid
+/// value can invalidate another, and each rule limits its findings.
+const MAX_VALIDATION_ROUNDS: usize = 12;
 
-/// The keys that identify a table, and so are never removed.
-const IDENTITY: [&str; 8] =
+/// The keys that identify a TOML table, and so are never removed as invalid.
+const IDENTIFYING_KEYS: [&str; 8] =
     ["", "name", "group", "resource", "path", "unknown", "availability-group", "replica-server-name"];
 
-/// An estate under construction.
-struct Draft<'a> {
+/// Collects the TOML tables and files of the estate that an import generates.
+struct EstateBuilder<'a> {
     inventory: &'a Inventory,
     notes: &'a mut Notes,
-    replicas: Vec<replicas::Replicas<'a>>,
-    sections: Vec<Section>,
+    replicas: Vec<replicas::ResolvedAvailabilityGroup<'a>>,
+    sections: Vec<EstateSection>,
     files: BTreeMap<String, Vec<u8>>,
 }
 
-/// Returns the generated files, and the keys that are unknown anywhere in the estate.
-pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, BTreeSet<String>) {
-    let replicas = replicas::resolve(inventory, notes);
-    let mut draft = Draft { inventory, notes, replicas, sections: Vec::new(), files: BTreeMap::new() };
-    let mut contents = draft.place_files();
+/// Generates `estate.toml` and the files that it refers to. Also returns the keys that it marks as unknown.
+pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, BTreeSet<String>) {
+    let replicas = replicas::resolve_availability_groups(inventory, notes);
+    let mut draft =
+        EstateBuilder { inventory, notes, replicas, sections: Vec::new(), files: BTreeMap::new() };
+    let mut contents = draft.build_file_tables();
     draft.add_cluster();
     draft.add_nodes(&mut contents);
     draft.add_roles(&mut contents);
@@ -50,19 +52,25 @@ pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, B
     draft.add_replicas();
     draft.add_shares(contents);
     draft.add_accounts();
-    let Draft { mut sections, files, notes, .. } = draft;
+    let EstateBuilder { mut sections, files, notes, .. } = draft;
     let mut files = MemoryFiles(files);
-    for round in 1..=MAX_ROUNDS {
+    for round in 1..=MAX_VALIDATION_ROUNDS {
         let lines: Vec<(usize, &str, String)> = sections
             .iter()
             .enumerate()
-            .flat_map(|(at, section)| section.lines().into_iter().map(move |(key, line)| (at, key, line)))
+            .flat_map(|(at, section)| {
+                section.to_toml_lines().into_iter().map(move |(key, line)| (at, key, line))
+            })
             .collect();
         files.0.insert(
             ESTATE.to_owned(),
-            lines.iter().fold(format!("{HEADER}\n"), |text, (.., line)| text + line + "\n").into_bytes(),
+            lines
+                .iter()
+                .fold(format!("{HEADER_COMMENT}\n"), |text, (.., line)| text + line + "\n")
+                .into_bytes(),
         );
-        let refused = if round < MAX_ROUNDS { refused(&files, &lines) } else { Vec::new() };
+        let refused =
+            if round < MAX_VALIDATION_ROUNDS { find_invalid_keys(&files, &lines) } else { Vec::new() };
         if refused.is_empty() {
             break;
         }
@@ -70,41 +78,52 @@ pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, B
             let section = &mut sections[at];
             let Some(fact) = section.keys.remove(&key) else { continue };
             let name = section.keys.get("name").map_or(String::new(), |name| format!(" of {}", name.value));
-            notes.skip(&fact.at, format!("`{key} = {}`{name}: {}", fact.value, finding.message));
-            if finding.severity == Severity::Error && section.can_say_unknown() {
-                section.unknown.insert(key);
+            notes.push_skipped(&fact.at, format!("`{key} = {}`{name}: {}", fact.value, finding.message));
+            if finding.severity == Severity::Error && section.allows_unknown_list() {
+                section.unknown_keys.insert(key);
             }
         }
     }
-    (files, sections.into_iter().flat_map(|section| section.unknown).collect())
+    (files, sections.into_iter().flat_map(|section| section.unknown_keys).collect())
 }
 
 /// Generates an estate with only `[directory]`, for merging into `present`, the text of the existing estate.
-pub(super) fn write_directory(inventory: &Inventory, present: &str, notes: &mut Notes) -> MemoryFiles {
-    let mut draft =
-        Draft { inventory, notes, replicas: Vec::new(), sections: Vec::new(), files: BTreeMap::new() };
-    draft.add_accounts_for(present);
-    let lines = draft.sections.iter().flat_map(Section::lines);
-    let text = lines.fold(format!("{HEADER}\n"), |text, (_, line)| text + &line + "\n");
+pub(super) fn generate_directory_estate(
+    inventory: &Inventory,
+    present: &str,
+    notes: &mut Notes,
+) -> MemoryFiles {
+    let mut draft = EstateBuilder {
+        inventory,
+        notes,
+        replicas: Vec::new(),
+        sections: Vec::new(),
+        files: BTreeMap::new(),
+    };
+    draft.add_accounts_for_estate(present);
+    let lines = draft.sections.iter().flat_map(EstateSection::to_toml_lines);
+    let text = lines.fold(format!("{HEADER_COMMENT}\n"), |text, (_, line)| text + &line + "\n");
     MemoryFiles(BTreeMap::from([(ESTATE.to_owned(), text.into_bytes())]))
 }
 
-/// Returns the keys whose values fail validation, each with the index of its section. Windows allows values outside the documented
-/// ranges, and a partial export refers to objects that it lacks. Neither is a fault of the cluster.
-fn refused(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Vec<(usize, String, Finding)> {
+/// Returns the keys whose values fail validation, each with the index of its section. Windows allows values
+/// outside the documented ranges, and a partial export refers to objects that it lacks. Neither is a fault of
+/// the cluster.
+fn find_invalid_keys(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Vec<(usize, String, Finding)> {
     let report = check::estate(files, ESTATE);
-    let is_refusal = |one: &&Finding| {
-        one.code == "SYN011"
-            || one.severity == Severity::Error && ["SYN002", "SYN003", "SYN006", "CLU001"].contains(&one.code)
+    let is_invalid_value = |candidate: &&Finding| {
+        candidate.code == "SYN011"
+            || candidate.severity == Severity::Error
+                && ["SYN002", "SYN003", "SYN006", "CLU001"].contains(&candidate.code)
     };
     report
         .findings
         .iter()
-        .filter(is_refusal)
+        .filter(is_invalid_value)
         .filter_map(|finding| {
             let place = finding.place.filter(|place| report.sources.get(place.source).name == ESTATE)?;
             let (section, key, _) = lines.get(report.sources.position(place).line.checked_sub(2)?)?;
-            (!IDENTITY.contains(key)).then(|| (*section, (*key).to_owned(), finding.clone()))
+            (!IDENTIFYING_KEYS.contains(key)).then(|| (*section, (*key).to_owned(), finding.clone()))
         })
         .collect()
 }

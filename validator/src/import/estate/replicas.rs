@@ -4,54 +4,61 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode};
 
-use super::Draft;
-use super::roles::type_of;
-use super::section::Section;
-use crate::import::inventory::{Inventory, Setting, Thing};
+use super::EstateBuilder;
+use super::roles::resource_type_of;
+use super::section::EstateSection;
+use crate::import::inventory::{FactValue, Inventory, InventoryObject};
 use crate::import::notes::Notes;
-use crate::import::record::Kind;
-use crate::import::replicas::{MODES, PRIMARY, keyword};
+use crate::import::record::ObjectKind;
+use crate::import::replicas::{MODE_FACTS, PRIMARY_FACT, parse_keyword};
 use crate::words::names::{self, computer, folded, same_name};
 use crate::words::resource_types::ResourceType;
 
-/// The replicas of one availability group, each of which has its instance in the cluster.
-pub(super) struct Replicas<'a> {
-    resource: &'a Thing,
-    /// The facts of the group itself.
-    group: Option<&'a Thing>,
+/// An availability group whose replicas have all been matched to SQL Server instances in the cluster.
+pub(super) struct ResolvedAvailabilityGroup<'a> {
+    resource: &'a InventoryObject,
+    /// SQL Server's settings for the availability group as a whole, if an export has them.
+    group: Option<&'a InventoryObject>,
     /// The replicas in failover order, as far as that is known.
-    replicas: Vec<Replica<'a>>,
+    replicas: Vec<ResolvedReplica<'a>>,
 }
 
-struct Replica<'a> {
-    thing: &'a Thing,
-    /// The keywords of its availability mode and its failover mode.
+struct ResolvedReplica<'a> {
+    object: &'a InventoryObject,
+    /// The estate keywords for the replica's availability mode and failover mode.
     modes: [&'static str; 2],
-    is_automatic: bool,
-    /// The SQL Server resource, if it is a failover cluster instance.
-    clustered: Option<&'a Thing>,
+    has_automatic_failover: bool,
+    /// The SQL Server resource that hosts the replica, if that is a failover cluster instance.
+    clustered_instance: Option<&'a InventoryObject>,
 }
 
-impl Replica<'_> {
-    fn host(&self) -> &str {
-        host(self.thing.name())
+impl ResolvedReplica<'_> {
+    fn host_name(&self) -> &str {
+        host_of_server_name(self.object.name())
     }
 }
 
-fn host(server_name: &str) -> &str {
+fn host_of_server_name(server_name: &str) -> &str {
     computer(server_name.split('\\').next().unwrap_or(server_name))
 }
 
-/// Returns the availability groups whose replicas can be written, and reports a finding for each of the others.
-pub(super) fn resolve<'a>(inventory: &'a Inventory, notes: &mut Notes) -> Vec<Replicas<'a>> {
-    let things = inventory.all(Kind::Replica);
-    let groups = things.chunk_by(|a, b| same_name(a.owner(), b.owner()));
-    let resolved = groups.filter_map(|things| {
-        let name = things[0].owner();
+/// Matches the replicas of each availability group to the cluster, and reports a finding for each group where
+/// that fails.
+pub(super) fn resolve_availability_groups<'a>(
+    inventory: &'a Inventory,
+    notes: &mut Notes,
+) -> Vec<ResolvedAvailabilityGroup<'a>> {
+    let replica_objects = inventory.objects_of_kind(ObjectKind::Replica);
+    let groups = replica_objects.chunk_by(|a, b| same_name(a.parent_name(), b.parent_name()));
+    let resolved = groups.filter_map(|replica_objects| {
+        let name = replica_objects[0].parent_name();
         let finding = |why: String| {
-            notes.find(&things[0].at, format!("the replicas of `{name}` are not imported: {why}"));
+            notes.push_finding(
+                &replica_objects[0].at,
+                format!("the replicas of `{name}` are not imported: {why}"),
+            );
         };
-        resolve_group(inventory, name, things).map_err(finding).ok()
+        resolve_group(inventory, name, replica_objects).map_err(finding).ok()
     });
     resolved.collect()
 }
@@ -59,110 +66,131 @@ pub(super) fn resolve<'a>(inventory: &'a Inventory, notes: &mut Notes) -> Vec<Re
 fn resolve_group<'a>(
     inventory: &'a Inventory,
     name: &str,
-    things: &[&'a Thing],
-) -> Result<Replicas<'a>, String> {
-    let is_group = |one: &&Thing| one.has("group") && type_of(one) == Some(ResourceType::AvailabilityGroup);
-    let of_role = || {
-        let mut groups = inventory.all(Kind::Resource).into_iter().filter(is_group);
-        groups.find(|one| one.text("group").is_some_and(|role| same_name(role, name)))
+    replica_objects: &[&'a InventoryObject],
+) -> Result<ResolvedAvailabilityGroup<'a>, String> {
+    let is_group = |candidate: &&InventoryObject| {
+        candidate.has_fact("group") && resource_type_of(candidate) == Some(ResourceType::AvailabilityGroup)
     };
-    let resource = inventory.get(Kind::Resource, &[name]).filter(is_group).or_else(of_role).ok_or(
+    let find_by_role = || {
+        let mut groups = inventory.objects_of_kind(ObjectKind::Resource).into_iter().filter(is_group);
+        groups.find(|candidate| candidate.text_fact("group").is_some_and(|role| same_name(role, name)))
+    };
+    let resource = inventory.get(ObjectKind::Resource, &[name]).filter(is_group).or_else(find_by_role).ok_or(
         "the cluster has no availability group of that name; import them together with the output of Get-ClusterResource",
     )?;
-    let mut replicas = things.iter().map(|thing| replica(inventory, thing)).collect::<Result<Vec<_>, _>>()?;
+    let mut replicas = replica_objects
+        .iter()
+        .map(|object| resolve_replica(inventory, object))
+        .collect::<Result<Vec<_>, _>>()?;
     let preferred = preferred_owners(inventory, resource);
-    replicas.sort_by_key(|one| {
-        preferred.iter().position(|node| same_name(node, one.host())).unwrap_or(preferred.len())
+    replicas.sort_by_key(|candidate| {
+        preferred.iter().position(|node| same_name(node, candidate.host_name())).unwrap_or(preferred.len())
     });
-    Ok(Replicas { resource, group: inventory.get(Kind::AvailabilityGroup, &[name]), replicas })
-}
-
-fn role_of<'a>(inventory: &'a Inventory, resource: &Thing) -> Option<&'a Thing> {
-    inventory.get(Kind::Group, &[resource.text("group")?])
-}
-
-fn preferred_owners<'a>(inventory: &'a Inventory, resource: &Thing) -> &'a [String] {
-    role_of(inventory, resource).and_then(|role| role.list("preferred-owners")).unwrap_or_default()
-}
-
-fn replica<'a>(inventory: &'a Inventory, thing: &'a Thing) -> Result<Replica<'a>, String> {
-    let [availability, failover] = MODES.map(|key| thing.text(key).unwrap_or_default());
-    let ((availability, _), (failover, mode)) = keyword(availability, AvailabilityMode::NAMED)
-        .zip(keyword(failover, FailoverMode::NAMED))
-        .ok_or_else(|| format!("a mode of `{}` is not known", thing.name()))?;
-    let host = host(thing.name());
-    let clustered = match inventory.get(Kind::Node, &[host]) {
-        Some(_) => None,
-        None => Some(clustered_instance(inventory, host).ok_or_else(|| {
-            format!("`{host}` is no node and no failover cluster instance in these files; add the file of collect.ps1")
-        })?),
-    };
-    Ok(Replica {
-        thing,
-        modes: [availability, failover],
-        is_automatic: mode == FailoverMode::Automatic,
-        clustered,
+    Ok(ResolvedAvailabilityGroup {
+        resource,
+        group: inventory.get(ObjectKind::AvailabilityGroup, &[name]),
+        replicas,
     })
 }
 
-/// Finds the SQL Server resource with a virtual name, by its property or else by the network name in its role.
-fn clustered_instance<'a>(inventory: &'a Inventory, host: &str) -> Option<&'a Thing> {
-    let resources = inventory.all(Kind::Resource);
-    let is_its_name = |one: &&&Thing| {
+fn role_of_resource<'a>(inventory: &'a Inventory, resource: &InventoryObject) -> Option<&'a InventoryObject> {
+    inventory.get(ObjectKind::Group, &[resource.text_fact("group")?])
+}
+
+fn preferred_owners<'a>(inventory: &'a Inventory, resource: &InventoryObject) -> &'a [String] {
+    role_of_resource(inventory, resource)
+        .and_then(|role| role.list_fact("preferred-owners"))
+        .unwrap_or_default()
+}
+
+fn resolve_replica<'a>(
+    inventory: &'a Inventory,
+    replica_object: &'a InventoryObject,
+) -> Result<ResolvedReplica<'a>, String> {
+    let [availability, failover] = MODE_FACTS.map(|key| replica_object.text_fact(key).unwrap_or_default());
+    let ((availability, _), (failover, mode)) = parse_keyword(availability, AvailabilityMode::NAMED)
+        .zip(parse_keyword(failover, FailoverMode::NAMED))
+        .ok_or_else(|| format!("a mode of `{}` is not known", replica_object.name()))?;
+    let host = host_of_server_name(replica_object.name());
+    let clustered = match inventory.get(ObjectKind::Node, &[host]) {
+        Some(_) => None,
+        None => Some(find_clustered_instance(inventory, host).ok_or_else(|| {
+            format!("`{host}` is no node and no failover cluster instance in these files; add the file of collect.ps1")
+        })?),
+    };
+    Ok(ResolvedReplica {
+        object: replica_object,
+        modes: [availability, failover],
+        has_automatic_failover: mode == FailoverMode::Automatic,
+        clustered_instance: clustered,
+    })
+}
+
+/// Finds the SQL Server resource whose network name is `host`, by its `VirtualServerName` or else by the
+/// Network Name resource in its role.
+fn find_clustered_instance<'a>(inventory: &'a Inventory, host: &str) -> Option<&'a InventoryObject> {
+    let resources = inventory.objects_of_kind(ObjectKind::Resource);
+    let is_its_name = |resource: &&&InventoryObject| {
         let by_setup = || {
             [host.to_owned(), format!("SQL Network Name ({host})")]
                 .iter()
-                .any(|name| same_name(name, one.name()))
+                .any(|name| same_name(name, resource.name()))
         };
-        type_of(one) == Some(ResourceType::NetworkName)
-            && one.text("dns-name").map_or_else(by_setup, |name| same_name(name, host))
+        resource_type_of(resource) == Some(ResourceType::NetworkName)
+            && resource.text_fact("dns-name").map_or_else(by_setup, |name| same_name(name, host))
     };
-    let role = resources.iter().find(is_its_name).and_then(|name| name.text("group"));
+    let role = resources.iter().find(is_its_name).and_then(|name| name.text_fact("group"));
     resources
         .iter()
         .copied()
-        .filter(|one| one.has("group") && type_of(one) == Some(ResourceType::SqlServer))
+        .filter(|resource| {
+            resource.has_fact("group") && resource_type_of(resource) == Some(ResourceType::SqlServer)
+        })
         .find(|sql| {
-            sql.text("virtual-server-name").map_or(sql.text("group") == role, |name| same_name(name, host))
+            sql.text_fact("virtual-server-name")
+                .map_or(sql.text_fact("group") == role, |name| same_name(name, host))
         })
 }
 
-impl Replicas<'_> {
-    fn primary(&self) -> Option<&Replica<'_>> {
-        let name = self.group?.text(PRIMARY)?;
-        self.replicas.iter().find(|one| same_name(one.thing.name(), name))
+impl ResolvedAvailabilityGroup<'_> {
+    fn primary_replica(&self) -> Option<&ResolvedReplica<'_>> {
+        let name = self.group?.text_fact(PRIMARY_FACT)?;
+        self.replicas.iter().find(|replica| same_name(replica.object.name(), name))
     }
 }
 
-impl Draft<'_> {
-    /// Takes the owner node of a role from its primary replica, where no file of the cluster has it.
-    pub(super) fn add_primary_node(&self, role: &Thing, section: &mut Section) {
+impl EstateBuilder<'_> {
+    /// Sets the owner node of a role to the node of its primary replica, unless an export states the owner.
+    pub(super) fn infer_owner_from_primary(&self, role: &InventoryObject, section: &mut EstateSection) {
         let mut groups = self.replicas.iter();
         let group = groups
-            .find(|group| group.resource.text("group").is_some_and(|name| same_name(name, role.name())));
+            .find(|group| group.resource.text_fact("group").is_some_and(|name| same_name(name, role.name())));
         let primary = group
-            .and_then(Replicas::primary)
-            .filter(|one| one.clustered.is_none() && !role.has("owner-node"));
-        section.put_text("owner-node", primary.map(Replica::host));
+            .and_then(ResolvedAvailabilityGroup::primary_replica)
+            .filter(|replica| replica.clustered_instance.is_none() && !role.has_fact("owner-node"));
+        section.set_text("owner-node", primary.map(ResolvedReplica::host_name));
     }
 
-    /// Takes the names of a failover cluster instance from the replica that it hosts, where no file of the cluster has them.
-    pub(super) fn add_names_of_instance(&self, sql: &Thing, section: &mut Section) {
+    /// Sets the network name and instance name of a failover cluster instance from the replica that it hosts,
+    /// unless an export states them.
+    pub(super) fn infer_instance_names(&self, sql: &InventoryObject, section: &mut EstateSection) {
         let mut replicas = self.replicas.iter().flat_map(|group| &group.replicas);
-        let Some(replica) = replicas.find(|one| one.clustered.is_some_and(|of| of.name() == sql.name()))
-        else {
+        let Some(replica) = replicas.find(|candidate| {
+            candidate.clustered_instance.is_some_and(|resource| resource.name() == sql.name())
+        }) else {
             return;
         };
         let instance =
-            names::instance(replica.thing.name().split_once('\\').map_or("", |(_, instance)| instance));
-        for (key, name) in [("virtual-server-name", replica.host()), ("instance-name", instance)] {
-            section.put_text(key, Some(name).filter(|_| !sql.has(key)));
+            names::instance(replica.object.name().split_once('\\').map_or("", |(_, instance)| instance));
+        for (key, name) in [("virtual-server-name", replica.host_name()), ("instance-name", instance)] {
+            section.set_text(key, Some(name).filter(|_| !sql.has_fact(key)));
         }
     }
 
-    /// Omits the owner lists of an availability group, because SQL Server rewrites them at every failover.
-    pub(super) fn add_availability_group(&mut self, resource: &Thing, section: &mut Section) {
-        section.needs(&["lease-timeout"]);
+    /// Adds the keys of an availability group resource. Omits its possible owners, because SQL Server
+    /// rewrites them at every failover.
+    pub(super) fn add_availability_group(&mut self, resource: &InventoryObject, section: &mut EstateSection) {
+        section.mark_unknown_if_missing(&["lease-timeout"]);
         let has_owners = section.keys.remove("possible-owners").is_some();
         let Some(group) = self.replicas.iter().find(|group| group.resource.name() == resource.name()) else {
             let owners = if has_owners {
@@ -176,65 +204,83 @@ impl Draft<'_> {
             ));
             return;
         };
-        section.put("possible-owners", Setting::LeftOut);
-        for (key, fact) in group.group.into_iter().flat_map(|group| Section::of("", group).keys) {
+        section.set_value("possible-owners", FactValue::LeftOut);
+        for (key, fact) in
+            group.group.into_iter().flat_map(|group| EstateSection::from_object("", group).keys)
+        {
             section.keys.entry(key).or_insert(fact);
         }
-        compare_with_cluster(self.inventory, group, self.notes);
+        report_cluster_conflicts(self.inventory, group, self.notes);
     }
 
     pub(super) fn add_replicas(&mut self) {
         for group in &self.replicas {
             for replica in &group.replicas {
-                let mut section = Section::of("[[replica]]", replica.thing);
+                let mut section = EstateSection::from_object("[[replica]]", replica.object);
                 section.keys.remove("name");
-                section.put_text("availability-group", Some(group.resource.name()));
-                section.put_text("replica-server-name", Some(replica.thing.name()));
-                section.put_text("availability-mode", Some(replica.modes[0]));
-                section.put_text("failover-mode", Some(replica.modes[1]));
-                section.needs(&["synchronization-state"]);
+                section.set_text("availability-group", Some(group.resource.name()));
+                section.set_text("replica-server-name", Some(replica.object.name()));
+                section.set_text("availability-mode", Some(replica.modes[0]));
+                section.set_text("failover-mode", Some(replica.modes[1]));
+                section.mark_unknown_if_missing(&["synchronization-state"]);
                 self.sections.push(section);
             }
         }
     }
 }
 
-/// Reports conflicts between the cluster's and SQL Server's view of a group, and facts that both lack.
-fn compare_with_cluster(inventory: &Inventory, group: &Replicas<'_>, notes: &mut Notes) {
+/// Reports where the cluster and SQL Server disagree about an availability group, and whether its failover
+/// order is unknown.
+fn report_cluster_conflicts(inventory: &Inventory, group: &ResolvedAvailabilityGroup<'_>, notes: &mut Notes) {
     let (resource, name) = (group.resource, group.resource.name());
-    let automatic: Vec<&Replica<'_>> = group.replicas.iter().filter(|one| one.is_automatic).collect();
+    let automatic: Vec<&ResolvedReplica<'_>> =
+        group.replicas.iter().filter(|replica| replica.has_automatic_failover).collect();
     let preferred = preferred_owners(inventory, resource);
-    let is_in = |nodes: &[String], one: &Replica<'_>| nodes.iter().any(|node| same_name(node, one.host()));
-    if automatic.len() > 2 && !automatic.iter().all(|one| is_in(preferred, one)) {
-        notes.assume(format!(
+    let is_in = |nodes: &[String], replica: &ResolvedReplica<'_>| {
+        nodes.iter().any(|node| same_name(node, replica.host_name()))
+    };
+    if automatic.len() > 2 && !automatic.iter().all(|replica| is_in(preferred, replica)) {
+        notes.push_assumption(format!(
             "the automatic replicas of `{name}` take over in the order of their names; the output of Get-ClusterGroup | Get-ClusterOwnerNode tells"
         ));
     }
-    let Some(owner) = role_of(inventory, resource).and_then(|role| role.text("owner-node")) else { return };
-    if let Some(primary) =
-        group.primary().filter(|one| one.clustered.is_none() && !same_name(one.host(), owner))
+    let Some(owner) = role_of_resource(inventory, resource).and_then(|role| role.text_fact("owner-node"))
+    else {
+        return;
+    };
+    if let Some(primary) = group
+        .primary_replica()
+        .filter(|replica| replica.clustered_instance.is_none() && !same_name(replica.host_name(), owner))
     {
         let text = format!(
             "the primary of `{name}` is `{}` here, but its role is on `{owner}`, which the estate has; export both at the same time",
-            primary.thing.name()
+            primary.object.name()
         );
-        return notes.doubt(&primary.thing.at, text);
+        return notes.push_doubt(&primary.object.at, text);
     }
-    let Some(owners) = resource.list("possible-owners") else { return };
-    let fails_over = automatic.iter().any(|one| same_name(one.host(), owner));
-    let is_ready = |one: &Replica<'_>| one.thing.text("synchronization-state") == Some("SYNCHRONIZED");
-    let lacks_partner = fails_over && automatic.iter().any(|one| is_ready(one) && !is_in(owners, one));
-    let allowed: BTreeSet<String> =
-        automatic.iter().filter(|_| fails_over).map(|one| one.host()).chain([owner]).map(folded).collect();
+    let Some(owners) = resource.list_fact("possible-owners") else { return };
+    let fails_over = automatic.iter().any(|replica| same_name(replica.host_name(), owner));
+    let is_ready = |replica: &ResolvedReplica<'_>| {
+        replica.object.text_fact("synchronization-state") == Some("SYNCHRONIZED")
+    };
+    let lacks_partner =
+        fails_over && automatic.iter().any(|replica| is_ready(replica) && !is_in(owners, replica));
+    let allowed: BTreeSet<String> = automatic
+        .iter()
+        .filter(|_| fails_over)
+        .map(|replica| replica.host_name())
+        .chain([owner])
+        .map(folded)
+        .collect();
     // Windows lists every node when no possible owners have been set.
-    let has_other = owners.len() < inventory.all(Kind::Node).len()
-        && group.replicas.iter().all(|one| one.clustered.is_none())
+    let has_other = owners.len() < inventory.objects_of_kind(ObjectKind::Node).len()
+        && group.replicas.iter().all(|replica| replica.clustered_instance.is_none())
         && owners.iter().any(|node| !allowed.contains(&folded(node)));
     if lacks_partner || has_other {
         let text = format!(
             "the possible owners of `{name}` ({}) do not follow from the modes of its replicas, so they were set by hand; they hold until SQL Server sets them at the next failover or change of mode, and the estate does not have them",
             owners.join(", ")
         );
-        notes.doubt(&resource.facts["possible-owners"].at, text);
+        notes.push_doubt(&resource.facts["possible-owners"].at, text);
     }
 }

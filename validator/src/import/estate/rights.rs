@@ -12,8 +12,8 @@ const MODIFY: u32 = 0x3_01bf;
 const FULL_CONTROL: u32 = 0x1f_01ff;
 const SYNCHRONIZE: u32 = 0x10_0000;
 
-/// The members of the .NET enumeration `FileSystemRights`.
-const MASKS: [(&str, u32); 23] = [
+/// The members of the .NET enumeration `FileSystemRights`, with their access masks.
+const FILE_SYSTEM_RIGHTS: [(&str, u32); 23] = [
     ("ListDirectory", LIST_DIRECTORY),
     ("ReadData", LIST_DIRECTORY),
     ("CreateFiles", CREATE_FILES),
@@ -39,37 +39,41 @@ const MASKS: [(&str, u32); 23] = [
     ("FullControl", FULL_CONTROL),
 ];
 
-/// `GENERIC_ALL`, `GENERIC_WRITE` and `GENERIC_READ`, with their meaning for files.
-const GENERIC: [(u32, u32); 3] = [(1 << 28, FULL_CONTROL), (1 << 30, WRITE), (1 << 31, READ)];
+/// The access bits `GENERIC_ALL`, `GENERIC_WRITE` and `GENERIC_READ`, each with the file rights that it maps
+/// to.
+const GENERIC_RIGHTS: [(u32, u32); 3] = [(1 << 28, FULL_CONTROL), (1 << 30, WRITE), (1 << 31, READ)];
 
 /// Returns the rights of each account, from lines such as `Allow ALMA\Operators: Write, ReadAndExecute`.
 /// Returns `None` if a rule denies access, which an estate can't express.
-pub(super) fn grants(rules: &str) -> Option<BTreeMap<&str, BTreeSet<&'static str>>> {
+pub(super) fn parse_access_rules(rules: &str) -> Option<BTreeMap<&str, BTreeSet<&'static str>>> {
     let mut masks: BTreeMap<&str, u32> = BTreeMap::new();
     for rule in rules.lines() {
         let (to, rights) = rule.strip_prefix("Allow ")?.rsplit_once(": ")?;
-        *masks.entry(to).or_default() |= rights.split(", ").map(access_mask).fold(0, |all, mask| all | mask);
+        *masks.entry(to).or_default() |=
+            rights.split(", ").map(parse_access_mask).fold(0, |all, mask| all | mask);
     }
     Some(
         masks
             .into_iter()
-            .map(|(to, mask)| (to, named_rights(mask)))
+            .map(|(to, mask)| (to, right_names_for_mask(mask)))
             .filter(|(_, rights)| !rights.is_empty())
             .collect(),
     )
 }
 
-/// .NET prints a mask with generic rights as a signed number.
-fn access_mask(right: &str) -> u32 {
+/// Converts the name of a file right to its access mask. Also accepts a signed number, which .NET prints for
+/// a mask with generic rights.
+fn parse_access_mask(right: &str) -> u32 {
     let Ok(number) = right.parse::<i64>() else {
-        return MASKS.iter().find(|(name, _)| *name == right).map_or(0, |(_, mask)| *mask);
+        return FILE_SYSTEM_RIGHTS.iter().find(|(name, _)| *name == right).map_or(0, |(_, mask)| *mask);
     };
     let mask = number as u32;
-    GENERIC.iter().filter(|(bit, _)| mask & bit != 0).fold(mask, |all, (_, specific)| all | specific)
+    GENERIC_RIGHTS.iter().filter(|(bit, _)| mask & bit != 0).fold(mask, |all, (_, specific)| all | specific)
 }
 
-/// Permission to create files counts as Write: it is enough to save a package.
-fn named_rights(mask: u32) -> BTreeSet<&'static str> {
+/// Converts an access mask to the names of rights in an estate. Permission to create files counts as Write,
+/// because it is enough to save a package.
+fn right_names_for_mask(mask: u32) -> BTreeSet<&'static str> {
     let has = |needed: u32| mask & needed == needed;
     if has(FULL_CONTROL & !SYNCHRONIZE) {
         return ["Full Control"].into();

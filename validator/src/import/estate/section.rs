@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::import::inventory::{Fact, Setting, Thing};
+use crate::import::inventory::{Fact, FactValue, InventoryObject};
 
-/// The keys that are written first, in this order; the others follow alphabetically.
-const FIRST: [&str; 13] = [
+/// The keys that are written first in a TOML table, in this order. The others follow alphabetically.
+const LEADING_KEYS: [&str; 13] = [
     "name",
     "windows-server",
     "resource",
@@ -22,64 +22,65 @@ const FIRST: [&str; 13] = [
 ];
 
 #[derive(Debug, Default)]
-pub(super) struct Section {
+pub(super) struct EstateSection {
     /// The table header, such as `[[node]]`; empty for the top of the file.
-    pub(super) heading: &'static str,
-    /// The source of the table's object, as `file:line`.
-    pub(super) at: String,
+    pub(super) header: &'static str,
+    /// The place in the exports that this TOML table comes from, as `file:line`.
+    pub(super) origin: String,
     pub(super) keys: BTreeMap<String, Fact>,
-    pub(super) unknown: BTreeSet<String>,
+    pub(super) unknown_keys: BTreeSet<String>,
 }
 
-impl Section {
-    pub(super) fn new(heading: &'static str, at: &str) -> Section {
-        Section { heading, at: at.to_owned(), ..Section::default() }
+impl EstateSection {
+    pub(super) fn new(heading: &'static str, at: &str) -> EstateSection {
+        EstateSection { header: heading, origin: at.to_owned(), ..EstateSection::default() }
     }
 
-    /// Creates a table with an object's name and those of its facts that are estate keys.
-    pub(super) fn of(heading: &'static str, thing: &Thing) -> Section {
-        let mut section = Section { keys: thing.facts.clone(), ..Section::new(heading, &thing.at) };
+    /// Creates a TOML table with an object's name and those of its facts that are estate keys.
+    pub(super) fn from_object(heading: &'static str, object: &InventoryObject) -> EstateSection {
+        let mut section =
+            EstateSection { keys: object.facts.clone(), ..EstateSection::new(heading, &object.at) };
         section.keys.retain(|key, _| key.starts_with(char::is_lowercase));
-        section.put_text("name", thing.names.last().map(String::as_str));
+        section.set_text("name", object.names.last().map(String::as_str));
         section
     }
 
-    pub(super) fn put(&mut self, key: &str, value: Setting) {
-        self.keys.insert(key.to_owned(), Fact { value, at: self.at.clone() });
+    pub(super) fn set_value(&mut self, key: &str, value: FactValue) {
+        self.keys.insert(key.to_owned(), Fact { value, at: self.origin.clone() });
     }
 
-    pub(super) fn put_text(&mut self, key: &str, text: Option<&str>) {
+    pub(super) fn set_text(&mut self, key: &str, text: Option<&str>) {
         if let Some(text) = text {
-            self.put(key, Setting::text(text));
+            self.set_value(key, FactValue::from_text(text));
         }
     }
 
-    /// Marks each of these keys as unknown unless a file states it.
-    pub(super) fn needs(&mut self, keys: &[&str]) {
-        self.unknown
+    /// Adds each of these keys to the table's `unknown` list, unless it has a value.
+    pub(super) fn mark_unknown_if_missing(&mut self, keys: &[&str]) {
+        self.unknown_keys
             .extend(keys.iter().filter(|key| !self.keys.contains_key(**key)).map(|key| (*key).to_owned()));
     }
 
-    /// Whether the estate format allows `unknown` in this table.
-    pub(super) fn can_say_unknown(&self) -> bool {
+    /// Whether the estate format allows the key `unknown` in this TOML table.
+    pub(super) fn allows_unknown_list(&self) -> bool {
         ["", "[cluster]", "[quorum]", "[[network]]", "[[node]]", "[[group]]", "[[resource]]"]
-            .contains(&self.heading)
+            .contains(&self.header)
     }
 
     /// Renders the table as lines, each paired with its key so that a finding can be traced back.
-    pub(super) fn lines(&self) -> Vec<(&str, String)> {
-        let says_nothing = |key: &str, value: &Setting| match value {
-            Setting::List(items) => {
+    pub(super) fn to_toml_lines(&self) -> Vec<(&str, String)> {
+        let is_omitted = |key: &str, value: &FactValue| match value {
+            FactValue::List(items) => {
                 items.is_empty() && !["file", "dcom-access", "service-principal-name", "nodes"].contains(&key)
             }
-            value => *value == Setting::LeftOut,
+            value => *value == FactValue::LeftOut,
         };
         let mut lines: Vec<(&str, String)> = self
             .keys
             .iter()
-            .filter(|(key, fact)| !says_nothing(key, &fact.value))
+            .filter(|(key, fact)| !is_omitted(key, &fact.value))
             .map(|(key, Fact { value, at })| {
-                let source = if matches!(value, Setting::Times(..)) {
+                let source = if matches!(value, FactValue::Times(..)) {
                     format!(" # measured: {}", at.replace(char::is_control, " "))
                 } else {
                     String::new()
@@ -87,15 +88,17 @@ impl Section {
                 (key.as_str(), format!("{key} = {value}{source}"))
             })
             .collect();
-        lines.sort_by_key(|(key, _)| FIRST.iter().position(|first| first == key).unwrap_or(FIRST.len()));
-        if !self.unknown.is_empty() {
+        lines.sort_by_key(|(key, _)| {
+            LEADING_KEYS.iter().position(|first| first == key).unwrap_or(LEADING_KEYS.len())
+        });
+        if !self.unknown_keys.is_empty() {
             lines.push((
                 "unknown",
-                format!("unknown = {}", Setting::List(self.unknown.iter().cloned().collect())),
+                format!("unknown = {}", FactValue::List(self.unknown_keys.iter().cloned().collect())),
             ));
         }
-        if !self.heading.is_empty() && !lines.is_empty() {
-            lines.splice(..0, [("", String::new()), ("", self.heading.to_owned())]);
+        if !self.header.is_empty() && !lines.is_empty() {
+            lines.splice(..0, [("", String::new()), ("", self.header.to_owned())]);
         }
         lines
     }

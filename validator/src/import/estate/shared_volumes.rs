@@ -1,55 +1,63 @@
-//! Cluster Shared Volumes. Windows keeps each in a hidden role, so the estate gives each a role named after the disk.
+//! Writes Cluster Shared Volumes. Windows keeps each in a hidden role, so the estate gives each a role named
+//! after the disk.
 
-use super::Draft;
-use super::artefacts::{Contents, Location};
-use super::section::Section;
-use crate::import::inventory::{Setting, Thing};
-use crate::import::record::Kind;
+use super::EstateBuilder;
+use super::artefacts::{FileTables, StorageLocation};
+use super::section::EstateSection;
+use crate::import::inventory::{FactValue, InventoryObject};
+use crate::import::record::ObjectKind;
 use crate::words::names::folded;
 
-/// Marks a disk as a Cluster Shared Volume whose folder is in no file.
-const UNKNOWN_FOLDER: &str = r"C:\ClusterStorage";
-/// The number of volumes that the remark names.
-const MAX_NAMED: usize = 3;
+/// The mount point written for a Cluster Shared Volume whose real folder is in no export.
+const DEFAULT_MOUNT_FOLDER: &str = r"C:\ClusterStorage";
+/// The largest number of Cluster Shared Volumes that the import's remark lists by name.
+const MAX_VOLUMES_IN_REMARK: usize = 3;
 
-/// Whether a resource is a Cluster Shared Volume whose role is in no file.
-fn lacks_role(resource: &Thing) -> bool {
-    resource.is_shared_volume() && !resource.has("group")
+/// Whether a resource is a Cluster Shared Volume for which no export names a role.
+fn is_shared_volume_without_role(resource: &InventoryObject) -> bool {
+    resource.is_shared_volume() && !resource.has_fact("group")
 }
 
-/// Gives a Cluster Shared Volume the path by which an estate tells it from other disks.
-pub(super) fn mark(disk: &Thing, section: &mut Section) {
+/// Gives a Cluster Shared Volume without a known folder the path `C:\ClusterStorage`, which distinguishes it
+/// from other disks in an estate.
+pub(super) fn set_default_mount_folder(disk: &InventoryObject, section: &mut EstateSection) {
     let has_folder =
-        section.keys.get("volumes").is_some_and(|volumes| volumes.value != Setting::List(Vec::new()));
+        section.keys.get("volumes").is_some_and(|volumes| volumes.value != FactValue::List(Vec::new()));
     if disk.is_shared_volume() && !has_folder {
-        section.put("volumes", Setting::List(vec![UNKNOWN_FOLDER.to_owned()]));
+        section.set_value("volumes", FactValue::List(vec![DEFAULT_MOUNT_FOLDER.to_owned()]));
     }
 }
 
-impl Draft<'_> {
-    pub(super) fn add_shared_volumes(&mut self, contents: &mut Contents) {
-        let mut volumes = self.inventory.all(Kind::Resource);
+impl EstateBuilder<'_> {
+    pub(super) fn add_shared_volumes(&mut self, contents: &mut FileTables) {
+        let mut volumes = self.inventory.objects_of_kind(ObjectKind::Resource);
         volumes.retain(|resource| resource.is_shared_volume());
-        for volume in volumes.iter().filter(|volume| lacks_role(volume)) {
-            let name = match self.inventory.get(Kind::Group, &[volume.name()]) {
+        for volume in volumes.iter().filter(|volume| is_shared_volume_without_role(volume)) {
+            let name = match self.inventory.get(ObjectKind::Group, &[volume.name()]) {
                 Some(_) => format!("{} (shared volume)", volume.name()),
                 None => volume.name().to_owned(),
             };
-            let mut role = Section::new("[[group]]", &volume.at);
-            role.put_text("name", Some(&name));
-            role.put_text("owner-node", volume.text("OwnerNode"));
-            role.needs(&["owner-node"]);
-            let mut disk = self.resource(volume, false);
-            disk.put("group", Setting::Text(name));
+            let mut role = EstateSection::new("[[group]]", &volume.at);
+            role.set_text("name", Some(&name));
+            role.set_text("owner-node", volume.text_fact("OwnerNode"));
+            role.mark_unknown_if_missing(&["owner-node"]);
+            let mut disk = self.build_resource_section(volume, false);
+            disk.set_value("group", FactValue::Text(name));
             // A Cluster Shared Volume can't depend on another resource.
-            disk.unknown.remove("depends-on");
-            let files = contents.take(&Location::Disk(folded(volume.name())), &mut disk);
+            disk.unknown_keys.remove("depends-on");
+            let files = contents.take_tables(&StorageLocation::Disk(folded(volume.name())), &mut disk);
             self.sections.extend([role, disk].into_iter().chain(files));
         }
         if !volumes.is_empty() {
-            let mut names: Vec<String> =
-                volumes.iter().take(MAX_NAMED).map(|one| format!("`{}`", one.name())).collect();
-            names.extend((volumes.len() > MAX_NAMED).then(|| format!("{} more", volumes.len() - MAX_NAMED)));
+            let mut names: Vec<String> = volumes
+                .iter()
+                .take(MAX_VOLUMES_IN_REMARK)
+                .map(|disk_object| format!("`{}`", disk_object.name()))
+                .collect();
+            names.extend(
+                (volumes.len() > MAX_VOLUMES_IN_REMARK)
+                    .then(|| format!("{} more", volumes.len() - MAX_VOLUMES_IN_REMARK)),
+            );
             let remark = format!(
                 "each Cluster Shared Volume is a disk in a role of its own ({}); what its failure or move does to the roles that use it is not simulated",
                 names.join(", ")

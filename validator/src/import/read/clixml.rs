@@ -6,27 +6,27 @@ use quick_xml::Reader;
 use quick_xml::escape::unescape;
 use quick_xml::events::{BytesStart, Event};
 
-use super::objects::{self, TYPE};
-use crate::import::record::{Lines, Value};
+use super::objects::{self, TYPE_KEY};
+use crate::import::record::{LineIndex, PropertyValue};
 use crate::source::{Located, Place, SourceId};
 use crate::syntax::tree::{Node, Table, Tree};
 
-const DEEPEST: usize = 64;
+const MAX_NESTING_DEPTH: usize = 64;
 /// The size limit for a value that `<Ref>` repeats. Without it, a small file could expand without bound.
 const MAX_SHARED_SIZE: usize = 2048;
 
 /// An XML element whose end tag has not been read yet.
-struct Open {
+struct OpenElement {
     tag: String,
     name: String,
-    id: String,
-    start: usize,
+    ref_id: String,
+    content_start: usize,
     children: Table,
 }
 
-/// The earlier objects and types, which CLIXML refers to by number instead of repeating them.
+/// The objects and types read so far, which CLIXML refers to by number instead of repeating them.
 #[derive(Default)]
-struct Earlier {
+struct ReferenceTable {
     objects: HashMap<String, Node>,
     types: HashMap<String, Node>,
 }
@@ -34,48 +34,57 @@ struct Earlier {
 pub(super) fn parse(source: SourceId, text: &str) -> Result<Tree, String> {
     let mut reader = Reader::from_str(text);
     reader.config_mut().expand_empty_elements = true;
-    let (mut open, mut earlier, mut all) = (Vec::<Open>::new(), Earlier::default(), Vec::new());
+    let (mut open, mut earlier, mut all) = (Vec::<OpenElement>::new(), ReferenceTable::default(), Vec::new());
     loop {
         let before = reader.buffer_position() as usize;
         match reader.read_event() {
-            Ok(Event::Start(_)) if open.len() == DEEPEST => {
-                return Err(format!("its elements are nested more than {DEEPEST} deep"));
+            Ok(Event::Start(_)) if open.len() == MAX_NESTING_DEPTH => {
+                return Err(format!("its elements are nested more than {MAX_NESTING_DEPTH} deep"));
             }
-            Ok(Event::Start(tag)) => open.push(Open {
+            Ok(Event::Start(tag)) => open.push(OpenElement {
                 tag: tag.local_name().as_ref().to_owned(),
-                name: attribute(&tag, "N"),
-                id: attribute(&tag, "RefId"),
-                start: reader.buffer_position() as usize,
+                name: attribute_value(&tag, "N"),
+                ref_id: attribute_value(&tag, "RefId"),
+                content_start: reader.buffer_position() as usize,
                 children: Vec::new(),
             }),
             Ok(Event::End(_)) => {
                 let Some(element) = open.pop() else { continue };
-                let place = Place::new(source, element.start..element.start);
-                let content = text.get(element.start..before).unwrap_or_default();
+                let place = Place::new(source, element.content_start..element.content_start);
+                let content = text.get(element.content_start..before).unwrap_or_default();
                 let siblings = open.last_mut().map_or(&mut all, |parent| &mut parent.children);
-                close(element, content, place, siblings, &mut earlier);
+                close_element(element, content, place, siblings, &mut earlier);
             }
             Ok(Event::Eof) if open.is_empty() => {
-                return Ok(Tree { place: Place::new(source, 0..0), node: list(all) });
+                return Ok(Tree { place: Place::new(source, 0..0), node: children_to_array(all) });
             }
             Ok(Event::Eof) | Err(_) => {
-                return Err(format!("the XML is damaged or cut off at line {}", Lines::of(text).at(before)));
+                return Err(format!(
+                    "the XML is damaged or cut off at line {}",
+                    LineIndex::new(text).line_at_offset(before)
+                ));
             }
             Ok(_) => {}
         }
     }
 }
 
-fn attribute(tag: &BytesStart<'_>, name: &str) -> String {
-    tag.try_get_attribute(name).ok().flatten().map(|found| decoded(&found.value)).unwrap_or_default()
+fn attribute_value(tag: &BytesStart<'_>, name: &str) -> String {
+    tag.try_get_attribute(name).ok().flatten().map(|found| decode_escapes(&found.value)).unwrap_or_default()
 }
 
-fn list(children: Table) -> Node {
+fn children_to_array(children: Table) -> Node {
     Node::Array(children.into_iter().map(|(_, child)| child).collect())
 }
 
-fn close(mut element: Open, content: &str, place: Place, siblings: &mut Table, earlier: &mut Earlier) {
-    const ITEMS: &str = "$items";
+fn close_element(
+    mut element: OpenElement,
+    content: &str,
+    place: Place,
+    siblings: &mut Table,
+    earlier: &mut ReferenceTable,
+) {
+    const ITEMS_KEY: &str = "$items";
     let (name, node) = match element.tag.as_str() {
         "Props" | "MS" | "DCT" => return siblings.append(&mut element.children),
         "En" => {
@@ -91,38 +100,47 @@ fn close(mut element: Open, content: &str, place: Place, siblings: &mut Table, e
                 .and_then(|(_, name)| name.text())
                 .filter(|name| name.len() <= MAX_SHARED_SIZE);
             (
-                TYPE,
+                TYPE_KEY,
                 first.map(|name| {
-                    earlier.types.entry(element.id).insert_entry(Node::String(name.to_owned())).get().clone()
+                    earlier
+                        .types
+                        .entry(element.ref_id)
+                        .insert_entry(Node::String(name.to_owned()))
+                        .get()
+                        .clone()
                 }),
             )
         }
-        "TNRef" => (TYPE, earlier.types.get(&element.id).cloned()),
-        "Ref" => (element.name.as_str(), earlier.objects.get(&element.id).cloned()),
-        "Objs" | "LST" | "IE" => (ITEMS, Some(list(element.children))),
-        "ToString" => (objects::PRINTED, Some(Node::String(decoded(content)))),
+        "TNRef" => (TYPE_KEY, earlier.types.get(&element.ref_id).cloned()),
+        "Ref" => (element.name.as_str(), earlier.objects.get(&element.ref_id).cloned()),
+        "Objs" | "LST" | "IE" => (ITEMS_KEY, Some(children_to_array(element.children))),
+        "ToString" => (objects::TO_STRING_KEY, Some(Node::String(decode_escapes(content)))),
         "Obj" => {
             let mut object = Tree { place, node: Node::Table(element.children) };
-            let object = object.take(ITEMS).unwrap_or(object);
-            let shared = match objects::value(&object) {
-                Value::Text(text) if text.len() <= MAX_SHARED_SIZE => Some(Node::String(text)),
-                Value::List(items) => {
+            let object = object.take(ITEMS_KEY).unwrap_or(object);
+            let shared = match objects::convert_property_value(&object) {
+                PropertyValue::Text(text) if text.len() <= MAX_SHARED_SIZE => Some(Node::String(text)),
+                PropertyValue::List(items) => {
                     Some(items.join("\n")).filter(|text| text.len() <= MAX_SHARED_SIZE).map(Node::String)
                 }
                 _ => None,
             };
-            earlier.objects.extend(shared.map(|node| (element.id, node)));
+            earlier.objects.extend(shared.map(|node| (element.ref_id, node)));
             (element.name.as_str(), Some(object.node))
         }
-        // PowerShell 7 can export a property as empty although it has a value, so empty means unknown, except for the witness.
+        // PowerShell 7 can export a property as empty although it has a value, so empty means unknown, except
+        // for the witness.
         "Nil" if element.name != "QuorumResource" => return,
-        _ => (element.name.as_str(), element.children.is_empty().then(|| Node::String(decoded(content)))),
+        _ => (
+            element.name.as_str(),
+            element.children.is_empty().then(|| Node::String(decode_escapes(content))),
+        ),
     };
     siblings.extend(node.map(|node| (Located::new(name.to_owned(), place), Tree { place, node })));
 }
 
 /// Decodes XML entities and PowerShell escapes such as `_x000A_`.
-fn decoded(text: &str) -> String {
+fn decode_escapes(text: &str) -> String {
     let text = unescape(text).unwrap_or(text.into());
     let (mut units, mut rest): (Vec<u16>, &str) = (Vec::new(), &text);
     while let Some((before, behind)) = rest.split_once("_x") {

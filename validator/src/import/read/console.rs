@@ -1,92 +1,111 @@
 //! Reads text as people copy it from a console: prompts, tables, lists, CSV and remarks, in any order.
 
-use super::command::{Command, Source};
+use super::command::{CommandSource, ConsoleCommand};
 use super::known::{KnownNames, is_default_resource_name};
 use super::{cluster_exe, cut, delimited, directory, list, paste, query, table};
 use crate::import::keys;
-use crate::import::record::{Export, Kind, Record, column, is_heading};
-use crate::import::states::is_state_of;
+use crate::import::record::{
+    ExportRecord, ObjectKind, ParsedExport, is_table_heading, normalize_property_name,
+};
+use crate::import::states::is_valid_state_for;
 
-const OUTSIDE: &str = "a line outside any table or list";
+const OUTSIDE_LISTING_MESSAGE: &str = "a line outside any table or list";
 
-/// A line, without the marks that a mail or a script put in front of it.
+/// A numbered line of console output, without the quote marks or margin that a mail or script added.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Line<'a> {
+pub(super) struct ConsoleLine<'a> {
     pub(super) number: usize,
     pub(super) text: &'a str,
 }
 
-/// The surroundings of a listing.
-pub(super) struct Context<'a> {
-    /// The command above it.
-    pub(super) command: Command<'a>,
-    pub(super) known: &'a KnownNames,
+/// The information from the rest of a file that helps to parse one table or list.
+pub(super) struct ListingContext<'a> {
+    /// The command that printed the table or list.
+    pub(super) command: ConsoleCommand<'a>,
+    pub(super) known_names: &'a KnownNames,
     /// The number of the file's last line, if that has no line end.
-    unterminated: Option<usize>,
+    unterminated_line: Option<usize>,
 }
 
-impl Context<'_> {
-    /// Whether the file may have been cut off in this line.
+impl ListingContext<'_> {
+    /// Whether a line is the file's last and has no line end, so that it may be cut off.
     pub(super) fn is_unterminated(&self, line: usize) -> bool {
-        self.unterminated == Some(line)
+        self.unterminated_line == Some(line)
     }
 }
 
-pub(super) fn read(text: &str, export: &mut Export) {
-    let text = paste::without_markup(text);
-    let lines = paste::lines(&text);
+pub(super) fn read_console_text(text: &str, export: &mut ParsedExport) {
+    let text = paste::strip_markup(text);
+    let lines = paste::split_clean_lines(&text);
     let last_line = lines.last().map_or(0, |line| line.number);
     let unterminated = (!text.ends_with('\n')).then_some(last_line);
     let built_in = KnownNames::new(&[]);
-    let mut found = read_blocks(&lines, &built_in, unterminated);
-    let is_whole = |record: &&Record| record.properties.iter().all(|one| Some(one.line) != unterminated);
+    let mut found = read_command_blocks(&lines, &built_in, unterminated);
+    let is_whole =
+        |record: &&ExportRecord| record.properties.iter().all(|property| Some(property.line) != unterminated);
     let known = KnownNames::new(&found.records[..found.records.iter().take_while(is_whole).count()]);
     // The names that one listing shows can settle rows of another, also of an earlier one.
     if built_in.was_consulted() {
-        found = read_blocks(&lines, &known, unterminated);
+        found = read_command_blocks(&lines, &known, unterminated);
     }
-    recognize_by_names(&mut found.records, &known);
-    cut::check_end(&mut found, unterminated, last_line, &known);
+    infer_kinds_from_names(&mut found.records, &known);
+    cut::check_truncated_end(&mut found, unterminated, last_line, &known);
     export.append(found);
 }
 
-/// Reads each command with the lines below it.
-fn read_blocks(lines: &[Line<'_>], known: &KnownNames, unterminated: Option<usize>) -> Export {
-    let mut export = Export::default();
+/// Splits console text at its commands, and reads the output below each.
+fn read_command_blocks(
+    lines: &[ConsoleLine<'_>],
+    known: &KnownNames,
+    unterminated: Option<usize>,
+) -> ParsedExport {
+    let mut export = ParsedExport::default();
     let mut awaits_output = false;
-    for block in lines.chunk_by(|_, next| Command::parse(next.text).is_none()) {
-        let typed = Command::parse(block[0].text);
+    for block in lines.chunk_by(|_, next| ConsoleCommand::parse(next.text).is_none()) {
+        let typed = ConsoleCommand::parse(block[0].text);
         let mut command = typed.unwrap_or_default();
         match command.source {
-            Source::Error => export
-                .reports
+            CommandSource::Error => export
+                .findings
                 .push((block[0].number, "a command failed here, so its output is missing".to_owned())),
-            Source::Mention => export.skip(block[0].number, OUTSIDE),
+            CommandSource::Mention => export.push_skipped(block[0].number, OUTSIDE_LISTING_MESSAGE),
             // A script prints its output after its last command, and it is open which command printed what.
-            Source::Script if awaits_output => command.prints = None,
+            CommandSource::Script if awaits_output => command.output_kind = None,
             _ => {}
         }
         let (body, first) = (&block[usize::from(typed.is_some())..], export.records.len());
-        let prints_listing = typed.is_some_and(|typed| typed.prints.is_some_and(|kind| kind != Kind::Other));
-        awaits_output = command.source == Source::Script
+        let prints_listing =
+            typed.is_some_and(|typed| typed.output_kind.is_some_and(|kind| kind != ObjectKind::Other));
+        awaits_output = command.source == CommandSource::Script
             && (prints_listing || awaits_output)
             && body.iter().all(|line| line.text.is_empty());
-        read_output(body, Context { command, known, unterminated }, &mut export);
-        directory::name_from_command(command.text, &mut export.records[first..]);
+        read_command_output(
+            body,
+            ListingContext { command, known_names: known, unterminated_line: unterminated },
+            &mut export,
+        );
+        directory::set_name_from_command(command.text, &mut export.records[first..]);
         if ["Get-ClusterCheckpoint", "Get-ClusterResource | Get-ClusterCheckpoint"]
             .iter()
             .any(|all| all.eq_ignore_ascii_case(command.text))
-            && export.records[first..].iter().any(|record| record.recognized() == Some(Kind::Checkpoint))
+            && export.records[first..]
+                .iter()
+                .any(|record| record.infer_kind() == Some(ObjectKind::Checkpoint))
         {
-            export.complete.insert(Kind::Checkpoint);
+            export.complete_kinds.insert(ObjectKind::Checkpoint);
         }
     }
     export
 }
 
-/// Reads the lines below one command. The command explains only its own output, which is the first listing.
-fn read_output(mut rest: &[Line<'_>], mut context: Context<'_>, export: &mut Export) {
-    let (cluster, start) = (context.command.cluster(), export.records.len());
+/// Reads the tables and lists below one command. Only the first recognized one counts as that command's
+/// output.
+fn read_command_output(
+    mut rest: &[ConsoleLine<'_>],
+    mut context: ListingContext<'_>,
+    export: &mut ParsedExport,
+) {
+    let (cluster, start) = (context.command.target_cluster(), export.records.len());
     let mut was_list = false;
     while let [line, ..] = rest {
         if line.text.trim_matches([',', ';', '\t', ' ']).is_empty() || line.text.starts_with("sep=") {
@@ -94,15 +113,19 @@ fn read_output(mut rest: &[Line<'_>], mut context: Context<'_>, export: &mut Exp
             continue;
         }
         let first = export.records.len();
-        let as_table = bare_value(line, &context, export)
+        let as_table = read_bare_value(line, &context, export)
             .or_else(|| directory::read_setspn(rest, export))
-            .or_else(|| query::read(rest, export))
-            .or_else(|| cluster_exe::read(rest, &context, export))
-            .or_else(|| table::read(rest, &context, export))
-            .or_else(|| delimited::read(rest, export));
-        let taken = as_table.or_else(|| list::read(rest, export));
+            .or_else(|| query::read_query_result(rest, export))
+            .or_else(|| cluster_exe::read_listing(rest, &context, export))
+            .or_else(|| table::read_table(rest, &context, export))
+            .or_else(|| delimited::read_delimited_table(rest, export));
+        let taken = as_table.or_else(|| list::read_list_object(rest, export));
         if taken.is_none() {
-            export.skip_row(line.number, query::has_mode(line.text), OUTSIDE);
+            export.push_skipped_row(
+                line.number,
+                query::contains_availability_mode(line.text),
+                OUTSIDE_LISTING_MESSAGE,
+            );
         }
         rest = &rest[taken.unwrap_or(1)..];
         let (earlier, records) = export.records[start..].split_at_mut(first - start);
@@ -112,80 +135,95 @@ fn read_output(mut rest: &[Line<'_>], mut context: Context<'_>, export: &mut Exp
         let follows_list = std::mem::replace(&mut was_list, is_list);
         let is_last = rest.iter().all(|line| line.text.is_empty() || context.is_unterminated(line.number));
         let above =
-            earlier.last().filter(|above| is_list && follows_list && continues(above, sample, is_last));
+            earlier.last().filter(|above| is_list && follows_list && continues_list(above, sample, is_last));
         let (hint, is_partial, listing) = match above {
-            Some(above) => (above.hint, above.is_partial, above.listing),
-            None => (context.command.hint_for(sample), context.command.is_filtered, line.number),
+            Some(above) => (above.kind_hint, above.is_partial, above.listing_line),
+            None => (context.command.kind_hint_for(sample), context.command.is_filtered, line.number),
         };
         for record in &mut *records {
-            (record.hint, record.listing) = (hint, listing);
+            (record.kind_hint, record.listing_line) = (hint, listing);
             record.is_partial |= is_partial;
-            record.asked_of = cluster.map(str::to_owned);
-            if record
-                .recognized()
-                .is_some_and(|kind| !matches!(kind, Kind::Account | Kind::Replica | Kind::Parameter))
-            {
-                cut::drop_unbalanced(record);
+            record.cluster_argument = cluster.map(str::to_owned);
+            if record.infer_kind().is_some_and(|kind| {
+                !matches!(kind, ObjectKind::Account | ObjectKind::Replica | ObjectKind::Parameter)
+            }) {
+                cut::mark_unbalanced_as_lost(record);
             }
         }
-        if records[0].recognized().is_some() {
-            context.command = Command::default();
+        if records[0].infer_kind().is_some() {
+            context.command = ConsoleCommand::default();
         }
     }
 }
 
-/// Whether a record has the properties of the one above it. The last record may have only the first of them.
-fn continues(above: &Record, record: &Record, is_last: bool) -> bool {
+/// Whether a record has the same properties as the one above it. The last record of a file may have only the
+/// first few.
+fn continues_list(above: &ExportRecord, record: &ExportRecord, is_last: bool) -> bool {
     let (count, whole) = (record.properties.len(), above.properties.len());
     (count == whole || is_last && count < whole)
-        && record.properties.iter().zip(&above.properties).all(|(one, other)| one.name == other.name)
+        && record
+            .properties
+            .iter()
+            .zip(&above.properties)
+            .all(|(property, other)| property.name == other.name)
 }
 
 /// Reads the number that `(Get-Cluster).Property` prints.
-fn bare_value(line: &Line<'_>, context: &Context<'_>, export: &mut Export) -> Option<usize> {
+fn read_bare_value(
+    line: &ConsoleLine<'_>,
+    context: &ListingContext<'_>,
+    export: &mut ParsedExport,
+) -> Option<usize> {
     let (name, value) = (context.command.cluster_property()?, line.text.trim());
-    keys::of(Kind::Cluster, &column(name)).filter(|_| value.parse::<u32>().is_ok())?;
-    export.records.push(Record::new(Kind::Cluster, line.number).with(name, value));
+    keys::lookup_property(ObjectKind::Cluster, &normalize_property_name(name))
+        .filter(|_| value.parse::<u32>().is_ok())?;
+    export.records.push(ExportRecord::new(ObjectKind::Cluster, line.number).with_text(name, value));
     Some(1)
 }
 
-/// Settles the kind of listings that have no command and too few columns, by the names in them.
-fn recognize_by_names(records: &mut [Record], known: &KnownNames) {
-    for listing in records.chunk_by_mut(|one, next| one.listing == next.listing) {
+/// Infers the kind of object in tables that have no command and too few columns, from the names in their
+/// rows.
+fn infer_kinds_from_names(records: &mut [ExportRecord], known: &KnownNames) {
+    for listing in records.chunk_by_mut(|item, next| item.listing_line == next.listing_line) {
         let fits = |kind| {
-            let has_state =
-                |record: &Record| record.text("state").is_some_and(|state| is_state_of(kind, state));
-            let is_open = |record: &Record| {
-                record.recognized().is_none()
-                    && record.properties.iter().map(|one| &one.name).eq(["Name", "State"])
+            let has_state = |record: &ExportRecord| {
+                record.get_text("state").is_some_and(|state| is_valid_state_for(kind, state))
             };
-            listing.iter().all(|record| is_open(record) && has_state(record))
+            let is_undecided = |record: &ExportRecord| {
+                record.infer_kind().is_none()
+                    && record.properties.iter().map(|item| &item.name).eq(["Name", "State"])
+            };
+            listing.iter().all(|record| is_undecided(record) && has_state(record))
                 && listing
                     .iter()
-                    .filter_map(|record| record.text("name"))
+                    .filter_map(|record| record.get_text("name"))
                     .any(|name| known.contains(kind, name))
         };
         // Roles and resources can both be listed with only their owner node.
-        let is_resource = |record: &Record| {
-            record.hint.is_none()
-                && record.recognized() == Some(Kind::Group)
-                && record.text("name").is_some_and(is_default_resource_name)
+        let is_resource = |record: &ExportRecord| {
+            record.kind_hint.is_none()
+                && record.infer_kind() == Some(ObjectKind::Group)
+                && record.get_text("name").is_some_and(is_default_resource_name)
         };
-        let by_names = listing.iter().any(is_resource).then_some(Kind::Resource);
-        if let Some(kind) = [Kind::Node, Kind::Network].into_iter().find(|kind| fits(*kind)).or(by_names) {
-            listing.iter_mut().for_each(|record| record.hint = Some(kind));
+        let by_names = listing.iter().any(is_resource).then_some(ObjectKind::Resource);
+        if let Some(kind) =
+            [ObjectKind::Node, ObjectKind::Network].into_iter().find(|kind| fits(*kind)).or(by_names)
+        {
+            listing.iter_mut().for_each(|record| record.kind_hint = Some(kind));
         }
     }
 }
 
-/// Whether a table, a list or another listing begins with these lines.
-pub(super) fn begins_block(lines: &[Line<'_>]) -> bool {
+/// Whether a new table or list begins at the first of these lines.
+pub(super) fn begins_listing(lines: &[ConsoleLine<'_>]) -> bool {
     let [first, ..] = lines else { return true };
     let words: Vec<&str> = first.text.split_whitespace().collect();
-    table::is_underlined(lines)
+    table::begins_underlined_heading(lines)
         || first.text.trim_start().starts_with("Listing ")
-        || cluster_exe::is_heading(first.text)
-        || list::property(first.text).is_some_and(|(name, _)| name.len() > 1)
-        || is_heading(&words)
-            && words.iter().all(|word| is_heading(&[word, "State"]) || column(word) == "state")
+        || cluster_exe::is_listing_heading(first.text)
+        || list::split_property_line(first.text).is_some_and(|(name, _)| name.len() > 1)
+        || is_table_heading(&words)
+            && words
+                .iter()
+                .all(|word| is_table_heading(&[word, "State"]) || normalize_property_name(word) == "state")
 }

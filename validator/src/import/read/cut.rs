@@ -1,83 +1,94 @@
 //! Detects values that are incomplete because a console, or the end of a file, has cut them.
 
 use super::known::KnownNames;
-use super::wrap::is_balanced;
-use crate::import::record::{Export, Kind, Property, Record, Value};
+use super::wrap::has_balanced_brackets;
+use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, RecordProperty};
 
-const CUT_OFF: &str =
+const TRUNCATED_FILE_MESSAGE: &str =
     "the file ends in the middle of a listing, so the estate may lack the rest; copy it again";
 
 /// Marks names and expressions as lost if they open a bracket and don't close it.
-pub(super) fn drop_unbalanced(record: &mut Record) {
+pub(super) fn mark_unbalanced_as_lost(record: &mut ExportRecord) {
     for property in &mut record.properties {
-        let is_name =
-            ["name", "ownergroup", "resource", "object", "dependencyexpression"].contains(&&*property.column);
-        if is_name && matches!(&property.value, Value::Text(text) if !is_balanced(text)) {
-            property.value = Value::Lost;
+        let is_name = ["name", "ownergroup", "resource", "object", "dependencyexpression"]
+            .contains(&&*property.normalized_name);
+        if is_name && matches!(&property.value, PropertyValue::Text(text) if !has_balanced_brackets(text)) {
+            property.value = PropertyValue::Lost;
         }
     }
 }
 
-/// Checks the last record of a file. `unterminated` is the number of the last line, if that has no line end.
-pub(super) fn check_end(
-    export: &mut Export,
+/// Checks whether a file ends in the middle of its last record, and marks the incomplete value as lost.
+/// `unterminated` is the number of the last line, if that has no line end.
+pub(super) fn check_truncated_end(
+    export: &mut ParsedExport,
     unterminated: Option<usize>,
     last_line: usize,
     known: &KnownNames,
 ) {
     let [earlier @ .., last] = &mut export.records[..] else { return };
     // In a list, the properties that are missing may be those that show the kind.
-    if let Some(previous) = earlier.last().filter(|previous| is_start_of(last, previous))
-        && last.properties.last().is_some_and(|one| one.line + 1 >= last_line)
+    if let Some(previous) = earlier.last().filter(|previous| is_prefix_of_record(last, previous))
+        && last.properties.last().is_some_and(|field| field.line + 1 >= last_line)
         // `Get-ADUser` omits the attributes that are not set.
-        && let Some(kind) = previous.recognized().filter(|kind| *kind != Kind::Account)
+        && let Some(kind) = previous.infer_kind().filter(|kind| *kind != ObjectKind::Account)
     {
         last.kind = Some(kind);
-        export.cut_off = Some((last.line, kind));
+        export.truncated_listing = Some((last.line, kind));
     }
-    let Some(kind) = last.recognized() else { return };
+    let Some(kind) = last.infer_kind() else { return };
     // An empty cell at the very end may be a missing one, and must not mean "no witness" or "no dependency".
-    let trailing = last.properties.iter_mut().rev().take_while(|one| one.value == Value::Text(String::new()));
-    for property in trailing.filter(|one| Some(one.line) == unterminated) {
-        if ["quorumresource", "dependencyexpression", "ownernodes"].contains(&&*property.column) {
-            property.value = Value::Lost;
+    let trailing = last
+        .properties
+        .iter_mut()
+        .rev()
+        .take_while(|field| field.value == PropertyValue::Text(String::new()));
+    for property in trailing.filter(|field| Some(field.line) == unterminated) {
+        if ["quorumresource", "dependencyexpression", "ownernodes"].contains(&&*property.normalized_name) {
+            property.value = PropertyValue::Lost;
         }
     }
-    let is_filled = |one: &&mut Property| one.value != Value::Text(String::new());
+    let is_filled = |field: &&mut RecordProperty| field.value != PropertyValue::Text(String::new());
     if let Some(property) = last.properties.iter_mut().rfind(is_filled)
         && Some(property.line) == unterminated
-        && is_shortened(kind, property, known)
+        && is_truncated_value(kind, property, known)
     {
-        property.value = Value::Lost;
-        export.cut_off = Some((property.line, kind));
+        property.value = PropertyValue::Lost;
+        export.truncated_listing = Some((property.line, kind));
     }
-    export.reports.extend(export.cut_off.map(|(line, _)| (line, CUT_OFF.to_owned())));
+    export
+        .findings
+        .extend(export.truncated_listing.map(|(line, _)| (line, TRUNCATED_FILE_MESSAGE.to_owned())));
 }
 
 /// Whether a record has the first properties of another, but not all.
-fn is_start_of(record: &Record, whole: &Record) -> bool {
+fn is_prefix_of_record(record: &ExportRecord, whole: &ExportRecord) -> bool {
     record.kind.is_none()
         && record.properties.len() < whole.properties.len()
-        && record.listing == whole.listing
-        && record.properties.iter().zip(&whole.properties).all(|(one, other)| one.name == other.name)
+        && record.listing_line == whole.listing_line
+        && record
+            .properties
+            .iter()
+            .zip(&whole.properties)
+            .all(|(property, other)| property.name == other.name)
 }
 
-/// Whether a value is only the start of what its property needs. A complete value is never refused for lack of a line end.
-fn is_shortened(kind: Kind, property: &Property, known: &KnownNames) -> bool {
+/// Whether the value at the end of a file is visibly incomplete, such as the first half of a known node name.
+fn is_truncated_value(kind: ObjectKind, property: &RecordProperty, known: &KnownNames) -> bool {
     let text = match &property.value {
-        Value::Text(text) => text,
-        Value::List(items) if !items.is_empty() => &items[items.len() - 1],
-        Value::List(_) | Value::Lost => return false,
+        PropertyValue::Text(text) => text,
+        PropertyValue::List(items) if !items.is_empty() => &items[items.len() - 1],
+        PropertyValue::List(_) | PropertyValue::Lost => return false,
     };
-    let refers_to = match property.column.as_str() {
-        "ownernode" | "ownernodes" | "node" => Kind::Node,
-        "ownergroup" => Kind::Group,
-        "resourcetype" => Kind::ResourceType,
-        "quorumresource" => Kind::Resource,
-        "network" => Kind::Network,
+    let refers_to = match property.normalized_name.as_str() {
+        "ownernode" | "ownernodes" | "node" => ObjectKind::Node,
+        "ownergroup" => ObjectKind::Group,
+        "resourcetype" => ObjectKind::ResourceType,
+        "quorumresource" => ObjectKind::Resource,
+        "network" => ObjectKind::Network,
         "dependencyexpression" => return !text.ends_with([')', ']']),
-        "name" if kind == Kind::Checkpoint => return !text.trim_end_matches('\\').contains('\\'),
+        "name" if kind == ObjectKind::Checkpoint => return !text.trim_end_matches('\\').contains('\\'),
         _ => return false,
     };
-    !known.contains(refers_to, text) && known.has_prefix(refers_to, text)
+    !known.contains(refers_to, text) && known.has_name_with_prefix(refers_to, text)
 }

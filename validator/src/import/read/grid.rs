@@ -4,20 +4,20 @@ use std::ops::Range;
 
 use unicode_width::UnicodeWidthChar;
 
-/// Stands for the right half of a wide character.
-const SECOND_HALF: char = '\0';
+/// The placeholder for the second screen column of a double-width character.
+const WIDE_CHAR_FILLER: char = '\0';
 
 /// A line with one character for each column of the screen.
 pub(super) struct ScreenLine(Vec<char>);
 
 impl ScreenLine {
     pub(super) fn new(line: &str) -> ScreenLine {
-        let halves = |c: char| std::iter::once(c).chain((c.width() == Some(2)).then_some(SECOND_HALF));
+        let halves = |c: char| std::iter::once(c).chain((c.width() == Some(2)).then_some(WIDE_CHAR_FILLER));
         ScreenLine(line.chars().flat_map(halves).collect())
     }
 
-    /// Returns the positions of its words.
-    pub(super) fn spans(&self) -> Vec<Range<usize>> {
+    /// Returns the range of screen columns of each word in the line.
+    pub(super) fn word_spans(&self) -> Vec<Range<usize>> {
         let mut at = 0;
         let spans = self.0.split(|c| c.is_whitespace()).map(|word| {
             at += word.len() + 1;
@@ -26,24 +26,28 @@ impl ScreenLine {
         spans.filter(|span| !span.is_empty()).collect()
     }
 
-    pub(super) fn text(&self, span: Range<usize>) -> String {
+    pub(super) fn text_in_span(&self, span: Range<usize>) -> String {
         let chars = &self.0[span.start.min(self.0.len())..span.end.min(self.0.len())];
-        chars.iter().filter(|c| **c != SECOND_HALF).collect::<String>().trim().to_owned()
+        chars.iter().filter(|c| **c != WIDE_CHAR_FILLER).collect::<String>().trim().to_owned()
     }
 
-    /// Cuts the line at the borders, unless a word lies across one.
-    pub(super) fn cells(&self, borders: &[usize]) -> Option<Vec<String>> {
+    /// Splits the line into cells at the column borders. Returns `None` if a word lies across one.
+    pub(super) fn split_at_borders(&self, borders: &[usize]) -> Option<Vec<String>> {
         let is_aligned =
             !self.0.contains(&'\t') && borders.iter().all(|at| self.0.get(*at).is_none_or(|c| *c == ' '));
         let ends = borders.iter().copied().chain([usize::MAX]);
-        is_aligned
-            .then(|| [0].iter().chain(borders).zip(ends).map(|(start, end)| self.text(*start..end)).collect())
+        is_aligned.then(|| {
+            [0].iter().chain(borders).zip(ends).map(|(start, end)| self.text_in_span(*start..end)).collect()
+        })
     }
 }
 
-/// Finds, between each two headings, the last position that is blank in the most rows. Numbers are aligned to the right, and
-/// may begin before their heading.
-pub(super) fn borders(headings: &[Range<usize>], rows: impl Iterator<Item = ScreenLine>) -> Vec<usize> {
+/// Finds the border between each two table columns: the last position between their headings that is blank in
+/// the most rows. Right-aligned numbers may begin before their heading.
+pub(super) fn find_column_borders(
+    headings: &[Range<usize>],
+    rows: impl Iterator<Item = ScreenLine>,
+) -> Vec<usize> {
     let mut filled = vec![0_usize; headings.last().map_or(0, |last| last.end)];
     for row in rows {
         filled.iter_mut().zip(&row.0).for_each(|(count, c)| *count += usize::from(*c != ' '));

@@ -3,15 +3,19 @@
 use serde::de::IgnoredAny;
 
 use super::{collected, directory, objects};
-use crate::import::record::{Export, Lines};
+use crate::import::record::{LineIndex, ParsedExport};
 use crate::source::SourceId;
 use crate::syntax::json;
 
 /// Reads every JSON value that begins a line, and returns the remaining text with its line numbers unchanged.
-pub(super) fn take_out(source: SourceId, text: &str, export: &mut Export) -> Result<String, String> {
+pub(super) fn extract_json_values(
+    source: SourceId,
+    text: &str,
+    export: &mut ParsedExport,
+) -> Result<String, String> {
     let (mut others, mut rest, mut number) = (String::new(), text, 1);
     while let Some(line) = rest.split_inclusive('\n').next() {
-        let taken = if begins_value(line) && !begins_script_block(rest) {
+        let taken = if begins_json_value(line) && !begins_script_block(rest) {
             let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
             if let Some(Err(error)) = values.next() {
                 return Err(format!(
@@ -20,7 +24,7 @@ pub(super) fn take_out(source: SourceId, text: &str, export: &mut Export) -> Res
                 ));
             }
             let value = &rest[..values.byte_offset()];
-            read(source, value, number, export)?;
+            read_json_value(source, value, number, export)?;
             others.extend(value.matches('\n'));
             value
         } else {
@@ -29,14 +33,14 @@ pub(super) fn take_out(source: SourceId, text: &str, export: &mut Export) -> Res
         };
         number += taken.matches('\n').count();
         rest = &rest[taken.len()..];
-        if taken.len() < line.len() && begins_value(rest) {
+        if taken.len() < line.len() && begins_json_value(rest) {
             return Err(format!("line {number} has more than one JSON value"));
         }
     }
     Ok(others)
 }
 
-fn begins_value(line: &str) -> bool {
+fn begins_json_value(line: &str) -> bool {
     let start: String =
         line.chars().take_while(|c| *c != '\n').filter(|c| !c.is_whitespace()).take(2).collect();
     ["{", "{\"", "[", "[{"].contains(&start.as_str())
@@ -48,20 +52,25 @@ fn begins_script_block(text: &str) -> bool {
     inside.is_some_and(|inside| inside.starts_with(|c| c != '"' && c != '}'))
 }
 
-fn read(source: SourceId, text: &str, first_line: usize, export: &mut Export) -> Result<(), String> {
-    let lines = Lines::of_part(text, first_line);
+fn read_json_value(
+    source: SourceId,
+    text: &str,
+    first_line: usize,
+    export: &mut ParsedExport,
+) -> Result<(), String> {
+    let lines = LineIndex::with_first_line(text, first_line);
     let tree = json::parse(source, text).0.ok_or_else(|| {
         format!("the JSON from line {first_line} on is nested too deeply, or has a value that cannot be read")
     })?;
     match tree.get("schema").and_then(|schema| schema.text()) {
-        Some("collected/1") => collected::read(&tree, &lines, export),
+        Some("collected/1") => collected::read_collected_json(&tree, &lines, export),
         Some(later) if later.starts_with("collected/") => {
             return Err("a later version of collect.ps1 wrote it".to_owned());
         }
         _ if tree.get("meta").is_some() => directory::read_sharphound(&tree, &lines, export),
         _ => {
             export.format = "JSON";
-            objects::read(&tree, &lines, export);
+            objects::read_object_tree(&tree, &lines, export);
         }
     }
     Ok(())

@@ -1,184 +1,199 @@
-//! `cluster.log`, a line at a time: how long resources took, and the last moves of roles.
+//! Reads `cluster.log` line by line, for the start and stop times of resources and the last moves of roles.
 
 use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::io::{self, BufRead};
 
 use jiff::civil::DateTime;
 
-use super::console::Line;
+use super::console::ConsoleLine;
 use super::delimited;
-use crate::import::record::{Export, Kind, Record};
+use crate::import::record::{ExportRecord, ObjectKind, ParsedExport};
 use crate::logs::Timestamp;
 use crate::logs::lines::for_each_line;
 
-/// Limits that keep memory bounded for a log of any length.
+/// The length limit for a resource name. Like the other limits here, it bounds memory for a log of any
+/// length.
 const MAX_NAME_BYTES: usize = 512;
 const MAX_SECTION_BYTES: usize = 4 << 20;
 const MAX_RESOURCES: usize = 30_000;
 const MAX_MOVES: usize = 20;
-const MAX_STARTS: usize = 1_000;
-/// A call that seems to take longer has lost its end in a gap of the log.
+const MAX_STARTS_PER_MOVE: usize = 1_000;
+/// The longest plausible time to bring a resource online or take it offline. A longer one means that the log
+/// has a gap.
 const MAX_CALL_MS: u64 = 3_600_000;
-/// A resource that starts later than this after a move is not part of that move.
+/// The time after a role's move within which a resource must start to count as part of that move.
 const MAX_MOVE_MS: i64 = 600_000;
-/// The time of a line must begin within this many bytes.
+/// The number of bytes at the start of a log line within which its timestamp must begin.
 const MAX_PREFIX_BYTES: usize = 64;
 const ERROR_IO_PENDING: &str = "997";
 
 /// The start and stop times of resources, and the moves of roles, from all logs.
 #[derive(Debug, Default)]
-pub(in crate::import) struct History {
-    /// The durations for each resource and direction.
-    pub(in crate::import) times: BTreeMap<(String, Direction), Measured>,
-    pub(in crate::import) moves: Vec<Move>,
+pub(in crate::import) struct LogHistory {
+    /// The measured time to come online and to go offline, by resource name.
+    pub(in crate::import) durations: BTreeMap<(String, TransitionDirection), MeasuredDuration>,
+    pub(in crate::import) moves: Vec<RoleMove>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(in crate::import) enum Direction {
+pub(in crate::import) enum TransitionDirection {
     Online,
     Offline,
 }
 
-/// The shortest and longest duration in milliseconds, and the place of the first measurement.
+/// The shortest and longest logged duration of a resource's start or stop in milliseconds, and the place of
+/// the first measurement.
 #[derive(Debug)]
-pub(in crate::import) struct Measured {
+pub(in crate::import) struct MeasuredDuration {
     pub(in crate::import) shortest: u64,
     pub(in crate::import) longest: u64,
     pub(in crate::import) file: String,
     pub(in crate::import) line: usize,
 }
 
-/// A role that changed its node.
+/// A move or failover of a role to another node, as recorded in `cluster.log`.
 #[derive(Debug)]
-pub(in crate::import) struct Move {
+pub(in crate::import) struct RoleMove {
     pub(in crate::import) role: String,
     pub(in crate::import) from: String,
     pub(in crate::import) to: String,
     pub(in crate::import) is_node_down: bool,
-    pub(in crate::import) at: DateTime,
+    pub(in crate::import) time: DateTime,
     pub(in crate::import) file: String,
     pub(in crate::import) line: usize,
-    /// The resources, of any role, that came online afterwards: name, start and end in milliseconds since the move.
-    pub(in crate::import) starts: Vec<(String, i64, i64)>,
+    /// The resources of any role that came online after the move, as (name, start, end) in milliseconds since
+    /// the move.
+    pub(in crate::import) resource_starts: Vec<(String, i64, i64)>,
 }
 
-pub(super) fn is_log(start: &str) -> bool {
+pub(super) fn is_cluster_log(start: &str) -> bool {
     start.lines().any(|line| {
-        line.trim_start_matches(['\u{feff}', ' ']).starts_with("[=== ") || timestamp(line).is_some()
+        line.trim_start_matches(['\u{feff}', ' ']).starts_with("[=== ")
+            || parse_line_timestamp(line).is_some()
     })
 }
 
 /// Parses the time of a line that begins like `00000e1c.00001a40::2026/03/14-09:15:02.955`.
-fn timestamp(line: &str) -> Option<DateTime> {
+fn parse_line_timestamp(line: &str) -> Option<DateTime> {
     let start = line.find('/')?.checked_sub("2026".len()).filter(|start| *start < MAX_PREFIX_BYTES)?;
     let stamp = line.get(start..)?.get(..23).filter(|stamp| stamp.as_bytes()[10] == b'-')?;
-    Timestamp::parse(stamp).filter(|(_, rest)| rest.is_empty()).map(|(time, _)| time.at)
+    Timestamp::parse(stamp).filter(|(_, rest)| rest.is_empty()).map(|(time, _)| time.date_time)
 }
 
-fn since(earlier: DateTime, later: DateTime) -> i64 {
+fn millis_between(earlier: DateTime, later: DateTime) -> i64 {
     later.duration_since(earlier).as_millis() as i64
 }
 
-pub(super) fn read(text: &mut dyn BufRead, export: &mut Export, history: &mut History) -> io::Result<()> {
-    let mut log = Log {
+pub(super) fn read_cluster_log(
+    text: &mut dyn BufRead,
+    export: &mut ParsedExport,
+    history: &mut LogHistory,
+) -> io::Result<()> {
+    let mut log = ClusterLogParser {
         export,
         history,
-        calls: HashMap::new(),
+        pending_calls: HashMap::new(),
         moves: VecDeque::new(),
-        section: None,
-        room: MAX_SECTION_BYTES,
-        others: None,
+        current_section: None,
+        section_bytes_left: MAX_SECTION_BYTES,
+        ignored_lines: None,
     };
     for_each_line(text, &mut |line| {
         if !line.is_continuation {
-            log.line(line.text.trim(), line.number);
+            log.parse_line(line.text.trim(), line.number);
         }
     })?;
     log.end_section();
-    if let Some((first, last, count)) = log.others {
+    if let Some((first, last, count)) = log.ignored_lines {
         let lines = match count {
             1 => "a line that tells".to_owned(),
             _ => format!("{count} lines up to line {last} that tell"),
         };
-        log.export.skip(first, format!("{lines} no start, stop or move"));
+        log.export.push_skipped(first, format!("{lines} no start, stop or move"));
     }
     log.history.moves.extend(log.moves);
     export.format = "cluster.log";
     Ok(())
 }
 
-struct Log<'a> {
-    export: &'a mut Export,
-    history: &'a mut History,
-    /// The calls that have not ended.
-    calls: HashMap<String, (Direction, DateTime)>,
-    moves: VecDeque<Move>,
-    /// The list of objects that is being read.
-    section: Option<(Kind, Vec<(usize, String)>)>,
-    /// The bytes that may still be kept for sections.
-    room: usize,
-    /// The first and last line that was ignored, and how many were.
-    others: Option<(usize, usize, usize)>,
+struct ClusterLogParser<'a> {
+    export: &'a mut ParsedExport,
+    history: &'a mut LogHistory,
+    /// The direction and start time of each online or offline call that has not finished, by resource name.
+    pending_calls: HashMap<String, (TransitionDirection, DateTime)>,
+    moves: VecDeque<RoleMove>,
+    /// The `[=== ... ===]` section of the log that is being read: the kind of object that it lists, and its
+    /// lines.
+    current_section: Option<(ObjectKind, Vec<(usize, String)>)>,
+    /// The number of bytes that may still be buffered from the log's sections of objects.
+    section_bytes_left: usize,
+    /// The numbers of the first and the last ignored log line, and the count of ignored lines.
+    ignored_lines: Option<(usize, usize, usize)>,
 }
 
-impl Log<'_> {
-    fn line(&mut self, line: &str, number: usize) {
+impl ClusterLogParser<'_> {
+    fn parse_line(&mut self, line: &str, number: usize) {
         if let Some(title) = line.strip_prefix("[=== ") {
             self.end_section();
-            self.section =
-                Kind::named(title).filter(|kind| *kind != Kind::Volume).map(|kind| (kind, Vec::new()));
-        } else if let Some((_, rows)) =
-            self.section.as_mut().filter(|_| line.len() < self.room && timestamp(line).is_none())
+            self.current_section = ObjectKind::from_name(title)
+                .filter(|kind| *kind != ObjectKind::Volume)
+                .map(|kind| (kind, Vec::new()));
+        } else if let Some((_, rows)) = self
+            .current_section
+            .as_mut()
+            .filter(|_| line.len() < self.section_bytes_left && parse_line_timestamp(line).is_none())
         {
-            self.room -= line.len() + 1;
+            self.section_bytes_left -= line.len() + 1;
             rows.push((number, line.to_owned()));
-        } else if !line.is_empty() && self.event(line, number).is_none() {
-            self.other(number);
+        } else if !line.is_empty() && self.parse_event(line, number).is_none() {
+            self.count_ignored_line(number);
         }
     }
 
-    fn other(&mut self, number: usize) {
-        let (first, last, count) = self.others.unwrap_or((number, number, 0));
-        self.others = Some((first.min(number), last.max(number), count + 1));
+    fn count_ignored_line(&mut self, number: usize) {
+        let (first, last, count) = self.ignored_lines.unwrap_or((number, number, 0));
+        self.ignored_lines = Some((first.min(number), last.max(number), count + 1));
     }
 
     fn end_section(&mut self) {
-        let Some((kind, rows)) = self.section.take() else { return };
-        let lines: Vec<Line<'_>> = rows
+        let Some((kind, rows)) = self.current_section.take() else { return };
+        let lines: Vec<ConsoleLine<'_>> = rows
             .iter()
             .filter(|(_, text)| !text.is_empty())
-            .map(|(number, text)| Line { number: *number, text })
+            .map(|(number, text)| ConsoleLine { number: *number, text })
             .collect();
         let first = self.export.records.len();
-        let taken = delimited::read(&lines, self.export).unwrap_or(0);
+        let taken = delimited::read_delimited_table(&lines, self.export).unwrap_or(0);
         self.export.records[first..].iter_mut().for_each(|record| record.kind = Some(kind));
-        for Line { number, text } in &lines[taken..] {
+        for ConsoleLine { number, text } in &lines[taken..] {
             if let Some(build) = text.strip_prefix("Build Number") {
                 self.export.records.push(
-                    Record::new(Kind::Cluster, *number).with("BuildNumber", build.trim_matches([' ', ':'])),
+                    ExportRecord::new(ObjectKind::Cluster, *number)
+                        .with_text("BuildNumber", build.trim_matches([' ', ':'])),
                 );
             } else if let Some((name, id)) =
                 text.strip_prefix("Current node: name (").and_then(|rest| rest.split_once(") id ("))
             {
                 self.export.records.push(
-                    Record::new(Kind::Computer, *number)
-                        .with("Name", name)
-                        .with("Id", id.trim_end_matches(')')),
+                    ExportRecord::new(ObjectKind::Computer, *number)
+                        .with_text("Name", name)
+                        .with_text("Id", id.trim_end_matches(')')),
                 );
             } else {
-                self.other(*number);
+                self.count_ignored_line(*number);
             }
         }
     }
 
-    /// Records a state change or a move; returns `None` for any other line. A name can hold `)`, `'` and `-->`, so its end is looked for from the right.
-    fn event(&mut self, line: &str, number: usize) -> Option<()> {
+    /// Records the resource state change or role move on a log line, and returns `None` for any other line. A
+    /// name can contain `)`, `'` and `-->`, so its end is searched from the right.
+    fn parse_event(&mut self, line: &str, number: usize) -> Option<()> {
         let component = memchr::memchr_iter(b'[', line.as_bytes())
             .take(2)
             .find(|at| ["[RCM] ", "[RHS] "].iter().any(|name| line[*at..].starts_with(name)))?;
         let message = &line[component + "[RCM] ".len()..];
         if let Some(rest) = message.strip_prefix("move of group ") {
-            return self.note_move(rest, timestamp(line)?, number);
+            return self.record_move(rest, parse_line_timestamp(line)?, number);
         }
         let (name, state) = if let Some(rest) = message.strip_prefix("TransitionToState(") {
             let (before, state) = rest.rsplit_once("-->")?;
@@ -201,41 +216,51 @@ impl Log<'_> {
             let (name, rest) = message.strip_prefix("Resource ")?.rsplit_once(" has come o")?;
             (name, if rest.starts_with("nline") { "Online" } else { "Offline" })
         };
-        self.note_state(name, state, timestamp(line).filter(|_| name.len() <= MAX_NAME_BYTES)?, number);
+        self.record_state_change(
+            name,
+            state,
+            parse_line_timestamp(line).filter(|_| name.len() <= MAX_NAME_BYTES)?,
+            number,
+        );
         Some(())
     }
 
-    fn note_state(&mut self, name: &str, state: &str, now: DateTime, line: usize) {
-        let direction = if state.starts_with("Online") { Direction::Online } else { Direction::Offline };
+    fn record_state_change(&mut self, name: &str, state: &str, now: DateTime, line: usize) {
+        let direction = if state.starts_with("Online") {
+            TransitionDirection::Online
+        } else {
+            TransitionDirection::Offline
+        };
         match state {
-            "OnlineCallIssued" | "OfflineCallIssued" if self.calls.len() < MAX_RESOURCES => {
-                self.calls.insert(name.to_owned(), (direction, now));
+            "OnlineCallIssued" | "OfflineCallIssued" if self.pending_calls.len() < MAX_RESOURCES => {
+                self.pending_calls.insert(name.to_owned(), (direction, now));
                 return;
             }
             "OnlinePending" | "OfflinePending" => return,
             _ => {}
         }
         let has_succeeded = ["Online", "Offline", "OfflineSavingCheckpoints"].contains(&state);
-        let Some((name, (_, began))) =
-            self.calls.remove_entry(name).filter(|(_, (called, _))| has_succeeded && *called == direction)
+        let Some((name, (_, began))) = self
+            .pending_calls
+            .remove_entry(name)
+            .filter(|(_, (called, _))| has_succeeded && *called == direction)
         else {
             return;
         };
-        let Some(took) = u64::try_from(since(began, now)).ok().filter(|took| *took <= MAX_CALL_MS) else {
+        let Some(took) = u64::try_from(millis_between(began, now)).ok().filter(|took| *took <= MAX_CALL_MS)
+        else {
             return;
         };
-        for one in self
-            .moves
-            .iter_mut()
-            .filter(|one| direction == Direction::Online && one.starts.len() < MAX_STARTS)
-        {
-            let start = since(one.at, began);
+        for role_move in self.moves.iter_mut().filter(|role_move| {
+            direction == TransitionDirection::Online && role_move.resource_starts.len() < MAX_STARTS_PER_MOVE
+        }) {
+            let start = millis_between(role_move.time, began);
             if (0..=MAX_MOVE_MS).contains(&start) {
-                one.starts.push((name.clone(), start, start + took as i64));
+                role_move.resource_starts.push((name.clone(), start, start + took as i64));
             }
         }
-        if self.history.times.len() < 2 * MAX_RESOURCES {
-            let known = self.history.times.entry((name, direction)).or_insert_with(|| Measured {
+        if self.history.durations.len() < 2 * MAX_RESOURCES {
+            let known = self.history.durations.entry((name, direction)).or_insert_with(|| MeasuredDuration {
                 shortest: took,
                 longest: took,
                 file: self.export.name.clone(),
@@ -245,8 +270,9 @@ impl Log<'_> {
         }
     }
 
-    /// Parses `G from N1(1) to N2(2) of type MoveType::Manual is about to succeed`. Only the last move of a role is kept.
-    fn note_move(&mut self, text: &str, at: DateTime, line: usize) -> Option<()> {
+    /// Records a role move from `G from N1(1) to N2(2) of type MoveType::Manual is about to succeed`. Only
+    /// the last move of a role is kept.
+    fn record_move(&mut self, text: &str, at: DateTime, line: usize) -> Option<()> {
         let (rest, kind) =
             text.rsplit_once(" of type ").filter(|(_, kind)| kind.contains("about to succeed"))?;
         let (rest, to) = rest.rsplit_once(" to ")?;
@@ -256,15 +282,15 @@ impl Log<'_> {
         if self.moves.len() == MAX_MOVES {
             self.moves.pop_front();
         }
-        self.moves.push_back(Move {
+        self.moves.push_back(RoleMove {
             role: role.to_owned(),
             from,
             to,
             is_node_down: kind.contains("NodeDown"),
-            at,
+            time: at,
             file: self.export.name.clone(),
             line,
-            starts: Vec::new(),
+            resource_starts: Vec::new(),
         });
         Some(())
     }

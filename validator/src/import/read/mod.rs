@@ -28,16 +28,17 @@ mod wrap;
 
 use std::io::{BufRead, Read};
 
-use super::record::{Export, Kind, Lines, Record};
-use crate::reader::recognition::is_configuration;
+use super::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport};
+use crate::reader::recognition::looks_like_ssis_configuration;
 use crate::source::files::{Files, Origin};
 use crate::source::input::{self, FileFormat};
 use crate::source::{Sources, text};
 
-use log::History;
+use log::LogHistory;
 
-/// Marker texts and descriptions of files that people mistake for exports. None of them holds cluster settings.
-const OTHER_FILES: [(&str, &str); 7] = [
+/// Marker texts and descriptions of files that people mistake for exports. None of them holds cluster
+/// settings.
+const NON_EXPORT_MARKERS: [(&str, &str); 7] = [
     ("Validation Report", "a validation report"),
     ("<html", "a web page or a report"),
     ("MIME-Version:", "a web page or a report"),
@@ -48,16 +49,16 @@ const OTHER_FILES: [(&str, &str); 7] = [
 ];
 
 /// Marker texts and descriptions of formats that can't be read when other text precedes them.
-const EMBEDDED_FILES: [(&str, &str); 3] = [
+const EMBEDDED_FILE_MARKERS: [(&str, &str); 3] = [
     ("<DtsServiceConfiguration", "an SSIS configuration (MsDtsSrvr.ini.xml)"),
     ("Windows Registry Editor Version", "a registry export"),
     ("<Objs Version", "the output of Export-Clixml"),
 ];
 
 /// Reads the first 64 KiB of a file as text.
-pub(super) fn start(files: &dyn Files, name: &str, origin: Origin) -> Result<String, String> {
+pub(super) fn read_file_start(files: &dyn Files, name: &str, origin: Origin) -> Result<String, String> {
     let mut start = Vec::new();
-    input::pieces(files, name, origin)
+    input::stream_utf8(files, name, origin)
         .map_err(|why| why.to_string())?
         .take(1 << 16)
         .read_to_end(&mut start)
@@ -65,8 +66,9 @@ pub(super) fn start(files: &dyn Files, name: &str, origin: Origin) -> Result<Str
     Ok(String::from_utf8_lossy(&start).into_owned())
 }
 
-/// Whether the start of a file shows a cluster export, rather than an estate, a stored result or a node's own file.
-pub(super) fn is_export(start: &str) -> bool {
+/// Whether the start of a file shows a cluster export, rather than an estate, a stored result or a node's own
+/// file.
+pub(super) fn looks_like_export(start: &str) -> bool {
     match FileFormat::of("", start) {
         FileFormat::Registry => start.to_lowercase().contains("\"clustername\"="),
         FileFormat::Xml => start.contains("<Objs"),
@@ -88,90 +90,91 @@ pub(super) fn is_export(start: &str) -> bool {
         {
             false
         }
-        FileFormat::Toml => log::is_log(start) || has_listing(start),
+        FileFormat::Toml => log::is_cluster_log(start) || has_cluster_listing(start),
     }
 }
 
-fn has_listing(text: &str) -> bool {
-    let mut export = Export::default();
-    console::read(text, &mut export);
-    export.records.iter().any(|record| record.recognized().is_some_and(|kind| kind != Kind::Other))
+fn has_cluster_listing(text: &str) -> bool {
+    let mut export = ParsedExport::default();
+    console::read_console_text(text, &mut export);
+    export.records.iter().any(|record| record.infer_kind().is_some_and(|kind| kind != ObjectKind::Other))
 }
 
-/// Reads one file. The error says why nothing of it could be read.
-pub(super) fn file(
+/// Detects the format of one file and parses it into records. The error says why none of it could be read.
+pub(super) fn read_export(
     files: &dyn Files,
     name: &str,
     origin: Origin,
-    history: &mut History,
-) -> Result<Export, String> {
-    let mut export = Export { name: name.to_owned(), is_recognized: true, ..Export::default() };
-    let start = start(files, name, origin)?;
-    if FileFormat::of("", &start) == FileFormat::Toml && log::is_log(&start) {
+    history: &mut LogHistory,
+) -> Result<ParsedExport, String> {
+    let mut export = ParsedExport { name: name.to_owned(), is_recognized: true, ..ParsedExport::default() };
+    let start = read_file_start(files, name, origin)?;
+    if FileFormat::of("", &start) == FileFormat::Toml && log::is_cluster_log(&start) {
         let text: &mut dyn BufRead =
-            &mut input::pieces(files, name, origin).map_err(|why| why.to_string())?;
-        log::read(text, &mut export, history).map_err(|why| why.to_string())?;
+            &mut input::stream_utf8(files, name, origin).map_err(|why| why.to_string())?;
+        log::read_cluster_log(text, &mut export, history).map_err(|why| why.to_string())?;
         // A post can quote a piece of the log between its tables.
-        if start.contains("[=== ") || !has_listing(&start) {
+        if start.contains("[=== ") || !has_cluster_listing(&start) {
             return Ok(export);
         }
-        export.skipped.clear();
+        export.skipped_items.clear();
     }
     let bytes = input::bytes(files, name, origin).map_err(|why| why.to_string())?;
-    if FileFormat::of("", &start) == FileFormat::Xml && is_configuration(&start) {
+    if FileFormat::of("", &start) == FileFormat::Xml && looks_like_ssis_configuration(&start) {
         export.format = "SSIS configuration";
         export.records.push(
-            Record::new(Kind::File, 1)
-                .with("Content", &bytes.into_iter().map(char::from).collect::<String>()),
+            ExportRecord::new(ObjectKind::File, 1)
+                .with_text("Content", &bytes.into_iter().map(char::from).collect::<String>()),
         );
         return Ok(export);
     }
-    let (text, is_unicode) = decoded(bytes)?;
+    let (text, is_unicode) = decode_console_text(bytes)?;
     let source = Sources::default().add("", "");
     match FileFormat::of("", text.trim_start_matches("#< CLIXML")) {
-        FileFormat::Registry => registry::read(source, &text, &mut export),
+        FileFormat::Registry => registry::read_registry_export(source, &text, &mut export),
         FileFormat::Xml if start.contains("<Objs") => {
             export.format = "CLIXML";
-            objects::read(&clixml::parse(source, &text)?, &Lines::of(&text), &mut export);
+            objects::read_object_tree(&clixml::parse(source, &text)?, &LineIndex::new(&text), &mut export);
         }
-        FileFormat::Xml if !has_listing(&start) => export.skip(1, "the whole file"),
+        FileFormat::Xml if !has_cluster_listing(&start) => export.push_skipped(1, "the whole file"),
         FileFormat::Toml if directory::is_ldif(&start) => directory::read_ldif(&text, &mut export),
         FileFormat::Json | FileFormat::Toml | FileFormat::Xml => {
             export.format = "console output";
-            let others = json::take_out(source, &text, &mut export)?;
-            console::read(&others, &mut export);
+            let others = json::extract_json_values(source, &text, &mut export)?;
+            console::read_console_text(&others, &mut export);
             report_embedded_files(&others, &mut export);
         }
     }
-    directory::normalize(&mut export);
-    if export.reports.is_empty() && !export.records.iter().any(|record| record.recognized().is_some()) {
+    directory::normalize_accounts(&mut export);
+    if export.findings.is_empty() && !export.records.iter().any(|record| record.infer_kind().is_some()) {
         export.is_recognized = false;
-        let other = OTHER_FILES.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
+        let other = NON_EXPORT_MARKERS.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
         export.format =
             other.unwrap_or(if text.trim().is_empty() { "an empty file" } else { "no known export" });
         if origin == Origin::Typed {
-            export.reports.push((1, format!("nothing was taken from it: it is {}", export.format)));
+            export.findings.push((1, format!("nothing was taken from it: it is {}", export.format)));
         }
     } else if !is_unicode {
         let text = "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8";
-        export.reports.insert(0, (1, text.to_owned()));
+        export.findings.insert(0, (1, text.to_owned()));
     }
     Ok(export)
 }
 
-fn report_embedded_files(text: &str, export: &mut Export) {
-    for (mark, what) in EMBEDDED_FILES {
+fn report_embedded_files(text: &str, export: &mut ParsedExport) {
+    for (mark, what) in EMBEDDED_FILE_MARKERS {
         if let Some(at) = text.find(mark) {
             let advice = format!(
                 "it contains {what}, which was not read; save that as a file of its own, without the text around it"
             );
-            export.reports.push((Lines::of(text).at(at), advice));
+            export.findings.push((LineIndex::new(text).line_at_offset(at), advice));
         }
     }
 }
 
-/// Returns the text, and whether it was Unicode. Consoles and spreadsheets write a code page, and don't say which.
-fn decoded(mut bytes: Vec<u8>) -> Result<(String, bool), String> {
+/// Decodes a file and removes color codes. Also returns whether it was Unicode: otherwise Windows-1252 is
+/// assumed, because consoles and spreadsheets don't name their code page.
+fn decode_console_text(mut bytes: Vec<u8>) -> Result<(String, bool), String> {
     // A file that is cut off can end inside a character.
     if let Err(error) = str::from_utf8(&bytes)
         && error.error_len().is_none()

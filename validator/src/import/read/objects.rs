@@ -1,82 +1,106 @@
 //! Finds cluster objects at any depth of a tree from `ConvertTo-Json`, CLIXML or an inventory script.
 
-use crate::import::record::{Export, Kind, Lines, Record, Value, column};
+use crate::import::record::{
+    ExportRecord, LineIndex, ObjectKind, ParsedExport, PropertyValue, normalize_property_name,
+};
 use crate::syntax::tree::{Node, Tree};
 
-/// The keys under which the CLIXML reader stores an object's type name and its `ToString` text.
-pub(super) const TYPE: &str = "$type";
-pub(super) const PRINTED: &str = "$printed";
+/// The key under which the CLIXML reader stores an object's .NET type name.
+pub(super) const TYPE_KEY: &str = "$type";
+/// The key under which the CLIXML reader stores an object's `ToString` text.
+pub(super) const TO_STRING_KEY: &str = "$printed";
 
-pub(super) fn read(tree: &Tree, lines: &Lines, export: &mut Export) {
-    walk(tree, None, false, lines, export);
+pub(super) fn read_object_tree(tree: &Tree, lines: &LineIndex, export: &mut ParsedExport) {
+    collect_records(tree, None, false, lines, export);
 }
 
-fn walk(tree: &Tree, hint: Option<Kind>, is_nested: bool, lines: &Lines, export: &mut Export) {
+fn collect_records(
+    tree: &Tree,
+    hint: Option<ObjectKind>,
+    is_nested: bool,
+    lines: &LineIndex,
+    export: &mut ParsedExport,
+) {
     match &tree.node {
-        Node::Array(items) => items.iter().for_each(|item| walk(item, hint, is_nested, lines, export)),
+        Node::Array(items) => {
+            items.iter().for_each(|item| collect_records(item, hint, is_nested, lines, export))
+        }
         Node::Table(entries) => {
-            let found = Record { hint, is_partial: is_nested, ..record(tree, lines) };
-            let kind = found.recognized();
+            let found =
+                ExportRecord { kind_hint: hint, is_partial: is_nested, ..record_from_object(tree, lines) };
+            let kind = found.infer_kind();
             let is_quorum = found.get("quorumtype").or(found.get("quorumresource")).is_some();
-            if kind.is_some() && (!is_nested || is_quorum || found.text("name").is_some()) {
+            if kind.is_some() && (!is_nested || is_quorum || found.get_text("name").is_some()) {
                 export.records.push(found);
             }
             for (key, child) in entries.iter().filter(|(key, _)| !key.value.starts_with('$')) {
-                let hint = match column(&key.value).as_str() {
+                let hint = match normalize_property_name(&key.value).as_str() {
                     "ownernode" | "ownernodes" | "preferredowners" | "possibleowners" if kind.is_some() => {
-                        Some(Kind::Node)
+                        Some(ObjectKind::Node)
                     }
-                    "ownergroup" => Some(Kind::Group),
+                    "ownergroup" => Some(ObjectKind::Group),
                     // PowerShell 5.1 wraps a list into `value` and `Count`.
                     "value" if kind.is_none() => hint,
-                    _ => Kind::named(&key.value),
+                    _ => ObjectKind::from_name(&key.value),
                 };
-                let lists_all =
-                    kind == Some(Kind::Cluster) && matches!(child.node, Node::Array(_)) && hint.is_some();
+                let lists_all = kind == Some(ObjectKind::Cluster)
+                    && matches!(child.node, Node::Array(_))
+                    && hint.is_some();
                 if let Some(listed) = hint.filter(|_| lists_all && !is_nested)
-                    && let Some(records) = bare_names(child, listed, lines)
+                    && let Some(records) = records_from_name_list(child, listed, lines)
                 {
                     export.records.extend(records);
                     continue;
                 }
-                walk(child, hint, is_nested || kind.is_some() && !lists_all, lines, export);
+                collect_records(child, hint, is_nested || kind.is_some() && !lists_all, lines, export);
             }
         }
         _ if is_nested => {}
-        _ => export.skip(lines.at(tree.place.span().start), "a value outside any known object"),
+        _ => export
+            .push_skipped(lines.line_at_offset(tree.place.span().start), "a value outside any known object"),
     }
 }
 
 /// Reads a list that has only the names of nodes, roles or networks.
-fn bare_names(list: &Tree, kind: Kind, lines: &Lines) -> Option<Vec<Record>> {
-    let (Node::Array(items), Kind::Node | Kind::Group | Kind::Network) = (&list.node, kind) else {
+fn records_from_name_list(list: &Tree, kind: ObjectKind, lines: &LineIndex) -> Option<Vec<ExportRecord>> {
+    let (Node::Array(items), ObjectKind::Node | ObjectKind::Group | ObjectKind::Network) = (&list.node, kind)
+    else {
         return None;
     };
     let record = |item: &Tree| {
-        let mut record = Record::new(kind, lines.at(item.place.span().start));
-        record.put("Name", Value::printed(item.text()?), record.line);
+        let mut record = ExportRecord::new(kind, lines.line_at_offset(item.place.span().start));
+        record.push_property("Name", PropertyValue::from_printed_text(item.text()?), record.line);
         Some(record)
     };
     items.iter().map(record).collect()
 }
 
 /// Converts an object's direct properties into a record.
-pub(super) fn record(tree: &Tree, lines: &Lines) -> Record {
+pub(super) fn record_from_object(tree: &Tree, lines: &LineIndex) -> ExportRecord {
     let kind = tree
-        .get(TYPE)
+        .get(TYPE_KEY)
         .and_then(Tree::text)
         .filter(|name| name.contains("FailoverClusters"))
-        .and_then(Kind::named);
-    let mut record = Record { kind, line: lines.at(tree.place.span().start), ..Record::default() };
+        .and_then(ObjectKind::from_name);
+    let mut record =
+        ExportRecord { kind, line: lines.line_at_offset(tree.place.span().start), ..ExportRecord::default() };
     if let Node::Table(entries) = &tree.node {
         for (key, child) in entries.iter().filter(|(key, _)| !key.value.starts_with('$')) {
             match &child.node {
                 Node::Table(private) if key.value == "PrivateProperties" => {
                     private.iter().for_each(|(key, child)| {
-                        record.put(&key.value, value(child), lines.at(key.place.span().start));
+                        record.push_property(
+                            &key.value,
+                            convert_property_value(child),
+                            lines.line_at_offset(key.place.span().start),
+                        );
                     });
                 }
-                _ => record.put(&key.value, value(child), lines.at(key.place.span().start)),
+                _ => record.push_property(
+                    &key.value,
+                    convert_property_value(child),
+                    lines.line_at_offset(key.place.span().start),
+                ),
             }
         }
     }
@@ -84,25 +108,32 @@ pub(super) fn record(tree: &Tree, lines: &Lines) -> Record {
 }
 
 /// Converts a property value. A nested object is represented by its name, and an enumeration by its word.
-pub(super) fn value(tree: &Tree) -> Value {
+pub(super) fn convert_property_value(tree: &Tree) -> PropertyValue {
     match &tree.node {
-        Node::String(text) => Value::printed(text),
-        Node::Integer(number) => Value::Text(number.to_string()),
-        Node::Float(number) => Value::Text(number.to_string()),
-        Node::Boolean(flag) => Value::Text(flag.to_string()),
+        Node::String(text) => PropertyValue::from_printed_text(text),
+        Node::Integer(number) => PropertyValue::Text(number.to_string()),
+        Node::Float(number) => PropertyValue::Text(number.to_string()),
+        Node::Boolean(flag) => PropertyValue::Text(flag.to_string()),
         Node::Array(items) => items
             .iter()
-            .map(|item| match value(item) {
-                Value::Text(text) => Some(text),
+            .map(|item| match convert_property_value(item) {
+                PropertyValue::Text(text) => Some(text),
                 _ => None,
             })
             .collect::<Option<_>>()
-            .map_or(Value::Lost, Value::List),
-        Node::Table(_) => {
-            ["FriendlyVolumeName", "Name", "name", "String", PRINTED, "Value", "value", "ObjectIdentifier"]
-                .iter()
-                .find_map(|key| tree.get(key))
-                .map_or(Value::Lost, value)
-        }
+            .map_or(PropertyValue::Lost, PropertyValue::List),
+        Node::Table(_) => [
+            "FriendlyVolumeName",
+            "Name",
+            "name",
+            "String",
+            TO_STRING_KEY,
+            "Value",
+            "value",
+            "ObjectIdentifier",
+        ]
+        .iter()
+        .find_map(|key| tree.get(key))
+        .map_or(PropertyValue::Lost, convert_property_value),
     }
 }

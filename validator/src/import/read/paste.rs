@@ -1,13 +1,13 @@
 //! Undoes what mail, forums and Markdown do to console output.
 
-use super::console::Line;
+use super::console::ConsoleLine;
 use super::margin;
-use super::table::is_rule;
-use crate::import::record::is_heading;
+use super::table::is_underline;
+use crate::import::record::is_table_heading;
 use crate::words::names::{is_invisible, is_unusual_blank};
 
-/// Markup around code, and the text that replaces it.
-const MARKUP: [(&str, &str); 22] = [
+/// The HTML and forum markup that surrounds pasted code, each with the text that replaces it.
+const MARKUP_REPLACEMENTS: [(&str, &str); 22] = [
     ("<pre>", ""),
     ("</pre>", ""),
     ("<code>", ""),
@@ -33,16 +33,16 @@ const MARKUP: [(&str, &str); 22] = [
 ];
 
 /// Invisible characters that belong to the spelling of Persian words and of emoji.
-const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
+const ZERO_WIDTH_JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
 
-/// Removes markup and invisible characters. Every line keeps its number.
-pub(super) fn without_markup(text: &str) -> String {
+/// Removes HTML and forum markup and invisible characters from pasted text, without changing line numbers.
+pub(super) fn strip_markup(text: &str) -> String {
     let mut text: String = text
         .chars()
-        .filter(|c| !is_invisible(*c) || JOINERS.contains(c))
+        .filter(|c| !is_invisible(*c) || ZERO_WIDTH_JOINERS.contains(c))
         .map(|c| if is_unusual_blank(c) { ' ' } else { c })
         .collect();
-    for (markup, replacement) in MARKUP {
+    for (markup, replacement) in MARKUP_REPLACEMENTS {
         if text.contains(markup) {
             text = text.replace(markup, replacement);
         }
@@ -56,8 +56,8 @@ pub(super) fn without_markup(text: &str) -> String {
     text
 }
 
-/// Splits a text into lines without quotation marks, comment marks and code fences.
-pub(super) fn lines(text: &str) -> Vec<Line<'_>> {
+/// Splits pasted text into lines, and removes mail quoting, comment marks, code fences and margins.
+pub(super) fn split_clean_lines(text: &str) -> Vec<ConsoleLine<'_>> {
     let written: Vec<&str> = text.lines().collect();
     let is_marked = |at: usize| written.get(at).is_some_and(|text| text.starts_with(['#', '>']));
     let mut lines = Vec::with_capacity(written.len());
@@ -66,14 +66,14 @@ pub(super) fn lines(text: &str) -> Vec<Line<'_>> {
         let is_name = text.strip_prefix('#').is_some_and(|rest| rest.starts_with(char::is_numeric))
             && !is_marked(at + 1)
             && !at.checked_sub(1).is_some_and(is_marked);
-        let text = if is_name || text.starts_with("#TYPE") { text } else { unquoted(text) };
-        let text = unfenced(text.trim_end_matches([' ', '\r']));
-        match flattened_table(text) {
-            Some(parts) => lines.extend(parts.map(|text| Line { number: at + 1, text })),
-            None => lines.push(Line { number: at + 1, text }),
+        let text = if is_name || text.starts_with("#TYPE") { text } else { strip_quote_prefix(text) };
+        let text = strip_code_fence(text.trim_end_matches([' ', '\r']));
+        match split_flattened_table(text) {
+            Some(parts) => lines.extend(parts.map(|text| ConsoleLine { number: at + 1, text })),
+            None => lines.push(ConsoleLine { number: at + 1, text }),
         }
     }
-    margin::strip(&mut lines);
+    margin::strip_margins(&mut lines);
     // Web pages put an empty line after every line.
     if lines.windows(2).all(|pair| pair.iter().any(|line| line.text.is_empty())) {
         let mut follows_text = false;
@@ -82,7 +82,7 @@ pub(super) fn lines(text: &str) -> Vec<Line<'_>> {
     lines
 }
 
-fn unquoted(mut line: &str) -> &str {
+fn strip_quote_prefix(mut line: &str) -> &str {
     loop {
         let start = line.trim_start_matches(' ');
         let rest = start
@@ -96,7 +96,7 @@ fn unquoted(mut line: &str) -> &str {
     }
 }
 
-fn unfenced(line: &str) -> &str {
+fn strip_code_fence(line: &str) -> &str {
     let start = line.trim_start();
     let is_fence = ["```", "~~~"].iter().any(|fence| {
         start.strip_prefix(fence).is_some_and(|language| language.chars().all(char::is_alphanumeric))
@@ -104,15 +104,16 @@ fn unfenced(line: &str) -> &str {
     if is_fence { "" } else { line.trim_matches('`') }
 }
 
-/// Splits a table that has lost its line breaks into the text before it, its heading, its dashes and its rows.
-fn flattened_table(line: &str) -> Option<[&str; 4]> {
+/// Splits a table that has lost its line breaks into the text before it, its heading, its dashes and its
+/// rows.
+fn split_flattened_table(line: &str) -> Option<[&str; 4]> {
     if !line.contains(" --") && !line.contains(" \u{2014}") {
         return None;
     }
     let words: Vec<&str> = line.split_whitespace().collect();
-    let first = words.iter().position(|word| is_rule(word))?;
-    let count = words[first..].iter().take_while(|word| is_rule(word)).count();
-    let heading = first.checked_sub(count).filter(|heading| is_heading(&words[*heading..first]))?;
+    let first = words.iter().position(|word| is_underline(word))?;
+    let count = words[first..].iter().take_while(|word| is_underline(word)).count();
+    let heading = first.checked_sub(count).filter(|heading| is_table_heading(&words[*heading..first]))?;
     let offset =
         |word: usize| words.get(word).map_or(line.len(), |word| word.as_ptr().addr() - line.as_ptr().addr());
     let [heading, rule, rows] = [heading, first, first + count].map(offset);

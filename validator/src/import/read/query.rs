@@ -1,11 +1,13 @@
 //! Reads the result of the replica query from sqlcmd or Management Studio, with or without its heading.
 
-use super::console::Line;
-use super::table::is_rule;
-use crate::import::record::{Export, Kind, Record, Value, is_guid, plain};
+use super::console::ConsoleLine;
+use super::table::is_underline;
+use crate::import::record::{
+    ExportRecord, ObjectKind, ParsedExport, PropertyValue, is_guid, lowercase_alphanumerics,
+};
 
 /// The columns of `query.sql`. Later releases of SQL Server add those of `g.*` at the end.
-const COLUMNS: [&str; 25] = [
+const QUERY_COLUMNS: [&str; 25] = [
     "replica_server_name",
     "availability_mode_desc",
     "failover_mode_desc",
@@ -32,33 +34,34 @@ const COLUMNS: [&str; 25] = [
     "cluster_type_desc",
     "required_synchronized_secondaries_to_commit",
 ];
-const DATABASE: usize = 5;
-const GROUP_ID: usize = 9;
-/// The columns of the query that release 0.1.0 printed.
-const SHORT_COLUMNS: [&str; 4] =
+const DATABASE_COLUMN: usize = 5;
+const GROUP_ID_COLUMN: usize = 9;
+/// The four columns of the replica query that callboard 0.1.0 printed.
+const SHORT_QUERY_COLUMNS: [&str; 4] =
     ["name", "replica_server_name", "availability_mode_desc", "failover_mode_desc"];
 /// The possible cell separators. A blank stands for any number of blanks.
 const SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
-const FORMAT: &str = "the query for replicas";
+const FORMAT_NAME: &str = "the query for replicas";
 
-/// Reads one result and returns the number of its lines, or `None` to leave the layout to the other readers.
-pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
+/// Reads one result of the replica query, and returns the number of lines consumed. Returns `None` if another
+/// reader must handle the layout.
+pub(super) fn read_query_result(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<usize> {
     let first = lines.first()?.text;
-    let has_heading = SEPARATORS
-        .iter()
-        .any(|separator| first.contains(COLUMNS[0]) && is_heading(&cells(first, *separator)));
-    let is_dashes = |line: &Line<'_>| is_rule(&line.text.replace([',', ';', '|'], " "));
+    let has_heading = SEPARATORS.iter().any(|separator| {
+        first.contains(QUERY_COLUMNS[0]) && is_query_heading(&split_cells(first, *separator))
+    });
+    let is_dashes = |line: &ConsoleLine<'_>| is_underline(&line.text.replace([',', ';', '|'], " "));
     let skipped = if has_heading { 1 + usize::from(lines.get(1).is_some_and(is_dashes)) } else { 0 };
-    let rows: Vec<Record> = lines[skipped..].iter().map_while(row).collect();
+    let rows: Vec<ExportRecord> = lines[skipped..].iter().map_while(parse_replica_row).collect();
     // PowerShell leaves the cells of NULL blank, so its tables must be read by position.
-    let is_whole = lines.get(skipped + rows.len()).is_none_or(|next| !has_mode(next.text));
+    let is_whole = lines.get(skipped + rows.len()).is_none_or(|next| !contains_availability_mode(next.text));
     if rows.is_empty() || has_heading && !is_whole {
         return None;
     }
     let length = skipped + rows.len();
     export.records.extend(rows);
-    export.format = FORMAT;
-    let is_closing = |line: &&Line<'_>| {
+    export.format = FORMAT_NAME;
+    let is_closing = |line: &&ConsoleLine<'_>| {
         let text = line.text.trim();
         text.is_empty()
             || text.starts_with('(') && text.ends_with(')')
@@ -67,24 +70,24 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
     Some(length + lines[length..].iter().take_while(is_closing).count())
 }
 
-fn is_heading(cells: &[String]) -> bool {
+fn is_query_heading(cells: &[String]) -> bool {
     let begins_with = |columns: &[&str]| {
         cells.iter().zip(columns).all(|(cell, name)| cell.trim().eq_ignore_ascii_case(name))
     };
-    cells.len() > GROUP_ID + 1 && begins_with(&COLUMNS)
-        || cells.len() == SHORT_COLUMNS.len() && begins_with(&SHORT_COLUMNS)
+    cells.len() > GROUP_ID_COLUMN + 1 && begins_with(&QUERY_COLUMNS)
+        || cells.len() == SHORT_QUERY_COLUMNS.len() && begins_with(&SHORT_QUERY_COLUMNS)
 }
 
-/// Whether a line has an availability mode, as every row does.
-pub(super) fn has_mode(text: &str) -> bool {
+/// Whether a line contains an availability mode, as every row of the replica query does.
+pub(super) fn contains_availability_mode(text: &str) -> bool {
     text.contains("SYNCHRONOUS_COMMIT") || text.contains("CONFIGURATION_ONLY")
 }
 
-fn is_mode(cell: &str) -> bool {
+fn is_availability_mode(cell: &str) -> bool {
     ["SYNCHRONOUS_COMMIT", "ASYNCHRONOUS_COMMIT", "CONFIGURATION_ONLY"].contains(&cell)
 }
 
-fn cells(text: &str, separator: u8) -> Vec<String> {
+fn split_cells(text: &str, separator: u8) -> Vec<String> {
     if separator == b' ' {
         return text.split_whitespace().map(str::to_owned).collect();
     }
@@ -95,43 +98,50 @@ fn cells(text: &str, separator: u8) -> Vec<String> {
     row.iter().map(str::to_owned).collect()
 }
 
-fn row(line: &Line<'_>) -> Option<Record> {
-    if !has_mode(line.text) {
+fn parse_replica_row(line: &ConsoleLine<'_>) -> Option<ExportRecord> {
+    if !contains_availability_mode(line.text) {
         return None;
     }
     let (names, values) = SEPARATORS.into_iter().find_map(|separator| {
-        let (cells, joint) = (cells(line.text, separator), char::from(separator).to_string());
-        let long = long_row(&cells, &joint).map(|values| (&COLUMNS[..], values));
-        long.or_else(|| Some((&SHORT_COLUMNS[..], short_row(&cells, &joint)?)))
+        let (cells, separator_text) = (split_cells(line.text, separator), char::from(separator).to_string());
+        let long = parse_full_query_row(&cells, &separator_text).map(|values| (&QUERY_COLUMNS[..], values));
+        long.or_else(|| Some((&SHORT_QUERY_COLUMNS[..], parse_short_query_row(&cells, &separator_text)?)))
     })?;
-    let mut record = Record::new(Kind::Replica, line.number);
+    let mut record = ExportRecord::new(ObjectKind::Replica, line.number);
     for (name, value) in names.iter().zip(values) {
-        record.put(name, Value::Text(value.trim().to_owned()), line.number);
+        record.push_property(name, PropertyValue::Text(value.trim().to_owned()), line.number);
     }
     Some(record)
 }
 
-/// Splits a row of the full query. Database and group names may contain the separator, so the cells around them delimit them.
-fn long_row(cells: &[String], joint: &str) -> Option<Vec<String>> {
-    let id = GROUP_ID + cells.get(GROUP_ID..)?.iter().position(|cell| is_guid(cell.trim()))?;
+/// Splits a row of the full replica query into its values. Database and group names may contain the
+/// separator, so the cells around them delimit them.
+fn parse_full_query_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
+    let id = GROUP_ID_COLUMN + cells.get(GROUP_ID_COLUMN..)?.iter().position(|cell| is_guid(cell.trim()))?;
     let is_flag = |cell: &String| {
-        ["0", "1", "", "null", "true", "false", "wahr", "falsch"].contains(&plain(cell).as_str())
+        ["0", "1", "", "null", "true", "false", "wahr", "falsch"]
+            .contains(&lowercase_alphanumerics(cell).as_str())
     };
     let state = id - 2 - usize::from(cells[id - 3] == "NOT");
     let ready = state - 1;
-    if !is_mode(cells[1].trim()) || ready <= DATABASE || joint == " " && !is_flag(&cells[ready]) {
+    if !is_availability_mode(cells[1].trim())
+        || ready <= DATABASE_COLUMN
+        || separator == " " && !is_flag(&cells[ready])
+    {
         return None;
     }
     let ends_name = |cell: &String| is_guid(cell.trim()) || ["NULL", ""].contains(&cell.trim());
     let rest = id + 2 + cells.get(id + 2..)?.iter().take_while(|cell| !ends_name(cell)).count();
-    let joined = [DATABASE..ready, ready..state, state..id - 1, id - 1..id, id..id + 1, id + 1..rest];
-    let middle = joined.into_iter().map(|span| cells[span].join(joint));
-    Some(cells[..DATABASE].iter().cloned().chain(middle).chain(cells[rest..].iter().cloned()).collect())
+    let joined = [DATABASE_COLUMN..ready, ready..state, state..id - 1, id - 1..id, id..id + 1, id + 1..rest];
+    let middle = joined.into_iter().map(|span| cells[span].join(separator));
+    Some(
+        cells[..DATABASE_COLUMN].iter().cloned().chain(middle).chain(cells[rest..].iter().cloned()).collect(),
+    )
 }
 
-fn short_row(cells: &[String], joint: &str) -> Option<Vec<String>> {
+fn parse_short_query_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
     let [name @ .., replica, availability, failover] = cells else { return None };
     let is_failover_mode = ["AUTOMATIC", "MANUAL", "EXTERNAL"].contains(&failover.trim());
-    (!name.is_empty() && is_mode(availability.trim()) && is_failover_mode)
-        .then(|| vec![name.join(joint), replica.clone(), availability.clone(), failover.clone()])
+    (!name.is_empty() && is_availability_mode(availability.trim()) && is_failover_mode)
+        .then(|| vec![name.join(separator), replica.clone(), availability.clone(), failover.clone()])
 }

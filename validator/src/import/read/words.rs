@@ -3,17 +3,18 @@
 use std::cmp::Reverse;
 
 use super::known::KnownNames;
-use super::prose::is_plain_word;
-use super::schema::{Column, Layout, Schema};
-use super::wrap::is_balanced;
-use crate::import::record::Kind;
-use crate::import::states::is_state;
+use super::prose::is_lowercase_word;
+use super::schema::{CellSpacing, ColumnType, TableSchema};
+use super::wrap::has_balanced_brackets;
+use crate::import::record::ObjectKind;
+use crate::import::states::is_state_name;
 
 const MAX_WORDS: usize = 48;
-/// The number of cells tried for one row. Real rows need fewer than a hundred.
-const MAX_STEPS: usize = 600;
-/// A known type is better evidence than a known name, which may be the start of a longer one.
-const TYPE_SCORE: usize = 100;
+/// The limit on candidate cells that are tried when splitting one row. Real rows need fewer than a hundred.
+const MAX_SEARCH_STEPS: usize = 600;
+/// The score for a cell that is a known resource type. It outweighs a known name, which may be the start of a
+/// longer one.
+const RESOURCE_TYPE_SCORE: usize = 100;
 
 /// Splits a line at tabs and at runs of blanks.
 pub(super) fn split_at_gaps(text: &str) -> Vec<&str> {
@@ -24,137 +25,156 @@ pub(super) fn split_at_gaps(text: &str) -> Vec<&str> {
         .collect()
 }
 
-/// The cells of a row.
-pub(super) struct Split {
+/// One way to divide a table row into cells, with its plausibility.
+pub(super) struct RowSplit {
     pub(super) cells: Vec<String>,
-    /// Grows with the number of words that belong to known names.
+    /// The plausibility of this division into cells, which grows with the number of words in known names.
     pub(super) score: usize,
 }
 
-/// Returns the only way to read a line as a row, or the one with the most known names.
-pub(super) fn split(text: &str, schema: &Schema, known: &KnownNames) -> Option<Split> {
+/// Splits a line into the cells of a row, preferring the division with the most known names. `None` if none
+/// fits or the best two tie.
+pub(super) fn split_by_content(text: &str, schema: &TableSchema, known: &KnownNames) -> Option<RowSplit> {
     let parts = split_at_gaps(text);
     let words = parts.iter().flat_map(|part| part.split(' ').enumerate().map(|(at, word)| (word, at == 0)));
     let words: Vec<(&str, bool)> = words.take(MAX_WORDS + 1).collect();
     if words.is_empty() || words.len() > MAX_WORDS {
         return None;
     }
-    let mut search = Search { words, schema, known, cells: Vec::new(), found: Vec::new(), steps: 0 };
-    search.extend(0, 0);
-    search.found.sort_by_key(|split| Reverse(split.score));
-    let is_tied = matches!(&search.found[..], [best, second, ..] if best.score == second.score);
-    search.found.into_iter().next().filter(|_| !is_tied && search.steps <= MAX_STEPS)
+    let mut search = SplitSearch {
+        words,
+        schema,
+        known_names: known,
+        cells: Vec::new(),
+        candidates: Vec::new(),
+        step_count: 0,
+    };
+    search.fill_next_column(0, 0);
+    search.candidates.sort_by_key(|split| Reverse(split.score));
+    let is_tied = matches!(&search.candidates[..], [best, second, ..] if best.score == second.score);
+    search.candidates.into_iter().next().filter(|_| !is_tied && search.step_count <= MAX_SEARCH_STEPS)
 }
 
-/// Splits several rows that stand on one line. Only the first column may have blanks, and the rows must have states.
-pub(super) fn split_run_together(
+/// Splits several rows that stand on one line. Only the first column may have blanks, and the rows must have
+/// states.
+pub(super) fn split_joined_rows(
     text: &str,
-    schema: &Schema,
+    schema: &TableSchema,
     known: &KnownNames,
 ) -> Option<Vec<Vec<String>>> {
-    let state = schema.columns.iter().position(|column| *column == Column::State)?;
-    if !schema.columns[1..].iter().all(|column| column.is_one_word() || *column == Column::State) {
+    let state = schema.columns.iter().position(|column| *column == ColumnType::State)?;
+    if !schema.columns[1..].iter().all(|column| column.is_single_word() || *column == ColumnType::State) {
         return None;
     }
     let words: Vec<&str> = text.split_whitespace().collect();
     let (mut rest, mut rows) = (&words[..], Vec::new());
     while !rest.is_empty() {
-        let end = rest.iter().position(|word| is_state(word))? + schema.columns.len() - state;
+        let end = rest.iter().position(|word| is_state_name(word))? + schema.columns.len() - state;
         let (row, others) = rest.split_at_checked(end)?;
-        rows.push(split(&row.join(" "), schema, known)?.cells);
+        rows.push(split_by_content(&row.join(" "), schema, known)?.cells);
         rest = others;
     }
     (rows.len() > 1).then_some(rows)
 }
 
-/// A depth-first search for all ways to fill the columns.
-struct Search<'a> {
-    /// Each word, and whether a wide gap precedes it.
+/// A depth-first search for all ways to distribute a row's words over the table's columns.
+struct SplitSearch<'a> {
+    /// Each word of the row, and whether a wide gap precedes it.
     words: Vec<(&'a str, bool)>,
-    schema: &'a Schema,
-    known: &'a KnownNames,
+    schema: &'a TableSchema,
+    known_names: &'a KnownNames,
     cells: Vec<String>,
-    found: Vec<Split>,
-    steps: usize,
+    candidates: Vec<RowSplit>,
+    step_count: usize,
 }
 
-impl Search<'_> {
+impl SplitSearch<'_> {
     /// Tries every cell for the next column that begins at the word `start`.
-    fn extend(&mut self, start: usize, score: usize) {
+    fn fill_next_column(&mut self, start: usize, score: usize) {
         let Some(&column) = self.schema.columns.get(self.cells.len()) else {
-            if start == self.words.len() && self.schema.allows(&self.cells, Layout::Running) {
-                self.found.push(Split { cells: self.cells.clone(), score });
+            if start == self.words.len() && self.schema.allows_row(&self.cells, CellSpacing::SingleBlanks) {
+                self.candidates.push(RowSplit { cells: self.cells.clone(), score });
             }
             return;
         };
         let unbroken =
             self.words[start..].iter().enumerate().take_while(|(at, (_, gap))| *at == 0 || !gap).count();
-        let longest = if column.is_one_word() { unbroken.min(1) } else { unbroken };
-        let is_witness = self.schema.kind == Some(Kind::Cluster) && column == Column::Name(Kind::Resource);
-        let may_be_empty =
-            !self.cells.is_empty() && (matches!(column, Column::Any | Column::Bracketed) || is_witness);
+        let longest = if column.is_single_word() { unbroken.min(1) } else { unbroken };
+        let is_witness = self.schema.kind == Some(ObjectKind::Cluster)
+            && column == ColumnType::ObjectName(ObjectKind::Resource);
+        let may_be_empty = !self.cells.is_empty()
+            && (matches!(column, ColumnType::Any | ColumnType::Bracketed) || is_witness);
         let is_last = self.cells.len() + 1 == self.schema.columns.len();
         for end in start + usize::from(!may_be_empty)..=start + longest {
             if is_last && end < self.words.len() {
                 continue;
             }
-            self.steps += 1;
-            if self.steps > MAX_STEPS {
+            self.step_count += 1;
+            if self.step_count > MAX_SEARCH_STEPS {
                 return;
             }
             let cell = self.words[start..end].iter().map(|(word, _)| *word).collect::<Vec<_>>().join(" ");
-            if let Some(more) = self.score(column, &cell, start) {
+            if let Some(more) = self.score_cell(column, &cell, start) {
                 self.cells.push(cell);
-                self.extend(end, score + more);
+                self.fill_next_column(end, score + more);
                 self.cells.pop();
             }
         }
     }
 
-    /// Rates a cell, or returns `None` if it can't stand in the column.
-    fn score(&self, column: Column, cell: &str, start: usize) -> Option<usize> {
+    /// Rates how well a text fits a table column. Returns `None` if the column can't hold it.
+    fn score_cell(&self, column: ColumnType, cell: &str, start: usize) -> Option<usize> {
         if cell.is_empty() {
             return Some(0);
         }
-        if !self.schema.allows_cell(column, cell, Layout::Running) {
+        if !self.schema.allows_cell(column, cell, CellSpacing::SingleBlanks) {
             return None;
         }
         let length = cell.split(' ').count();
         // Otherwise the only word of a witness's name could be taken for the type of quorum.
-        if self.schema.name(self.cells.len()) == "QuorumType"
+        if self.schema.column_heading(self.cells.len()) == "QuorumType"
             && !cell.contains("Majority")
             && cell != "DiskOnly"
         {
             return None;
         }
         match column {
-            Column::Name(Kind::ResourceType) if self.known.contains(Kind::ResourceType, cell) => {
-                Some(TYPE_SCORE + length)
+            ColumnType::ObjectName(ObjectKind::ResourceType)
+                if self.known_names.contains(ObjectKind::ResourceType, cell) =>
+            {
+                Some(RESOURCE_TYPE_SCORE + length)
             }
-            Column::Name(kind) if self.is_known(kind, cell) => Some(length),
+            ColumnType::ObjectName(kind) if self.is_known_name(kind, cell) => Some(length),
             // Without this, the last word of a role would become the type in a row that is cut off.
-            Column::Name(Kind::ResourceType) if !self.words[start].1 && self.follows_unknown_name() => None,
-            Column::Name(_) => {
-                let has_state = cell.split(' ').any(is_state) && self.schema.columns.contains(&Column::State);
-                (!has_state && is_balanced(cell) && !cell.contains("([") && !cell.contains('{')).then_some(0)
+            ColumnType::ObjectName(ObjectKind::ResourceType)
+                if !self.words[start].1 && self.follows_unknown_name() =>
+            {
+                None
             }
-            Column::Host if self.known.contains(Kind::Node, cell) => Some(1),
-            Column::Host if is_plain_word(cell) && !self.cells.is_empty() => {
-                (!self.known.has_prefix(Kind::Node, "")).then_some(0)
+            ColumnType::ObjectName(_) => {
+                let has_state =
+                    cell.split(' ').any(is_state_name) && self.schema.columns.contains(&ColumnType::State);
+                (!has_state && has_balanced_brackets(cell) && !cell.contains("([") && !cell.contains('{'))
+                    .then_some(0)
+            }
+            ColumnType::HostName if self.known_names.contains(ObjectKind::Node, cell) => Some(1),
+            ColumnType::HostName if is_lowercase_word(cell) && !self.cells.is_empty() => {
+                (!self.known_names.has_name_with_prefix(ObjectKind::Node, "")).then_some(0)
             }
             // `Partially Online` is a state, and not the node `Partially`.
-            Column::State => Some((length - 1) * TYPE_SCORE),
+            ColumnType::State => Some((length - 1) * RESOURCE_TYPE_SCORE),
             _ => Some(0),
         }
     }
 
-    fn is_known(&self, kind: Kind, name: &str) -> bool {
-        let has_owners = self.schema.kind == Some(Kind::Owners);
-        self.known.contains(kind, name) || has_owners && self.known.contains(Kind::Group, name)
+    fn is_known_name(&self, kind: ObjectKind, name: &str) -> bool {
+        let has_owners = self.schema.kind == Some(ObjectKind::Owners);
+        self.known_names.contains(kind, name)
+            || has_owners && self.known_names.contains(ObjectKind::Group, name)
     }
 
     fn follows_unknown_name(&self) -> bool {
         let previous = self.schema.columns.iter().zip(&self.cells).next_back();
-        matches!(previous, Some((Column::Name(kind), name)) if !self.is_known(*kind, name))
+        matches!(previous, Some((ColumnType::ObjectName(kind), name)) if !self.is_known_name(*kind, name))
     }
 }

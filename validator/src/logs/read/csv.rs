@@ -1,74 +1,83 @@
-//! Events as CSV or tab-separated text, from `Export-Csv` or Event Viewer.
+//! Reads Windows events as CSV or tab-separated text, from `Export-Csv` or Event Viewer.
 //!
 //! Rows arrive line by line between other text, so a reader that owns the whole stream does not fit.
 
-use super::fields::Column;
-use super::{LogKind, Record};
+use super::fields::EventField;
+use super::{LogKind, LogRecord};
 use crate::logs::lines::MAX_LINE_BYTES;
 
-/// A row is ended after this many lines, so that one stray quote cannot hide the rest of a file.
+/// The limit on the lines of one CSV row, so that a stray quote cannot hide the rest of a file.
 const MAX_ROW_LINES: usize = 200;
 
-/// The result of reading one line.
-pub(super) enum Row {
-    Complete(Record),
+/// The result of passing one line to the CSV reader for events.
+pub(super) enum CsvLineResult {
+    Complete(LogRecord),
     /// A quoted cell continues in the next line.
     Incomplete,
-    /// The line is not a row of this table.
-    Other,
+    /// The line is not a row of the CSV table that is being read.
+    NotARow,
 }
 
-/// The columns of an export, and the row that is being read.
-pub(super) struct Table {
+/// Reads the rows of a CSV export of Windows events, one line at a time.
+pub(super) struct CsvEventReader {
     separator: char,
-    columns: Vec<Option<Column>>,
-    row: String,
+    columns: Vec<Option<EventField>>,
+    pending_row: String,
     first_line: usize,
 }
 
-impl Table {
-    /// Recognizes a header by its columns for the id and the time or message.
-    pub(super) fn from_header(line: &str) -> Option<Table> {
+impl CsvEventReader {
+    /// Creates a reader if a line is the header of an event export: it has a column for the event id, and one
+    /// for the time or message.
+    pub(super) fn from_header(line: &str) -> Option<CsvEventReader> {
         [',', ';', '\t'].into_iter().filter(|separator| line.contains(*separator)).find_map(|separator| {
             let mut columns: Vec<_> =
-                cells(line, separator).0.iter().map(|name| Column::named(name)).collect();
+                split_csv_row(line, separator).0.iter().map(|name| EventField::from_label(name)).collect();
             let has = |column| columns.contains(&Some(column));
-            let is_header =
-                (has(Column::Id) || has(Column::InstanceId)) && (has(Column::Date) || has(Column::Message));
-            if !has(Column::Message) {
+            let is_header = (has(EventField::Id) || has(EventField::InstanceId))
+                && (has(EventField::Date) || has(EventField::Message));
+            if !has(EventField::Message) {
                 // Event Viewer writes the message in a last column without a name.
-                columns.push(Some(Column::Message));
+                columns.push(Some(EventField::Message));
             }
-            is_header.then_some(Table { separator, columns, row: String::new(), first_line: 0 })
+            is_header.then_some(CsvEventReader {
+                separator,
+                columns,
+                pending_row: String::new(),
+                first_line: 0,
+            })
         })
     }
 
-    pub(super) fn push(&mut self, text: &str, line: usize) -> Row {
-        if self.row.is_empty() {
+    pub(super) fn push_line(&mut self, text: &str, line: usize) -> CsvLineResult {
+        if self.pending_row.is_empty() {
             self.first_line = line;
         } else {
-            self.row.push(' ');
+            self.pending_row.push(' ');
         }
-        self.row.push_str(text);
-        let (cells, is_in_quotes) = cells(&self.row, self.separator);
-        if is_in_quotes && line - self.first_line < MAX_ROW_LINES && self.row.len() < MAX_LINE_BYTES {
-            return Row::Incomplete;
+        self.pending_row.push_str(text);
+        let (cells, is_in_quotes) = split_csv_row(&self.pending_row, self.separator);
+        if is_in_quotes && line - self.first_line < MAX_ROW_LINES && self.pending_row.len() < MAX_LINE_BYTES {
+            return CsvLineResult::Incomplete;
         }
-        self.row.clear();
-        self.record(&cells).map_or(Row::Other, Row::Complete)
+        self.pending_row.clear();
+        self.record_from_cells(&cells).map_or(CsvLineResult::NotARow, CsvLineResult::Complete)
     }
 
-    /// Returns the last row if the file ends inside it.
-    pub(super) fn finish(self) -> Option<Record> {
-        self.record(&cells(&self.row, self.separator).0)
+    /// Returns the event in the last CSV row, if the file ends inside that row.
+    pub(super) fn finish(self) -> Option<LogRecord> {
+        self.record_from_cells(&split_csv_row(&self.pending_row, self.separator).0)
     }
 
-    fn record(&self, cells: &[String]) -> Option<Record> {
-        let mut record = Record { kind: Some(LogKind::Events), line: self.first_line, ..Record::default() };
+    fn record_from_cells(&self, cells: &[String]) -> Option<LogRecord> {
+        let mut record =
+            LogRecord { kind: Some(LogKind::Events), line: self.first_line, ..LogRecord::default() };
         for (column, cell) in self.columns.iter().zip(cells) {
             match column {
-                Some(Column::Id | Column::InstanceId) if cell.trim().parse::<u32>().is_err() => return None,
-                Some(column) => column.store(cell.trim(), &mut record),
+                Some(EventField::Id | EventField::InstanceId) if cell.trim().parse::<u32>().is_err() => {
+                    return None;
+                }
+                Some(column) => column.store_in_record(cell.trim(), &mut record),
                 None => {}
             }
         }
@@ -76,8 +85,8 @@ impl Table {
     }
 }
 
-/// Splits a row into cells. The flag says whether the row ends inside quotes.
-fn cells(row: &str, separator: char) -> (Vec<String>, bool) {
+/// Splits a CSV row into cells, and also returns whether it ends inside quotes.
+fn split_csv_row(row: &str, separator: char) -> (Vec<String>, bool) {
     let (mut cells, mut cell, mut is_in_quotes) = (Vec::new(), String::new(), false);
     let mut characters = row.chars().peekable();
     while let Some(character) = characters.next() {

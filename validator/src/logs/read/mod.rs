@@ -7,15 +7,16 @@ mod xml;
 
 use super::lines::LogLine;
 use super::timestamp::Timestamp;
-use fields::FieldList;
+use fields::EventBuilder;
 
-/// Text beyond this length is dropped from a record. Every sign stands near the start.
+/// The length at which the text of a log record is truncated. Every known message is recognizable by its
+/// start.
 const MAX_RECORD_BYTES: usize = 2_048;
 
-/// The program that wrote a record.
+/// The kind of log that a record comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LogKind {
-    /// cluster.log.
+    /// The debug log of the Cluster service, cluster.log.
     Cluster,
     /// SQL Server's error log.
     ErrorLog,
@@ -25,51 +26,52 @@ pub enum LogKind {
     EventsXml,
 }
 
-/// The provider of an event.
+/// The source of a Windows event: the Cluster service, another program, or unknown.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Provider {
+pub(super) enum EventProvider {
     Cluster,
     Other,
     #[default]
     Unstated,
 }
 
-impl Provider {
-    fn named(name: &str) -> Provider {
+impl EventProvider {
+    fn from_name(name: &str) -> EventProvider {
         let name = name.trim().to_lowercase();
         let shortened = name.trim_end_matches(['.', '\u{2026}']);
         if ["failoverclu", "failover clu", "clussvc"].iter().any(|part| name.contains(part)) {
-            Provider::Cluster
+            EventProvider::Cluster
         } else if "microsoft-windows-failoverclustering".starts_with(shortened) {
-            Provider::Unstated
+            EventProvider::Unstated
         } else {
-            Provider::Other
+            EventProvider::Other
         }
     }
 }
 
-/// Drops the upper half of an instance id, which holds the severity.
-fn event_id(instance_id: u32) -> u32 {
+/// Extracts the event id from an instance id, whose upper half holds the severity.
+fn event_id_from_instance_id(instance_id: u32) -> u32 {
     instance_id & 0xffff
 }
 
 /// One entry of a log, with its wrapped lines joined.
 #[derive(Debug, Default)]
-pub(super) struct Record {
-    /// `None` for text without the prefix of any log: a message pasted alone, or somebody's remark.
+pub(super) struct LogRecord {
+    /// The kind of log that the record's prefix shows. `None` for a message pasted alone, or somebody's
+    /// remark.
     pub(super) kind: Option<LogKind>,
     pub(super) line: usize,
     pub(super) time: Option<Timestamp>,
-    /// Whether the level in cluster.log is `ERR`; `None` if the record has no level.
+    /// Whether the record's level in cluster.log is `ERR`. `None` if the record has no level.
     pub(super) is_error: Option<bool>,
     pub(super) event_id: Option<u32>,
-    pub(super) provider: Provider,
+    pub(super) provider: EventProvider,
     pub(super) computer: Option<String>,
     pub(super) text: String,
 }
 
-impl Record {
-    fn append(&mut self, text: &str) {
+impl LogRecord {
+    fn append_text(&mut self, text: &str) {
         let room = MAX_RECORD_BYTES.saturating_sub(self.text.len() + 1);
         let end = (0..=room.min(text.len())).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
         if end > 0 && !self.text.is_empty() {
@@ -79,35 +81,35 @@ impl Record {
     }
 }
 
-/// The record that further lines may extend.
-enum Pending {
-    Line(Record),
-    Fields(FieldList),
+/// An unfinished log record, which further lines may extend.
+enum PendingRecord {
+    Line(LogRecord),
+    Fields(EventBuilder),
 }
 
-/// Turns lines into records, and hands each to a callback.
+/// Assembles the lines of a log into records, and passes each to a callback.
 pub(super) struct RecordReader<'a> {
-    emit: &'a mut dyn FnMut(Record),
-    pending: Option<Pending>,
-    csv: Option<csv::Table>,
-    xml: xml::Events,
+    emit: &'a mut dyn FnMut(LogRecord),
+    pending: Option<PendingRecord>,
+    csv: Option<csv::CsvEventReader>,
+    xml: xml::XmlEventReader,
     /// The provider that `Get-WinEvent` printed above the current table.
-    table_provider: Provider,
+    table_provider: EventProvider,
 }
 
 impl<'a> RecordReader<'a> {
-    pub(super) fn new(emit: &'a mut dyn FnMut(Record)) -> Self {
-        let xml = xml::Events::default();
-        RecordReader { emit, pending: None, csv: None, xml, table_provider: Provider::Unstated }
+    pub(super) fn new(emit: &'a mut dyn FnMut(LogRecord)) -> Self {
+        let xml = xml::XmlEventReader::default();
+        RecordReader { emit, pending: None, csv: None, xml, table_provider: EventProvider::Unstated }
     }
 
-    pub(super) fn push(&mut self, line: LogLine<'_>) {
+    pub(super) fn push_line(&mut self, line: LogLine<'_>) {
         if self.xml.is_open() && !line.is_continuation && begins_other_record(line.text.trim()) {
             self.xml.finish(self.emit);
         }
-        if self.xml.accepts(line.text) {
+        if self.xml.accepts_line(line.text) {
             self.flush();
-            return self.xml.push(line, self.emit);
+            return self.xml.push_line(line, self.emit);
         }
         let text = line.text.trim().trim_start_matches(['>', ' ']);
         if line.is_continuation {
@@ -115,88 +117,88 @@ impl<'a> RecordReader<'a> {
         }
         if text.eq_ignore_ascii_case("Event Xml:") {
             // Event Viewer repeats the event that it has just printed.
-            return self.xml.skip_next();
+            return self.xml.skip_next_event();
         }
-        match self.csv.as_mut().map(|table| table.push(text, line.number)) {
-            Some(csv::Row::Complete(record)) => {
+        match self.csv.as_mut().map(|table| table.push_line(text, line.number)) {
+            Some(csv::CsvLineResult::Complete(record)) => {
                 self.flush();
                 return (self.emit)(record);
             }
-            Some(csv::Row::Incomplete) => return,
-            Some(csv::Row::Other) | None => {}
+            Some(csv::CsvLineResult::Incomplete) => return,
+            Some(csv::CsvLineResult::NotARow) | None => {}
         }
-        for part in prefix::split_joined(text) {
+        for part in prefix::split_joined_records(text) {
             self.push_text(part, line.number);
         }
     }
 
-    /// Emits what the end of the file cut short.
+    /// Emits the records that are still unfinished at the end of the log.
     pub(super) fn finish(mut self) {
         self.flush();
         self.xml.finish(self.emit);
-        self.csv.and_then(csv::Table::finish).into_iter().for_each(self.emit);
+        self.csv.and_then(csv::CsvEventReader::finish).into_iter().for_each(self.emit);
     }
 
     fn push_text(&mut self, text: &str, line: usize) {
-        if let Some(field) = fields::parse(text) {
+        if let Some(field) = fields::parse_field_line(text) {
             match &mut self.pending {
-                Some(Pending::Fields(list)) if list.accepts(&field) => list.add(&field),
-                _ => self.start(Pending::Fields(FieldList::new(&field, line))),
+                Some(PendingRecord::Fields(list)) if list.accepts_field(&field) => list.add_field(&field),
+                _ => self.start_record(PendingRecord::Fields(EventBuilder::new(&field, line))),
             }
-        } else if let Some(record) = prefix::parse(text, line) {
+        } else if let Some(record) = prefix::parse_record_start(text, line) {
             self.push_record(record);
-        } else if let Some(table) = csv::Table::from_header(text) {
+        } else if let Some(table) = csv::CsvEventReader::from_header(text) {
             self.flush();
             self.csv = Some(table);
         } else {
             match &mut self.pending {
-                Some(Pending::Fields(list)) => list.append(text),
+                Some(PendingRecord::Fields(list)) => list.append_message(text),
                 _ if text.is_empty() => self.flush(),
-                Some(Pending::Line(record)) if !record.text.ends_with('.') => record.append(text),
+                Some(PendingRecord::Line(record)) if !record.text.ends_with('.') => record.append_text(text),
                 _ => {
-                    let mut record = Record { line, ..Record::default() };
-                    record.append(text);
-                    self.start(Pending::Line(record));
+                    let mut record = LogRecord { line, ..LogRecord::default() };
+                    record.append_text(text);
+                    self.start_record(PendingRecord::Line(record));
                 }
             }
         }
     }
 
-    fn push_record(&mut self, mut record: Record) {
+    fn push_record(&mut self, mut record: LogRecord) {
         match &mut self.pending {
             // The line was wrapped before a second component, such as `[hadrag]`.
-            Some(Pending::Line(start))
+            Some(PendingRecord::Line(start))
                 if start.text.ends_with(':') && record.text.starts_with('[') && record.is_error.is_none() =>
             {
-                return start.append(&record.text);
+                return start.append_text(&record.text);
             }
             // The line was wrapped directly after its time or level.
-            Some(Pending::Line(start)) if start.text.is_empty() && record.time.is_none() => {
+            Some(PendingRecord::Line(start)) if start.text.is_empty() && record.time.is_none() => {
                 (record.line, record.time) = (start.line, start.time);
                 record.is_error = record.is_error.or(start.is_error);
                 self.pending = None;
             }
-            Some(Pending::Fields(list)) => self.table_provider = list.provider(),
+            Some(PendingRecord::Fields(list)) => self.table_provider = list.provider(),
             _ => {}
         }
         if record.kind == Some(LogKind::Cluster) {
             self.csv = None;
         }
-        if record.provider == Provider::Unstated {
+        if record.provider == EventProvider::Unstated {
             record.provider = self.table_provider;
         }
-        self.start(Pending::Line(record));
+        self.start_record(PendingRecord::Line(record));
     }
 
-    fn start(&mut self, next: Pending) {
+    fn start_record(&mut self, next: PendingRecord) {
         self.flush();
         self.pending = Some(next);
     }
 
     fn flush(&mut self) {
         match self.pending.take() {
-            Some(Pending::Line(record)) => (self.emit)(record),
-            Some(Pending::Fields(list)) => (self.emit)(list.into_record()),
+            Some(PendingRecord::Line(record)) => (self.emit)(record),
+            Some(PendingRecord::Fields(list)) => (self.emit)(list.into_record()),
             None => {}
         }
     }
@@ -205,5 +207,6 @@ impl<'a> RecordReader<'a> {
 /// Whether a line can't be part of an event in XML, so that the XML before it was cut short.
 fn begins_other_record(line: &str) -> bool {
     line.starts_with("Log Name:")
-        || !line.contains('<') && prefix::parse(line, 0).is_some_and(|record| record.kind.is_some())
+        || !line.contains('<')
+            && prefix::parse_record_start(line, 0).is_some_and(|record| record.kind.is_some())
 }

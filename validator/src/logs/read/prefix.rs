@@ -1,16 +1,19 @@
-//! Recognizes a line that begins a record: of cluster.log, of SQL Server's error log, or of a table of events.
+//! Recognizes a line that begins a record: of cluster.log, of SQL Server's error log, or of a table of
+//! events.
 
-use super::{LogKind, Provider, Record, event_id};
+use super::{EventProvider, LogKind, LogRecord, event_id_from_instance_id};
 use crate::logs::timestamp::Timestamp;
 
-/// A timestamp must begin within this many bytes. Search tools put a file name and a line number before it.
+/// The number of bytes at the start of a line within which a timestamp must begin. Search tools put a file
+/// name and a line number before it.
 const MAX_PREFIX_BYTES: usize = 120;
 
 /// The length of `0000088c.00001038`, the process and thread in cluster.log.
-const THREAD_BYTES: usize = 17;
+const THREAD_ID_BYTES: usize = 17;
 
-/// Components by which a line of cluster.log is recognized when everything before them was cut off.
-const COMPONENTS: [&str; 14] = [
+/// The component tags, such as `RCM`, that identify a line of cluster.log even if its time and level were cut
+/// off.
+const CLUSTER_LOG_COMPONENTS: [&str; 14] = [
     "RES", "RCM", "RHS", "IM", "NDP", "NM", "NODE", "CORE", "CS", "QUORUM", "CHM", "NETFTAPI", "hadrag",
     "sqsrvres",
 ];
@@ -18,45 +21,46 @@ const COMPONENTS: [&str; 14] = [
 const EVENT_LEVELS: [&str; 6] = ["Critical", "Error", "Warning", "Information", "Informational", "Verbose"];
 
 /// Splits a line into which a web page has joined several records of cluster.log.
-pub(super) fn split_joined(line: &str) -> impl Iterator<Item = &str> {
+pub(super) fn split_joined_records(line: &str) -> impl Iterator<Item = &str> {
     let starts = memchr::memmem::find_iter(line.as_bytes(), "::20")
-        .filter_map(|at| at.checked_sub(THREAD_BYTES))
-        .filter(|start| line.get(*start..).is_some_and(starts_with_thread));
+        .filter_map(|at| at.checked_sub(THREAD_ID_BYTES))
+        .filter(|start| line.get(*start..).is_some_and(starts_with_thread_id));
     let mut from = 0;
     starts.skip(1).chain([line.len()]).map(move |end| &line[std::mem::replace(&mut from, end)..end])
 }
 
-fn starts_with_thread(text: &str) -> bool {
-    text.as_bytes().get(..THREAD_BYTES).is_some_and(|id| {
+fn starts_with_thread_id(text: &str) -> bool {
+    text.as_bytes().get(..THREAD_ID_BYTES).is_some_and(|id| {
         id.iter().enumerate().all(|(at, byte)| if at == 8 { *byte == b'.' } else { byte.is_ascii_hexdigit() })
     })
 }
 
-/// Parses the first line of a record.
-pub(super) fn parse(text: &str, line: usize) -> Option<Record> {
-    let has_thread = starts_with_thread(text);
-    let text = if has_thread { text[THREAD_BYTES..].trim_start_matches([':', ' ']) } else { text };
+/// Parses the first line of a log record: its time, level, event id and message.
+pub(super) fn parse_record_start(text: &str, line: usize) -> Option<LogRecord> {
+    let has_thread = starts_with_thread_id(text);
+    let text = if has_thread { text[THREAD_ID_BYTES..].trim_start_matches([':', ' ']) } else { text };
     let (before, time, rest) = match find_timestamp(text) {
         Some((before, time, rest)) => (before, Some(time), rest),
         None => ("", None, text),
     };
     let rest = rest.trim_start_matches(is_separator);
-    let mut record = Record { line, time, ..Record::default() };
-    let (first, after_first) = split_word(rest);
+    let mut record = LogRecord { line, time, ..LogRecord::default() };
+    let (first, after_first) = split_first_word(rest);
     let is_level = ["INFO", "WARN", "ERR", "DBG"].contains(&first);
     let has_thread = has_thread || before.ends_with("::");
-    let is_trace =
-        is_component(after_first) || after_first.contains("(status = ") || time.is_some() && first == "ERR";
+    let is_trace = starts_with_component(after_first)
+        || after_first.contains("(status = ")
+        || time.is_some() && first == "ERR";
     let message = if is_level && (has_thread || is_trace) {
         (record.kind, record.is_error) = (Some(LogKind::Cluster), Some(first == "ERR"));
         after_first
-    } else if has_thread || is_known_component(rest) {
+    } else if has_thread || starts_with_known_component(rest) {
         record.kind = Some(LogKind::Cluster);
         rest
-    } else if is_session(first) || time.is_some() && ["Server", "Logon", "Backup"].contains(&first) {
+    } else if is_sql_session_id(first) || time.is_some() && ["Server", "Logon", "Backup"].contains(&first) {
         record.kind = Some(LogKind::ErrorLog);
         after_first
-    } else if let Some((id, provider, message)) = time.and_then(|_| event_columns(before, rest)) {
+    } else if let Some((id, provider, message)) = time.and_then(|_| parse_event_row(before, rest)) {
         (record.kind, record.event_id, record.provider) = (Some(LogKind::Events), Some(id), provider);
         message
     } else if time.is_some() && before.is_empty() {
@@ -64,14 +68,14 @@ pub(super) fn parse(text: &str, line: usize) -> Option<Record> {
     } else {
         return None;
     };
-    record.append(message);
+    record.append_text(message);
     Some(record)
 }
 
-/// Returns the text before the timestamp, the timestamp, and the text after it.
+/// Finds the timestamp near the start of a log line, and returns it between the texts before and after it.
 fn find_timestamp(text: &str) -> Option<(&str, Timestamp, &str)> {
     const MAX_WORDS_BEFORE: usize = 3;
-    if is_known_component(text) || is_component(split_word(text).1) {
+    if starts_with_known_component(text) || starts_with_component(split_first_word(text).1) {
         return Timestamp::parse(text).map(|(time, rest)| ("", time, rest));
     }
     let bytes = text.as_bytes();
@@ -91,43 +95,47 @@ fn is_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | ';' | '"' | '|')
 }
 
-fn split_word(text: &str) -> (&str, &str) {
+fn split_first_word(text: &str) -> (&str, &str) {
     let (word, rest) = text.split_once(is_separator).unwrap_or((text, ""));
     (word, rest.trim_start_matches(is_separator))
 }
 
-/// Whether a text begins like `[RES]` or `[IM - Cluster Network 1]`.
-fn is_component(text: &str) -> bool {
-    matches!(text.as_bytes(), [b'[', b'A'..=b'Z', b'A'..=b'Z', ..]) || is_known_component(text)
+/// Whether a text begins with a component tag of cluster.log, such as `[RES]` or `[IM - Cluster Network 1]`.
+fn starts_with_component(text: &str) -> bool {
+    matches!(text.as_bytes(), [b'[', b'A'..=b'Z', b'A'..=b'Z', ..]) || starts_with_known_component(text)
 }
 
-fn is_known_component(text: &str) -> bool {
+fn starts_with_known_component(text: &str) -> bool {
     let name = text.strip_prefix('[').and_then(|rest| rest.split([']', ' ']).next());
-    name.is_some_and(|name| COMPONENTS.contains(&name))
+    name.is_some_and(|name| CLUSTER_LOG_COMPONENTS.contains(&name))
 }
 
 /// Whether a word is a session of SQL Server, such as `spid23s`.
-fn is_session(word: &str) -> bool {
+fn is_sql_session_id(word: &str) -> bool {
     word.strip_prefix("spid").is_some_and(|number| number.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// Finds the id, the provider and the message in a row of Event Viewer, `Get-WinEvent` or `Get-EventLog`.
-fn event_columns<'a>(before: &str, mut rest: &'a str) -> Option<(u32, Provider, &'a str)> {
+fn parse_event_row<'a>(before: &str, mut rest: &'a str) -> Option<(u32, EventProvider, &'a str)> {
     const MAX_WORDS_BEFORE_ID: usize = 5;
     let is_level = |word: &str| EVENT_LEVELS.contains(&word);
     let mut has_level = before.split(is_separator).any(is_level);
     let mut source = String::new();
     for _ in 0..=MAX_WORDS_BEFORE_ID {
         let word;
-        (word, rest) = split_word(rest);
+        (word, rest) = split_first_word(rest);
         if let Ok(id) = word.parse::<u32>() {
-            let (next, message) = split_word(rest);
-            let provider = Provider::named(&source);
+            let (next, message) = split_first_word(rest);
+            let provider = EventProvider::from_name(&source);
             let is_event = has_level
                 || is_level(next)
-                || provider == Provider::Cluster
+                || provider == EventProvider::Cluster
                 || source.is_empty() && id >= 1000;
-            return is_event.then_some((event_id(id), provider, if is_level(next) { message } else { rest }));
+            return is_event.then_some((
+                event_id_from_instance_id(id),
+                provider,
+                if is_level(next) { message } else { rest },
+            ));
         } else if is_level(word) {
             has_level = true;
         } else {

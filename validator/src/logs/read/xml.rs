@@ -1,42 +1,42 @@
-//! Events as XML. Event Viewer writes a whole log in one line, and pastes are seldom well-formed documents, so each
-//! `<Event>` is cut out of the stream and searched on its own.
+//! Reads Windows events as XML. Event Viewer writes a whole log in one line, and pastes are seldom
+//! well-formed documents, so each `<Event>` is cut out of the stream and searched on its own.
 
-use super::fields::Column;
-use super::{LogKind, Record};
+use super::fields::EventField;
+use super::{LogKind, LogRecord};
 use crate::logs::lines::{LogLine, MAX_LINE_BYTES};
-use crate::logs::pattern::quoted;
+use crate::logs::pattern::leading_quoted_text;
 
 const END_TAG: &str = "</Event>";
 
-/// The XML that has been read since the last complete event.
+/// Reads `<Event>` elements from a stream of lines, buffering the XML since the last complete one.
 #[derive(Default)]
-pub(super) struct Events {
+pub(super) struct XmlEventReader {
     buffer: String,
     first_line: usize,
-    /// Whether the last piece ended inside an event or inside a line.
+    /// Whether the text read so far ends inside an `<Event>` element or inside a line.
     is_open: bool,
-    skips_next: bool,
+    skips_next_event: bool,
 }
 
-fn has_start_tag(text: &str) -> bool {
+fn has_event_start_tag(text: &str) -> bool {
     text.contains("<Event ") || text.contains("<Event>")
 }
 
-impl Events {
-    /// Whether a line begins or continues an event.
-    pub(super) fn accepts(&self, text: &str) -> bool {
-        self.is_open || has_start_tag(text)
+impl XmlEventReader {
+    /// Whether a line begins or continues an `<Event>` element.
+    pub(super) fn accepts_line(&self, text: &str) -> bool {
+        self.is_open || has_event_start_tag(text)
     }
 
     pub(super) fn is_open(&self) -> bool {
         self.is_open
     }
 
-    pub(super) fn skip_next(&mut self) {
-        self.skips_next = true;
+    pub(super) fn skip_next_event(&mut self) {
+        self.skips_next_event = true;
     }
 
-    pub(super) fn push(&mut self, line: LogLine<'_>, emit: &mut dyn FnMut(Record)) {
+    pub(super) fn push_line(&mut self, line: LogLine<'_>, emit: &mut dyn FnMut(LogRecord)) {
         if !self.is_open {
             self.buffer.clear();
             self.first_line = line.number;
@@ -47,10 +47,10 @@ impl Events {
         if let Some(last) = memchr::memmem::rfind(&self.buffer.as_bytes()[new..], END_TAG.as_bytes()) {
             let rest = self.buffer.split_off(new + last + END_TAG.len());
             for event in std::mem::replace(&mut self.buffer, rest).split_terminator(END_TAG) {
-                self.emit(event, emit);
+                self.emit_event(event, emit);
                 self.first_line = line.number;
             }
-            self.is_open = has_start_tag(&self.buffer) || !line.text.ends_with(['\n', '\r']);
+            self.is_open = has_event_start_tag(&self.buffer) || !line.text.ends_with(['\n', '\r']);
         } else if self.buffer.len() > 2 * MAX_LINE_BYTES {
             self.finish(emit);
             self.is_open = line.is_continuation;
@@ -59,44 +59,46 @@ impl Events {
         }
     }
 
-    /// Emits an event that lacks its end tag.
-    pub(super) fn finish(&mut self, emit: &mut dyn FnMut(Record)) {
+    /// Emits the buffered XML event, although it lacks its end tag.
+    pub(super) fn finish(&mut self, emit: &mut dyn FnMut(LogRecord)) {
         let event = std::mem::take(&mut self.buffer);
         self.is_open = false;
-        self.emit(&event, emit);
+        self.emit_event(&event, emit);
     }
 
-    fn emit(&mut self, event: &str, emit: &mut dyn FnMut(Record)) {
-        if let Some(record) = parse(event, self.first_line).filter(|_| !std::mem::take(&mut self.skips_next))
+    fn emit_event(&mut self, event: &str, emit: &mut dyn FnMut(LogRecord)) {
+        if let Some(record) =
+            parse_event_xml(event, self.first_line).filter(|_| !std::mem::take(&mut self.skips_next_event))
         {
             emit(record);
         }
     }
 }
 
-fn parse(event: &str, line: usize) -> Option<Record> {
-    let mut record = Record { kind: Some(LogKind::EventsXml), line, ..Record::default() };
-    let attribute = |name: &str| quoted(event.split_once(name)?.1);
+fn parse_event_xml(event: &str, line: usize) -> Option<LogRecord> {
+    let mut record = LogRecord { kind: Some(LogKind::EventsXml), line, ..LogRecord::default() };
+    let attribute = |name: &str| leading_quoted_text(event.split_once(name)?.1);
     let values = [
-        (Column::Id, Some(contents(event, "<EventID").next()?)),
-        (Column::Provider, attribute("<Provider Name=")),
-        (Column::Date, attribute("SystemTime=")),
-        (Column::Computer, contents(event, "<Computer").next()),
+        (EventField::Id, Some(element_texts(event, "<EventID").next()?)),
+        (EventField::Provider, attribute("<Provider Name=")),
+        (EventField::Date, attribute("SystemTime=")),
+        (EventField::Computer, element_texts(event, "<Computer").next()),
     ];
     for (column, value) in values {
-        column.store(value.unwrap_or_default(), &mut record);
+        column.store_in_record(value.unwrap_or_default(), &mut record);
     }
     let unescape =
         |text: &str| quick_xml::escape::unescape(text).map_or_else(|_| text.to_owned(), Into::into);
-    match contents(event, "<Message").next() {
-        Some(message) => record.append(&unescape(message)),
+    match element_texts(event, "<Message").next() {
+        Some(message) => record.append_text(&unescape(message)),
         // An export without display information has only the values that the message would quote.
-        None => contents(event, "<Data").for_each(|value| record.append(&format!("'{}'", unescape(value)))),
+        None => element_texts(event, "<Data")
+            .for_each(|value| record.append_text(&format!("'{}'", unescape(value)))),
     }
     Some(record)
 }
 
-/// The text of each element whose start tag begins with `start`.
-fn contents<'a>(xml: &'a str, start: &'a str) -> impl Iterator<Item = &'a str> {
+/// Iterates over the text of each XML element whose start tag begins with `start`.
+fn element_texts<'a>(xml: &'a str, start: &'a str) -> impl Iterator<Item = &'a str> {
     xml.split(start).skip(1).filter_map(|rest| Some(rest.split_once('>')?.1.split('<').next()?.trim()))
 }

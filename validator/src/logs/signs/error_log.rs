@@ -1,52 +1,52 @@
-//! Signs in SQL Server's error log, which the Application log repeats.
+//! The known messages in SQL Server's error log, which the Application log repeats.
 
 use super::Evidence::*;
-use super::{Sign, sign};
+use super::{LogSignature, signature};
 use crate::logs::cause::Cause::*;
 
 #[rustfmt::skip]
-pub(super) const SIGNS: &[Sign] = &[
-    sign(Proof(AdminMove), "a user fails {role} over to this replica",
+pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
+    signature(Proof(AdminMove), "a user fails {role} over to this replica",
         &["replica in availability group {role} has changed {} because of a user initiated failover", "because of a user initiated failover"]),
 
-    sign(Likely(QuorumLost), "SQL Server reports that its node has lost quorum", &["(WSFC) node has lost quorum", "WSFC node has lost quorum"]),
-    sign(Forewarning(QuorumLost), "SQL Server reports that its node has left the cluster", &["Failover Clustering node is no longer online"]),
+    signature(Likely(QuorumLost), "SQL Server reports that its node has lost quorum", &["(WSFC) node has lost quorum", "WSFC node has lost quorum"]),
+    signature(EarlyWarning(QuorumLost), "SQL Server reports that its node has left the cluster", &["Failover Clustering node is no longer online"]),
 
-    sign(Proof(SqlStopped), "SQL Server stops because Windows shuts down", &["SQL Server is terminating because of a system shutdown"]),
-    sign(Proof(SqlStopped), "SQL Server is told to stop", &["SQL Server is terminating in response to", "Server shut down by request"])
-        .events(&[17148]),
+    signature(Proof(SqlStopped), "SQL Server stops because Windows shuts down", &["SQL Server is terminating because of a system shutdown"]),
+    signature(Proof(SqlStopped), "SQL Server is told to stop", &["SQL Server is terminating in response to", "Server shut down by request"])
+        .with_event_ids(&[17148]),
     // The same words begin a message about a single session.
-    sign(Noise, "", &["SQL Server is terminating this process"]),
-    sign(Proof(SqlStopped), "SQL Server ends", &["SQL Server is terminating"]).events(&[17147, 17311]),
-    sign(Forewarning(SqlStopped), "SQL Server begins to shut down", &["going offline because SQL Server is shutting down"]),
+    signature(Noise, "", &["SQL Server is terminating this process"]),
+    signature(Proof(SqlStopped), "SQL Server ends", &["SQL Server is terminating"]).with_event_ids(&[17147, 17311]),
+    signature(EarlyWarning(SqlStopped), "SQL Server begins to shut down", &["going offline because SQL Server is shutting down"]),
 
-    sign(Proof(LeaseExpired), "the lease of {role} expires",
+    signature(Proof(LeaseExpired), "the lease of {role} expires",
         &["The lease between availability group {role} and the Windows Server Failover Cluster has expired",
           "replica of availability group {role} is going offline because either the lease expired",
           "SQL Server hosting availability group {role} did not receive a process event signal",
           "did not receive a process event signal from SQL Server hosting availability group {role}",
-          "The renewal of the lease between availability group {role} and the Windows"]).events(&[19407, 19419, 19421, 19422]),
-    sign(Proof(LeaseExpired), "the lease expires (error 19407)", &["Error: 19407, Severity"]),
+          "The renewal of the lease between availability group {role} and the Windows"]).with_event_ids(&[19407, 19419, 19421, 19422]),
+    signature(Proof(LeaseExpired), "the lease expires (error 19407)", &["Error: 19407, Severity"]),
 
-    sign(Proof(NotSynchronized), "this replica of {role} is not synchronized and can't become the primary",
-        &["availability replica for availability group {role} on this instance of SQL Server cannot become the primary"]).events(&[41142]),
-    sign(Proof(NotSynchronized), "this replica can't become the primary (error 41142)", &["Error: 41142, Severity"]),
+    signature(Proof(ReplicaNotSynchronized), "this replica of {role} is not synchronized and can't become the primary",
+        &["availability replica for availability group {role} on this instance of SQL Server cannot become the primary"]).with_event_ids(&[41142]),
+    signature(Proof(ReplicaNotSynchronized), "this replica can't become the primary (error 41142)", &["Error: 41142, Severity"]),
 
-    sign(Suspicion(StorageLost), "SQL Server can't read or write a database file",
+    signature(Suspicion(StorageLost), "SQL Server can't read or write a database file",
         &["The operating system returned error {} to SQL Server during a", "LogWriter: Operating system error"]),
-    sign(Forewarning(StorageLost), "SQL Server reports I/O that takes longer than 15 s", &["I/O requests taking longer than"]),
-    sign(Forewarning(Unknown), "a scheduler of SQL Server is stuck",
+    signature(EarlyWarning(StorageLost), "SQL Server reports I/O that takes longer than 15 s", &["I/O requests taking longer than"]),
+    signature(EarlyWarning(Unknown), "a scheduler of SQL Server is stuck",
         &["appears to be non-yielding on Scheduler", "have not been picked up by a worker thread", "appear deadlocked due to a large number"]),
-    sign(Forewarning(Unknown), "SQL Server writes a memory dump", &["BEGIN STACK DUMP", "Stack Dump being sent to"]),
-    sign(Forewarning(Unknown), "Windows has paged out memory of SQL Server", &["process memory has been paged out"]),
-    sign(Forewarning(Unknown), "the connection to the replica on {peer} times out",
+    signature(EarlyWarning(Unknown), "SQL Server writes a memory dump", &["BEGIN STACK DUMP", "Stack Dump being sent to"]),
+    signature(EarlyWarning(Unknown), "Windows has paged out memory of SQL Server", &["process memory has been paged out"]),
+    signature(EarlyWarning(Unknown), "the connection to the replica on {peer} times out",
         &["previously established connection to availability replica {peer}"]),
-    sign(Context, "a snapshot backup freezes I/O", &["I/O is frozen on database"]),
+    signature(Context, "a snapshot backup freezes I/O", &["I/O is frozen on database"]),
 
-    sign(Failure, "this replica of {role} stops being the primary", &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to 'RESOLVING"]),
-    sign(Failure, "this replica of {role} stops being a secondary", &["replica in availability group {role} has changed from 'SECONDARY_NORMAL' to 'RESOLVING"]),
-    sign(Failure, "databases change their role", &["is changing roles from PRIMARY to RESOLVING", "is changing roles from SECONDARY to RESOLVING"]),
-    sign(Failure, "{role} can't be brought online", &["Failed to bring availability group {role} online"]).events(&[41131]),
-    sign(Context, "this replica of {role} is the primary", &["replica in availability group {role} has changed from 'PRIMARY_PENDING' to 'PRIMARY_NORMAL'"]),
-    sign(Context, "this replica of {role} is a secondary", &["replica in availability group {role} has changed from 'RESOLVING_NORMAL' to 'SECONDARY_NORMAL'"]),
+    signature(Failure, "this replica of {role} stops being the primary", &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to 'RESOLVING"]),
+    signature(Failure, "this replica of {role} stops being a secondary", &["replica in availability group {role} has changed from 'SECONDARY_NORMAL' to 'RESOLVING"]),
+    signature(Failure, "databases change their role", &["is changing roles from PRIMARY to RESOLVING", "is changing roles from SECONDARY to RESOLVING"]),
+    signature(Failure, "{role} can't be brought online", &["Failed to bring availability group {role} online"]).with_event_ids(&[41131]),
+    signature(Context, "this replica of {role} is the primary", &["replica in availability group {role} has changed from 'PRIMARY_PENDING' to 'PRIMARY_NORMAL'"]),
+    signature(Context, "this replica of {role} is a secondary", &["replica in availability group {role} has changed from 'RESOLVING_NORMAL' to 'SECONDARY_NORMAL'"]),
 ];

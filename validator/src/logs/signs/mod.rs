@@ -1,4 +1,5 @@
-//! The records that matter, as three tables. The first row that matches a record decides.
+//! Recognizes the log messages that help to explain an incident, by three tables of signatures. The first
+//! signature that matches a record decides.
 //!
 //! The patterns quote messages of Windows and SQL Server, (c) Microsoft.
 
@@ -10,33 +11,37 @@ pub(super) mod resource_error;
 use std::sync::LazyLock;
 
 use super::cause::Cause;
-use super::pattern::{Names, Pattern, Text, clean_name, quoted};
-use super::read::{LogKind, Provider, Record};
+use super::pattern::{MentionedNames, MessagePattern, NormalizedText, clean_name, leading_quoted_text};
+use super::read::{EventProvider, LogKind, LogRecord};
 
-/// A shorter pattern could match somebody's remark, so it needs the prefix of a log line.
+/// The shortest pattern that may match text without the prefix of a log line. A shorter one could match
+/// somebody's remark.
 const MIN_DISTINCTIVE_LENGTH: usize = 20;
 
-/// Events from this id on are not the Cluster service's. Their ids are unique enough without a provider.
-const FIRST_FOREIGN_EVENT: u32 = 7000;
+/// The lowest event id that is not the Cluster service's. Ids from here on are distinctive enough without a
+/// provider.
+const FIRST_NON_CLUSTER_EVENT_ID: u32 = 7000;
 
-/// The weight of a record in the search for a cause.
+/// The strength with which a log record points to the cause of an incident.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Evidence {
-    /// It shows the cause.
+    /// The record shows the cause beyond doubt.
     Proof(Cause),
-    /// It shows the cause, or an orderly stop.
+    /// The record shows the cause, unless the node or SQL Server was stopped in an orderly way.
     Likely(Cause),
-    /// Healthy clusters write it too. It counts in an excerpt, and beside a failure that fits it.
+    /// The record suggests the cause, but healthy clusters write it too. It counts in a log excerpt, and
+    /// beside a failure that fits it.
     Suspicion(Cause),
-    /// It dates an incident with this cause. It counts only if its own resource fails.
-    Forewarning(Cause),
+    /// The record may mark the start of an incident with this cause. It counts as evidence only if its own
+    /// resource fails.
+    EarlyWarning(Cause),
     /// Something failed or changed its node, and the record does not say why.
     Failure,
-    /// A resource reports this error code. It is shown only if that resource then fails.
+    /// The record has an error code from a resource. It is shown only if that resource then fails.
     ErrorCode(u32),
-    /// It is only shown in the timeline.
+    /// The record points to no cause, and is only shown in the timeline of an incident.
     Context,
-    /// It is harmless, although a later row would match it.
+    /// The record is harmless and is ignored, although a later signature would match it.
     Noise,
 }
 
@@ -50,109 +55,131 @@ impl Evidence {
             Evidence::Proof(cause)
             | Evidence::Likely(cause)
             | Evidence::Suspicion(cause)
-            | Evidence::Forewarning(cause) => Some(cause),
+            | Evidence::EarlyWarning(cause) => Some(cause),
             Evidence::Failure | Evidence::ErrorCode(_) | Evidence::Context | Evidence::Noise => None,
         }
     }
 }
 
-/// A row of the tables.
+/// A known log message: the patterns and event ids that identify it, and what it indicates.
 #[derive(Debug)]
-pub(super) struct Sign {
+pub(super) struct LogSignature {
     pub(super) evidence: Evidence,
-    /// The text for the timeline, with the placeholders of the patterns.
+    /// The summary of the message in an incident's timeline, with the same placeholders as the patterns.
     pub(super) description: &'static str,
-    /// One of these must match, unless the record has one of `events`.
+    /// The text patterns of the message. One must match, unless the record has one of the event ids.
     patterns: &'static [&'static str],
-    events: &'static [u32],
-    /// A pattern that must match as well.
-    subject: &'static str,
+    event_ids: &'static [u32],
+    /// An additional pattern that the record must always match. Empty if there is none.
+    required_pattern: &'static str,
     needs_error_level: bool,
 }
 
-const fn sign(evidence: Evidence, description: &'static str, patterns: &'static [&'static str]) -> Sign {
-    Sign { evidence, description, patterns, events: &[], subject: "", needs_error_level: false }
-}
-
-impl Sign {
-    const fn events(self, events: &'static [u32]) -> Sign {
-        Sign { events, ..self }
-    }
-
-    const fn about(self, subject: &'static str) -> Sign {
-        Sign { subject, ..self }
-    }
-
-    const fn at_error_level(self) -> Sign {
-        Sign { needs_error_level: true, ..self }
+const fn signature(
+    evidence: Evidence,
+    description: &'static str,
+    patterns: &'static [&'static str],
+) -> LogSignature {
+    LogSignature {
+        evidence,
+        description,
+        patterns,
+        event_ids: &[],
+        required_pattern: "",
+        needs_error_level: false,
     }
 }
 
-struct CompiledSign {
-    sign: &'static Sign,
-    patterns: Vec<Pattern>,
-    subject: Option<Pattern>,
+impl LogSignature {
+    const fn with_event_ids(self, events: &'static [u32]) -> LogSignature {
+        LogSignature { event_ids: events, ..self }
+    }
+
+    const fn with_required_pattern(self, subject: &'static str) -> LogSignature {
+        LogSignature { required_pattern: subject, ..self }
+    }
+
+    const fn at_error_level(self) -> LogSignature {
+        LogSignature { needs_error_level: true, ..self }
+    }
 }
 
-static SIGNS: LazyLock<Vec<CompiledSign>> = LazyLock::new(|| {
-    let compile = |sign: &'static Sign| CompiledSign {
-        sign,
-        patterns: sign.patterns.iter().map(|pattern| Pattern::new(pattern)).collect(),
-        subject: (!sign.subject.is_empty()).then(|| Pattern::new(sign.subject)),
+struct CompiledSignature {
+    signature: &'static LogSignature,
+    patterns: Vec<MessagePattern>,
+    required_pattern: Option<MessagePattern>,
+}
+
+static COMPILED_SIGNATURES: LazyLock<Vec<CompiledSignature>> = LazyLock::new(|| {
+    let compile = |sign: &'static LogSignature| CompiledSignature {
+        signature: sign,
+        patterns: sign.patterns.iter().map(|pattern| MessagePattern::new(pattern)).collect(),
+        required_pattern: (!sign.required_pattern.is_empty())
+            .then(|| MessagePattern::new(sign.required_pattern)),
     };
-    [events::SIGNS, error_log::SIGNS, cluster_log::SIGNS].into_iter().flatten().map(compile).collect()
+    [events::EVENT_SIGNATURES, error_log::ERROR_LOG_SIGNATURES, cluster_log::CLUSTER_LOG_SIGNATURES]
+        .into_iter()
+        .flatten()
+        .map(compile)
+        .collect()
 });
 
-/// Finds the sign that a record matches, and the names in the record.
-pub(super) fn recognize(record: &Record) -> Option<(&'static Sign, Names)> {
-    let text = Text::new(&record.text);
-    let event_id = record.event_id.filter(|id| *id >= FIRST_FOREIGN_EVENT || is_cluster_event(record));
+/// Finds the known message that a log record matches, and extracts the names in the record.
+pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignature, MentionedNames)> {
+    let text = NormalizedText::new(&record.text);
+    let event_id = record.event_id.filter(|id| *id >= FIRST_NON_CLUSTER_EVENT_ID || is_cluster_event(record));
     let has_prefix = matches!(record.kind, Some(LogKind::Cluster | LogKind::ErrorLog));
-    let is_error = record.is_error.unwrap_or_else(|| mentions(record, &["fail", "error", "unable"]));
+    let is_error = record.is_error.unwrap_or_else(|| contains_any_word(record, &["fail", "error", "unable"]));
     // Nearly all of a cluster.log is the trace of its components, which quotes other messages only as errors.
     let is_trace = record.is_error == Some(false) && record.text.starts_with('[');
-    let skipped = if is_trace { events::SIGNS.len() + error_log::SIGNS.len() } else { 0 };
-    let (sign, mut names) =
-        SIGNS[skipped..].iter().find_map(|CompiledSign { sign, patterns, subject }| {
+    let skipped =
+        if is_trace { events::EVENT_SIGNATURES.len() + error_log::ERROR_LOG_SIGNATURES.len() } else { 0 };
+    let (sign, mut names) = COMPILED_SIGNATURES[skipped..].iter().find_map(
+        |CompiledSignature { signature: sign, patterns, required_pattern: subject }| {
             if sign.needs_error_level && !is_error
-                || subject.as_ref().is_some_and(|one| one.find(&text).is_none())
+                || subject.as_ref().is_some_and(|required| required.match_and_extract(&text).is_none())
             {
                 return None;
             }
-            let is_allowed = |pattern: &&Pattern| {
+            let is_allowed = |pattern: &&MessagePattern| {
                 has_prefix || subject.is_some() || pattern.literal_length() >= MIN_DISTINCTIVE_LENGTH
             };
-            let by_text = patterns.iter().filter(is_allowed).find_map(|pattern| pattern.find(&text));
+            let by_text =
+                patterns.iter().filter(is_allowed).find_map(|pattern| pattern.match_and_extract(&text));
             let by_id = || {
                 Some(
                     patterns
                         .first()
-                        .filter(|_| event_id.is_some_and(|id| sign.events.contains(&id)))?
-                        .first_name(&text),
+                        .filter(|_| event_id.is_some_and(|id| sign.event_ids.contains(&id)))?
+                        .extract_first_quoted_name(&text),
                 )
             };
             Some((*sign, by_text.or_else(by_id)?))
-        })?;
-    names.resource = names.resource.or_else(|| logging_resource(&record.text));
+        },
+    )?;
+    names.resource = names.resource.or_else(|| parse_logging_resource(&record.text));
     (sign.evidence != Evidence::Noise).then_some((sign, names))
 }
 
-fn mentions(record: &Record, words: &[&str]) -> bool {
+fn contains_any_word(record: &LogRecord, words: &[&str]) -> bool {
     let text = record.text.to_lowercase();
     words.iter().any(|word| text.contains(word))
 }
 
-/// Other providers use the same ids, so an event without a provider must not speak of something else.
-fn is_cluster_event(record: &Record) -> bool {
+/// Whether an event comes from the Cluster service. Other providers use the same ids, so an event without a
+/// provider must mention a cluster or witness, or have no message.
+fn is_cluster_event(record: &LogRecord) -> bool {
     match record.provider {
-        Provider::Cluster => true,
-        Provider::Other => false,
-        Provider::Unstated => !record.text.contains(' ') || mentions(record, &["clust", "witness"]),
+        EventProvider::Cluster => true,
+        EventProvider::Other => false,
+        EventProvider::Unstated => {
+            !record.text.contains(' ') || contains_any_word(record, &["clust", "witness"])
+        }
     }
 }
 
-/// The name in `[RES] Physical Disk <Cluster Disk 1>: ...`.
-fn logging_resource(text: &str) -> Option<String> {
+/// Extracts the resource name from a message such as `[RES] Physical Disk <Cluster Disk 1>: ...`.
+fn parse_logging_resource(text: &str) -> Option<String> {
     let rest = text.strip_prefix("[RES]")?;
-    quoted(&rest[rest.find(['<', ':'])?..]).and_then(clean_name)
+    leading_quoted_text(&rest[rest.find(['<', ':'])?..]).and_then(clean_name)
 }

@@ -1,35 +1,39 @@
 //! Recognizes the error codes that resources of any type write to cluster.log.
 
-use super::{Evidence, logging_resource};
-use crate::logs::pattern::Names;
-use crate::logs::read::Record;
+use super::{Evidence, parse_logging_resource};
+use crate::logs::pattern::MentionedNames;
+use crate::logs::read::LogRecord;
 
-const DESCRIPTION: &str = "{resource} reports an error";
+const ERROR_DESCRIPTION: &str = "{resource} reports an error";
 
-/// The words that stand before an error code.
-const LABELS: [&str; 5] = ["error", "status", "code", "winerror", "hresult"];
+/// The words that precede an error code in a message of cluster.log.
+const ERROR_CODE_LABELS: [&str; 5] = ["error", "status", "code", "winerror", "hresult"];
 
-/// Returns the evidence, description and names of a record such as `[RES] Type <Name>: Failed with error 1069`.
-pub(in crate::logs) fn recognize(record: &Record) -> Option<(Evidence, &'static str, Names)> {
+/// Returns the evidence, description and names of a record such as `[RES] Type <Name>: Failed with error
+/// 1069`.
+pub(in crate::logs) fn recognize_resource_error(
+    record: &LogRecord,
+) -> Option<(Evidence, &'static str, MentionedNames)> {
     // The numbers of ODBC are SQL states and errors of SQL Server, not errors of Windows.
     if record.is_error != Some(true) || record.text.contains("ODBC") {
         return None;
     }
-    let names = Names { resource: Some(logging_resource(&record.text)?), ..Names::default() };
+    let names =
+        MentionedNames { resource: Some(parse_logging_resource(&record.text)?), ..MentionedNames::default() };
     let (_, message) = record.text.split_once(':')?;
-    Some((Evidence::ErrorCode(error_code(message)?), DESCRIPTION, names))
+    Some((Evidence::ErrorCode(find_error_code(message)?), ERROR_DESCRIPTION, names))
 }
 
-fn error_code(message: &str) -> Option<u32> {
+fn find_error_code(message: &str) -> Option<u32> {
     let message = message.to_ascii_lowercase();
     let words: Vec<&str> =
         message.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let labeled = words.windows(2).filter(|pair| LABELS.contains(&pair[0]));
-    labeled.filter_map(|pair| number(pair[1])).find(|code| *code != 0)
+    let labeled = words.windows(2).filter(|pair| ERROR_CODE_LABELS.contains(&pair[0]));
+    labeled.filter_map(|pair| parse_error_code(pair[1])).find(|code| *code != 0)
 }
 
-/// Parses `1069`, `0x42d` or `8007042d`.
-fn number(word: &str) -> Option<u32> {
+/// Parses an error code such as `1069`, `0x42d` or `8007042d`.
+fn parse_error_code(word: &str) -> Option<u32> {
     let is_status = word.len() == 8 && word.starts_with(['8', 'c']);
     match word.strip_prefix("0x").or(is_status.then_some(word)) {
         Some(digits) => u32::from_str_radix(digits, 16).ok(),

@@ -27,11 +27,11 @@ impl Survey {
         }
         let disks = document.resource.iter().zip(0..).map(|(disk, at)| (disk.place, FileLocation::Disk(at)));
         let shares = document.share.iter().map(|share| (share.place, FileLocation::Share));
-        let said = disks
+        let with_file_lists = disks
             .chain(shares)
             .filter(|(place, _)| reader.tables_with_files.contains(place))
             .map(|(_, at)| at);
-        self.listed = said
+        self.locations_with_file_lists = with_file_lists
             .chain(self.files.iter().map(|file| file.at))
             .chain(self.folders.iter().map(|folder| folder.at))
             .collect();
@@ -46,7 +46,7 @@ impl Survey {
     ) {
         for file in files {
             let Some(path) = required_path(reader, &file.value.path, file.place) else { continue };
-            self.check_volume(at, &path, reader);
+            self.check_path_location(at, &path, reader);
             let content = match file.value.from.located() {
                 Some(from) => {
                     let name = resolve(&reader.sources.get(from.place.source).name, from.value);
@@ -63,16 +63,16 @@ impl Survey {
         }
         for folder in folders {
             let Some(path) = required_path(reader, &folder.value.path, folder.place) else { continue };
-            self.check_volume(at, &path, reader);
+            self.check_path_location(at, &path, reader);
             let packages = folder.value.packages.iter().map(|package| package.value.clone()).collect();
             let grants = (!folder.value.grant.is_empty()).then(|| {
                 let rights =
                     |grant: &GrantDocument| grant.rights.iter().map(|right| right.value.clone()).collect();
-                let each = |grant: &GrantDocument| -> Vec<(String, Vec<String>)> {
-                    let to = accounts::several(grant.to.text().unwrap_or_default());
-                    to.into_iter().map(|who| (accounts::plain_spelling(who), rights(grant))).collect()
+                let entries = |grant: &GrantDocument| -> Vec<(String, Vec<String>)> {
+                    let to = accounts::split_accounts(grant.to.text().unwrap_or_default());
+                    to.into_iter().map(|who| (accounts::normalize_account(who), rights(grant))).collect()
                 };
-                folder.value.grant.iter().flat_map(|grant| each(&grant.value)).collect()
+                folder.value.grant.iter().flat_map(|grant| entries(&grant.value)).collect()
             });
             self.folders.push(FolderFacts {
                 at: self.effective_location(at, &path.value),
@@ -85,12 +85,12 @@ impl Survey {
 
     /// Whether a path is on a Cluster Shared Volume of this disk, which every node can reach.
     fn is_on_shared_volume(&self, disk: usize, path: &str) -> bool {
-        let path_of = paths::canonical(path);
+        let canonical_path = paths::canonical(path);
         let holds = |volume: &str| {
-            path_of.strip_prefix(volume).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))
+            canonical_path.strip_prefix(volume).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))
         };
         paths::kind(path, &self.volumes) == PathKind::ClusterStorage
-            && self.volumes.iter().any(|(volume, of)| *of == disk && holds(volume))
+            && self.volumes.iter().any(|(volume, owner_disk)| *owner_disk == disk && holds(volume))
     }
 
     /// Returns the effective location of a file or folder. One on a Cluster Shared Volume counts as being on
@@ -103,7 +103,7 @@ impl Survey {
     }
 
     /// Reports a path that is not on the node, disk or share under which it is listed.
-    fn check_volume(&self, at: FileLocation, path: &Located<String>, reader: &mut Reader<'_>) {
+    fn check_path_location(&self, at: FileLocation, path: &Located<String>, reader: &mut Reader<'_>) {
         let kind = paths::kind(&path.value, &self.volumes);
         let written = &path.value;
         let fits = match at {
@@ -121,7 +121,7 @@ impl Survey {
                 format!(
                     "`{written}` is listed under `{}`, whose volumes are: {}",
                     self.resources[disk].name.value,
-                    self.volumes_of(disk)
+                    self.describe_volumes(disk)
                 ),
                 "correct the path, or list its drive letter or mount point under the disk's `volumes`",
             ),
@@ -140,8 +140,8 @@ impl Survey {
         reader.report("SYN003", written, path.place, message).help(help);
     }
 
-    fn volumes_of(&self, disk: usize) -> String {
-        let volumes = self.volumes.iter().filter(|(_, of)| **of == disk);
+    fn describe_volumes(&self, disk: usize) -> String {
+        let volumes = self.volumes.iter().filter(|(_, owner_disk)| **owner_disk == disk);
         let mut volumes: Vec<String> =
             volumes.map(|(volume, _)| format!("`{}`", capitalize_drive(volume))).collect();
         volumes.sort();
@@ -149,10 +149,16 @@ impl Survey {
     }
 }
 
-fn required_path(reader: &mut Reader<'_>, path: &Field<String>, whole: Place) -> Option<Located<String>> {
+fn required_path(
+    reader: &mut Reader<'_>,
+    path: &Field<String>,
+    table_place: Place,
+) -> Option<Located<String>> {
     let written = path.located().map(|path| path.map(Clone::clone));
     if written.is_none() {
-        reader.report("SYN005", "path", whole, "a file or folder has no `path`").help("add its full path");
+        reader
+            .report("SYN005", "path", table_place, "a file or folder has no `path`")
+            .help("add its full path");
     }
     written
 }

@@ -6,10 +6,10 @@ use callboard_sim::world::World;
 use super::asked::{RequestedAction, normalize_words};
 use crate::survey::Survey;
 use crate::syntax::nearest::nearest;
-use crate::words::keywords::{one_of, same_word};
+use crate::words::keywords::{find_keyword, same_word};
 
 /// Each verb alias as (spellings, replacement if the target is a node, replacement for other targets).
-const ALIASES: [(&[&str], &[&str], Option<&str>); 7] = [
+const VERB_ALIASES: [(&[&str], &[&str], Option<&str>); 7] = [
     (&["reboot"], &["node-reboot"], Some("node-reboot")),
     (&["restart"], &["node-reboot"], None),
     (&["lose", "crash", "fail"], &["node-power-off"], Some("fail")),
@@ -20,66 +20,73 @@ const ALIASES: [(&[&str], &[&str], Option<&str>); 7] = [
 ];
 
 /// A callback that simulates some actions, and returns the resulting configuration and state.
-pub(crate) type StateAfter<'a> = &'a dyn Fn(&[RequestedAction]) -> Option<(Estate, World)>;
+pub(crate) type SimulateActions<'a> = &'a dyn Fn(&[RequestedAction]) -> Option<(Estate, World)>;
 
-/// Expands aliases and `patch` to script verbs. The word `then` separates two actions, like `--then`.
-pub(crate) fn expand(
-    asked: &[RequestedAction],
+/// Expands command-line shorthands such as `reboot` and `patch` to script verbs. The word `then` separates
+/// two actions, like `--then`.
+pub(crate) fn expand_aliases(
+    requested: &[RequestedAction],
     survey: &Survey,
-    state_after: StateAfter<'_>,
+    state_after: SimulateActions<'_>,
 ) -> Vec<RequestedAction> {
     let is_name = |word: &str| {
         [Survey::node, Survey::group, Survey::resource].iter().any(|find| find(survey, word).is_some())
     };
-    let mut meant = Vec::new();
-    for one in asked {
-        let mut at = one.at.clone();
-        for words in one.words.split(|word| word == "then" && !is_name(word)) {
-            let one = RequestedAction { words: words.to_vec(), at: at.take() };
-            let plain = normalize_words(&one, survey);
-            match plain.words.split_first() {
+    let mut expanded = Vec::new();
+    for action in requested {
+        let mut at = action.at.clone();
+        for words in action.words.split(|word| word == "then" && !is_name(word)) {
+            let action = RequestedAction { words: words.to_vec(), at: at.take() };
+            let normalized = normalize_words(&action, survey);
+            match normalized.words.split_first() {
                 Some((verb, rest)) if same_word(verb, "patch") => {
                     // The order of a rolling upgrade depends on where the primaries are by then.
-                    let state = if survey.replicas.is_empty() { None } else { state_after(&meant) };
-                    meant.extend(expand_patch(rest, plain.at.clone(), survey, state));
+                    let state = if survey.replicas.is_empty() { None } else { state_after(&expanded) };
+                    expanded.extend(expand_patch(rest, normalized.at.clone(), survey, state));
                 }
-                _ => meant.push(expand_one(&one, plain, survey)),
+                _ => expanded.push(expand_verb_alias(&action, normalized, survey)),
             }
         }
     }
-    meant
+    expanded
 }
 
-fn expand_one(asked: &RequestedAction, plain: RequestedAction, survey: &Survey) -> RequestedAction {
-    let Some((verb, rest)) = plain.words.split_first() else { return plain };
+fn expand_verb_alias(
+    requested: &RequestedAction,
+    normalized: RequestedAction,
+    survey: &Survey,
+) -> RequestedAction {
+    let Some((verb, rest)) = normalized.words.split_first() else { return normalized };
     let is_node = rest.first().is_some_and(|name| {
         let nodes = survey.nodes.iter().map(|node| node.name.value.as_str());
         let is_mistyped = || survey.group(name).is_none() && nearest(name, nodes).is_some();
         survey.resource(name).is_none() && (survey.node(name).is_some() || is_mistyped())
     });
     let is_for_sql_server = |word: &String| {
-        word.starts_with("allow-data-loss=") || !is_node && survey.availability_group_named(word).is_some()
+        word.starts_with("allow-data-loss=") || !is_node && survey.find_availability_group(word).is_some()
     };
     if same_word(verb, "failover") && rest.iter().any(is_for_sql_server) {
-        return plain;
+        return normalized;
     }
-    let meant = ALIASES
+    let expanded = VERB_ALIASES
         .iter()
-        .find(|(words, ..)| one_of(verb, words).is_some())
-        .map_or(&[][..], |(_, of_node, other)| if is_node { of_node } else { other.as_slice() });
+        .find(|(words, ..)| find_keyword(verb, words).is_some())
+        .map_or(&[][..], |(_, for_node, other)| if is_node { for_node } else { other.as_slice() });
     let is_site = rest.first().is_some_and(|name| {
         let others = [Survey::node, Survey::group, Survey::resource];
-        survey.site(name).is_some() && others.iter().all(|find| find(survey, name).is_none())
+        survey.find_site(name).is_some() && others.iter().all(|find| find(survey, name).is_none())
     });
-    let is_loss = one_of(verb, &["lose", "crash", "fail", "node-power-off"]).is_some();
-    let meant: &[&str] = if is_site && is_loss { &["site-loss"] } else { meant };
-    match meant.split_first() {
-        Some((meant, arguments)) if meant != verb => {
-            let words =
-                [*meant].into_iter().chain(rest.iter().map(String::as_str)).chain(arguments.iter().copied());
-            RequestedAction { words: words.map(str::to_owned).collect(), at: plain.at.clone() }
+    let is_loss = find_keyword(verb, &["lose", "crash", "fail", "node-power-off"]).is_some();
+    let expanded: &[&str] = if is_site && is_loss { &["site-loss"] } else { expanded };
+    match expanded.split_first() {
+        Some((expanded, arguments)) if expanded != verb => {
+            let words = [*expanded]
+                .into_iter()
+                .chain(rest.iter().map(String::as_str))
+                .chain(arguments.iter().copied());
+            RequestedAction { words: words.map(str::to_owned).collect(), at: normalized.at.clone() }
         }
-        _ => asked.clone(),
+        _ => requested.clone(),
     }
 }
 
@@ -94,13 +101,13 @@ fn expand_patch(
 ) -> Vec<RequestedAction> {
     let (arguments, nodes): (Vec<&String>, Vec<&String>) = words.iter().partition(|word| word.contains('='));
     at = at.or_else(|| arguments.iter().find_map(|word| word.strip_prefix("at=")).map(str::to_owned));
-    let (of_resume, of_drain): (Vec<&String>, Vec<&String>) = arguments
+    let (resume_arguments, drain_arguments): (Vec<&String>, Vec<&String>) = arguments
         .into_iter()
         .filter(|word| !word.starts_with("at="))
         .partition(|word| word.starts_with("failback="));
     let first =
         if survey.windows.is_some_and(|windows| windows.has_priorities()) { "drain" } else { "pause" };
-    let steps = [(first, of_drain), ("node-reboot", Vec::new()), ("resume", of_resume)];
+    let steps = [(first, drain_arguments), ("node-reboot", Vec::new()), ("resume", resume_arguments)];
     let patch_node = |node: &str| -> Vec<Vec<String>> {
         let words = |(verb, arguments): &(&str, Vec<&String>)| {
             [*verb, node]
@@ -112,7 +119,7 @@ fn expand_patch(
         steps.iter().map(words).collect()
     };
     let upgrade = state.and_then(|(estate, world)| {
-        super::upgrade::upgrade_actions(&nodes, survey, (&estate, &world), patch_node)
+        super::upgrade::rolling_upgrade_actions(&nodes, survey, (&estate, &world), patch_node)
     });
     let all = upgrade.unwrap_or_else(|| match nodes.is_empty() {
         true => survey.nodes.iter().flat_map(|node| patch_node(&node.name.value)).collect(),

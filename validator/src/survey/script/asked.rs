@@ -29,38 +29,46 @@ pub struct RequestedAction {
 #[doc(hidden)]
 pub type Asked = RequestedAction;
 
-/// The keys whose values are parsed as TOML instead of being taken as strings.
+/// The command-line arguments whose values are parsed as TOML instead of being taken as strings.
 const TOML_VALUED_KEYS: [&str; 4] = ["allow-data-loss", "between", "force", "value"];
 
-/// Converts each action to script steps: one per target, all at the same time.
-pub(crate) fn lines(
-    asked: &[RequestedAction],
+/// Converts each command-line action to script steps: one per target, all at the same time.
+pub(crate) fn parse_actions(
+    requested: &[RequestedAction],
     survey: &Survey,
     reader: &mut Reader<'_>,
 ) -> Vec<Vec<Located<ScriptDocument>>> {
-    let asked: Vec<RequestedAction> = asked.iter().map(|one| normalize_words(one, survey)).collect();
+    let requested: Vec<RequestedAction> =
+        requested.iter().map(|action| normalize_words(action, survey)).collect();
     let mut text = String::new();
-    let spans: Vec<WordSpans> = asked.iter().map(|one| WordSpans::append(one, &mut text)).collect();
+    let spans: Vec<WordSpans> =
+        requested.iter().map(|action| WordSpans::append_action(action, &mut text)).collect();
     let source = reader.sources.add(COMMAND_LINE, text);
-    asked
+    requested
         .iter()
         .zip(&spans)
-        .map(|(one, spans)| ActionWords::new(one, spans, source).to_script_steps(reader))
+        .map(|(action, spans)| ActionWords::new(action, spans, source).to_script_steps(reader))
         .collect()
 }
 
-/// Normalizes an action to one word per target and argument. Handles `N1,N2`, `To=N2`, `to = N2`, and
-/// unquoted names with spaces.
-pub(super) fn normalize_words(asked: &RequestedAction, survey: &Survey) -> RequestedAction {
+/// Normalizes a command-line action to one word per target and argument. Handles `N1,N2`, `To=N2`, `to = N2`,
+/// and unquoted names with spaces.
+pub(super) fn normalize_words(requested: &RequestedAction, survey: &Survey) -> RequestedAction {
     /// The maximum number of words that are joined into one unquoted name.
     const MAX_WORDS_IN_NAME: usize = 8;
     let is_name = |name: &str| {
-        let things =
-            [Survey::node, Survey::group, Survey::resource, Survey::network, Survey::client, Survey::site];
-        things.iter().any(|find| find(survey, name).is_some())
+        let lookups = [
+            Survey::node,
+            Survey::group,
+            Survey::resource,
+            Survey::network,
+            Survey::client,
+            Survey::find_site,
+        ];
+        lookups.iter().any(|find| find(survey, name).is_some())
     };
-    let mut words: Vec<String> = asked.words.iter().take(1).cloned().collect();
-    let mut rest = asked.words.get(1..).unwrap_or_default();
+    let mut words: Vec<String> = requested.words.iter().take(1).cloned().collect();
+    let mut rest = requested.words.get(1..).unwrap_or_default();
     while let [word, following @ ..] = rest {
         let is_one_name = |count: &usize| {
             is_name(&rest[..*count].join(" ")) && !rest[..*count].iter().all(|word| is_name(word))
@@ -68,7 +76,7 @@ pub(super) fn normalize_words(asked: &RequestedAction, survey: &Survey) -> Reque
         if let Some(count) = (2..=rest.len().min(MAX_WORDS_IN_NAME)).rev().find(is_one_name) {
             words.push(rest[..count].join(" "));
             rest = &rest[count..];
-        } else if let Some((argument, count)) = leading_argument(rest).filter(|_| !is_name(word)) {
+        } else if let Some((argument, count)) = parse_leading_argument(rest).filter(|_| !is_name(word)) {
             words.push(argument);
             rest = &rest[count..];
         } else {
@@ -76,12 +84,12 @@ pub(super) fn normalize_words(asked: &RequestedAction, survey: &Survey) -> Reque
             rest = following;
         }
     }
-    RequestedAction { words, at: asked.at.clone() }
+    RequestedAction { words, at: requested.at.clone() }
 }
 
 /// Parses a `key=value` argument at the start of `words`, and returns it with the number of words that it
 /// spans.
-fn leading_argument(words: &[String]) -> Option<(String, usize)> {
+fn parse_leading_argument(words: &[String]) -> Option<(String, usize)> {
     let words: Vec<&str> = words.iter().take(3).map(String::as_str).collect();
     let (key, value, count) = match words[..] {
         [key, "=", value] => (key, value, 3),
@@ -98,18 +106,21 @@ fn leading_argument(words: &[String]) -> Option<(String, usize)> {
 /// The byte ranges of an action's words in the text of the command line.
 struct WordSpans {
     words: Vec<std::ops::Range<usize>>,
-    at: Option<std::ops::Range<usize>>,
+    time_span: Option<std::ops::Range<usize>>,
 }
 
 impl WordSpans {
-    fn append(asked: &RequestedAction, text: &mut String) -> WordSpans {
+    fn append_action(requested: &RequestedAction, text: &mut String) -> WordSpans {
         let mut put = |word: &String| {
             text.push_str(word);
             let span = text.len() - word.len()..text.len();
             text.push(' ');
             span
         };
-        WordSpans { words: asked.words.iter().map(&mut put).collect(), at: asked.at.as_ref().map(&mut put) }
+        WordSpans {
+            words: requested.words.iter().map(&mut put).collect(),
+            time_span: requested.at.as_ref().map(&mut put),
+        }
     }
 }
 
@@ -117,40 +128,40 @@ impl WordSpans {
 struct ActionWords<'a> {
     place: Place,
     targets: Vec<Located<&'a str>>,
-    /// The verb and the arguments, as keys of a script line.
-    keys: Vec<(Located<&'a str>, Located<&'a str>)>,
+    /// The action's verb and arguments, as the keys and values of a script step.
+    key_values: Vec<(Located<&'a str>, Located<&'a str>)>,
 }
 
 impl<'a> ActionWords<'a> {
-    fn new(asked: &'a RequestedAction, spans: &WordSpans, source: SourceId) -> Self {
+    fn new(requested: &'a RequestedAction, spans: &WordSpans, source: SourceId) -> Self {
         let place = |span: &std::ops::Range<usize>| Place::new(source, span.clone());
-        let words = asked.words.iter().zip(&spans.words);
+        let words = requested.words.iter().zip(&spans.words);
         let mut words = words.map(|(word, span)| Located::new(word.as_str(), place(span)));
         let verb = words.next();
         let (start, end) = (spans.words.first(), spans.words.last());
         let whole = start.zip(end).map_or(0..0, |(start, end)| start.start..end.end);
-        let mut line = ActionWords { place: place(&whole), targets: Vec::new(), keys: Vec::new() };
-        line.keys.extend(verb.map(|verb| (Located::new("do", verb.place), verb)));
+        let mut line = ActionWords { place: place(&whole), targets: Vec::new(), key_values: Vec::new() };
+        line.key_values.extend(verb.map(|verb| (Located::new("do", verb.place), verb)));
         for word in words {
             match split_argument(word) {
-                Some((key, value)) => line.keys.push((key, value)),
+                Some((key, value)) => line.key_values.push((key, value)),
                 None => line.targets.push(word),
             }
         }
-        if let (Some(at), Some(span)) = (&asked.at, &spans.at) {
+        if let (Some(at), Some(span)) = (&requested.at, &spans.time_span) {
             let at = Located::new(at.as_str(), place(span));
-            line.keys.push((Located::new("at", at.place), at));
+            line.key_values.push((Located::new("at", at.place), at));
         }
         line
     }
 
     fn to_script_steps(&self, reader: &mut Reader<'_>) -> Vec<Located<ScriptDocument>> {
-        if self.keys.first().is_none_or(|(key, _)| key.value != "do") {
+        if self.key_values.first().is_none_or(|(key, _)| key.value != "do") {
             let help = "for example `node-power-off N1`";
             reader.report("SYN005", "verb", self.place, "the verb is missing").help(help);
             return Vec::new();
         }
-        if let Some(twice) = self.duplicate_key() {
+        if let Some(twice) = self.find_duplicate_key() {
             let message = format!("`{}=...` is given twice", twice.value);
             reader.report("SYN002", twice.value, twice.place, message).help("give it once");
             return Vec::new();
@@ -162,12 +173,12 @@ impl<'a> ActionWords<'a> {
     }
 
     /// Finds a key that is given twice, including a target that is given both as a word and as `target=`.
-    fn duplicate_key(&self) -> Option<Located<&'a str>> {
+    fn find_duplicate_key(&self) -> Option<Located<&'a str>> {
         let is_known_before = |(index, (key, _)): &(usize, &(Located<&str>, Located<&str>))| {
-            self.keys[..*index].iter().any(|(earlier, _)| earlier.value == key.value)
+            self.key_values[..*index].iter().any(|(earlier, _)| earlier.value == key.value)
                 || (key.value == "target" && !self.targets.is_empty())
         };
-        self.keys.iter().enumerate().find(is_known_before).map(|(_, (key, _))| *key)
+        self.key_values.iter().enumerate().find(is_known_before).map(|(_, (key, _))| *key)
     }
 
     fn to_script_step(
@@ -177,8 +188,8 @@ impl<'a> ActionWords<'a> {
     ) -> Located<ScriptDocument> {
         let target = target.map(|target| (Located::new("target", target.place), *target));
         let table: Table =
-            target.iter().chain(&self.keys).map(|(key, value)| to_table_entry(*key, *value)).collect();
-        let document = reader.document(Tree { place: self.place, node: Node::Table(table) });
+            target.iter().chain(&self.key_values).map(|(key, value)| to_table_entry(*key, *value)).collect();
+        let document = reader.deserialize_document(Tree { place: self.place, node: Node::Table(table) });
         Located::new(document, self.place)
     }
 }

@@ -2,34 +2,36 @@
 
 use super::*;
 
-impl LineReader<'_, '_> {
-    /// Builds the step for a fault. Without `lasts`, the fault persists to the end.
-    pub(super) fn fault(&mut self, fault: FaultRef) -> Option<Step> {
+impl StepParser<'_, '_> {
+    /// Builds the script step for a fault. Without the key `lasts`, the fault persists to the end of the
+    /// simulation.
+    pub(super) fn parse_fault_step(&mut self, fault: FaultRef) -> Option<Step> {
         let written = self.line.value.lasts.located();
         let lasts = match written {
-            Some(written) => Some(self.duration(written)?),
+            Some(written) => Some(self.parse_duration(written)?),
             None => None,
         };
         Some(Step::Fault { fault, lasts })
     }
 
-    /// Adds the optional `lasts` to a fault that otherwise persists until another verb ends it.
-    pub(super) fn interruption(&mut self, fault: Step) -> Option<Step> {
+    /// Limits a fault to the duration in the step's `lasts` key, if it has one. Otherwise the fault persists
+    /// until another step ends it.
+    pub(super) fn with_optional_duration(&mut self, fault: Step) -> Option<Step> {
         match self.line.value.lasts.located() {
             Some(written) => {
-                Some(Step::Interruption { fault: Box::new(fault), lasts: self.duration(written)? })
+                Some(Step::Interruption { fault: Box::new(fault), lasts: self.parse_duration(written)? })
             }
             None => Some(fault),
         }
     }
 
-    pub(super) fn resource_fault(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
-        let resource = self.resource(target)?;
+    pub(super) fn parse_resource_fault(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
+        let resource = self.resolve_resource(target)?;
         let node = match self.line.value.node.located() {
-            Some(node) => Some(self.node(node)?),
+            Some(node) => Some(self.resolve_node(node)?),
             None => None,
         };
-        self.fault(match verb {
+        self.parse_fault_step(match verb {
             Verb::DllHang => FaultRef::DllHang(resource),
             Verb::DiskCorrupt => FaultRef::DiskCorrupt(resource),
             Verb::IpConflict => FaultRef::IpConflict(resource),

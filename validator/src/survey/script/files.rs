@@ -3,9 +3,9 @@
 use super::*;
 use crate::words::registry;
 
-impl LineReader<'_, '_> {
-    pub(super) fn registry_edit(&mut self, target: Located<&String>) -> Option<Step> {
-        let node = self.node(target)?;
+impl StepParser<'_, '_> {
+    pub(super) fn parse_registry_edit(&mut self, target: Located<&String>) -> Option<Step> {
+        let node = self.resolve_node(target)?;
         let key = self.line.value.key.located()?;
         if key.value.starts_with('\\') {
             let message = "the key begins with a backslash".to_owned();
@@ -18,11 +18,11 @@ impl LineReader<'_, '_> {
         Some(Step::RegistryEdit { node, key: relative, value_name, data })
     }
 
-    pub(super) fn file_edit(&mut self, target: Located<&String>) -> Option<Step> {
+    pub(super) fn parse_file_edit(&mut self, target: Located<&String>) -> Option<Step> {
         let at = match (self.survey.path_kind(target.value), self.line.value.node.located()) {
             (PathKind::Disk(disk), None) => FileLocation::Disk(disk),
             (PathKind::Unc | PathKind::ClusterStorage, None) => FileLocation::Share,
-            (PathKind::Local, Some(node)) => FileLocation::Local(self.node(node)?),
+            (PathKind::Local, Some(node)) => FileLocation::Local(self.resolve_node(node)?),
             (PathKind::Local, None) => {
                 self.report_missing(
                     "node",

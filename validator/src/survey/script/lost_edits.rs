@@ -9,7 +9,7 @@ use crate::survey::{Survey, keys};
 
 /// Returns the steps that change the SSIS configuration path while the resource is offline and the key is
 /// checkpointed. The checkpoint overwrites such edits when the resource comes online (`wsfc:W-CHK-03`).
-pub(crate) fn lost_edits(survey: &Survey, script: &Script, ssis: usize) -> Vec<Place> {
+pub(crate) fn find_overwritten_edits(survey: &Survey, script: &Script, ssis: usize) -> Vec<Place> {
     let Some(version) = survey.intended_version(ssis) else { return Vec::new() };
     let mut tracker = CheckpointTracker::new(survey, ssis, version);
     script.lines.iter().filter_map(|line| tracker.apply_step(line)).collect()
@@ -20,42 +20,44 @@ struct CheckpointTracker<'a> {
     survey: Survey,
     ssis: usize,
     version: SqlVersion,
-    at: ResourceTracker,
+    resource_state: ResourceTracker,
     /// The configuration path that the checkpoint has saved. The outer `None` means that there is no
     /// checkpoint.
     saved_path: Option<Option<String>>,
-    /// The edits made while the resource was offline, which the checkpoint has not saved.
-    unsaved: Vec<(Place, Option<String>)>,
-    original: &'a Survey,
+    /// The registry edits made while the resource was offline, which the checkpoint has not saved.
+    unsaved_edits: Vec<(Place, Option<String>)>,
+    original_survey: &'a Survey,
 }
 
 impl<'a> CheckpointTracker<'a> {
     fn new(survey: &'a Survey, ssis: usize, version: SqlVersion) -> Self {
-        let mut at = ResourceTracker::of(survey, ssis);
-        at.owner = at.owner.or(Some(0));
+        let mut state = ResourceTracker::new(survey, ssis);
+        state.owner = state.owner.or(Some(0));
         let mut tracker = CheckpointTracker {
             survey: survey.clone(),
             ssis,
             version,
-            at,
+            resource_state: state,
             saved_path: None,
-            unsaved: Vec::new(),
-            original: survey,
+            unsaved_edits: Vec::new(),
+            original_survey: survey,
         };
-        if tracker.is_registered() {
+        if tracker.has_configuration_checkpoint() {
             let stated = survey.checkpointed_path_value(ssis, version).map(|value| value.data.clone());
-            tracker.saved_path = Some(stated.or_else(|| tracker.value_on_owner()));
+            tracker.saved_path = Some(stated.or_else(|| tracker.path_on_owner_node()));
         }
         tracker
     }
 
-    fn is_registered(&self) -> bool {
+    fn has_configuration_checkpoint(&self) -> bool {
         let key = self.version.literals().configuration_key;
-        self.survey.checkpoints_of(self.ssis).any(|checkpoint| keys::covers(&checkpoint.key.value, key))
+        self.survey
+            .checkpoints_of(self.ssis)
+            .any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, key))
     }
 
-    fn value_on_owner(&self) -> Option<String> {
-        let owner = self.at.owner?;
+    fn path_on_owner_node(&self) -> Option<String> {
+        let owner = self.resource_state.owner?;
         self.survey
             .configuration_values(self.ssis, self.version)
             .into_iter()
@@ -63,19 +65,24 @@ impl<'a> CheckpointTracker<'a> {
             .map(|found| found.value.data.clone())
     }
 
-    /// Applies one step. Returns the location of an earlier edit that this step overwrites.
+    /// Applies one script step. Returns the source location of an earlier registry edit that the checkpoint
+    /// overwrites in this step.
     fn apply_step(&mut self, line: &Line) -> Option<Place> {
         self.survey.apply(&line.step);
-        if self.at.follow(self.original, &line.step) {
+        if self.resource_state.apply_step(self.original_survey, &line.step) {
             return self.restore_checkpoint();
         }
         match &line.step {
             Step::CheckpointAdd { resource, .. }
-                if *resource == self.ssis && self.is_registered() && self.saved_path.is_none() =>
+                if *resource == self.ssis
+                    && self.has_configuration_checkpoint()
+                    && self.saved_path.is_none() =>
             {
-                self.saved_path = Some(self.value_on_owner());
+                self.saved_path = Some(self.path_on_owner_node());
             }
-            Step::CheckpointRemove { resource, .. } if *resource == self.ssis && !self.is_registered() => {
+            Step::CheckpointRemove { resource, .. }
+                if *resource == self.ssis && !self.has_configuration_checkpoint() =>
+            {
                 self.saved_path = None;
             }
             Step::RegistryEdit { node, key, value_name, data, .. }
@@ -83,10 +90,14 @@ impl<'a> CheckpointTracker<'a> {
             {
                 let data = data.as_ref().map(|data| data.value.clone());
                 match &mut self.saved_path {
-                    Some(saved_path) if self.at.is_online && Some(*node) == self.at.owner => {
+                    Some(saved_path)
+                        if self.resource_state.is_online && Some(*node) == self.resource_state.owner =>
+                    {
                         *saved_path = data;
                     }
-                    Some(_) if Some(*node) == self.at.owner => self.unsaved.push((line.place, data)),
+                    Some(_) if Some(*node) == self.resource_state.owner => {
+                        self.unsaved_edits.push((line.place, data))
+                    }
                     _ => {}
                 }
             }
@@ -98,11 +109,11 @@ impl<'a> CheckpointTracker<'a> {
     fn restore_checkpoint(&mut self) -> Option<Place> {
         let saved_path = self.saved_path.as_ref()?;
         let lost = self
-            .unsaved
+            .unsaved_edits
             .iter()
             .find(|(_, data)| data.as_deref().map(canonical) != saved_path.as_deref().map(canonical))
             .map(|(place, _)| *place);
-        self.unsaved.clear();
+        self.unsaved_edits.clear();
         lost
     }
 }

@@ -24,7 +24,7 @@ use crate::document::scenario::ScriptDocument;
 use crate::document::values::{Quantity, Unit};
 use crate::finding::Finding;
 use crate::reader::Reader;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::files::resolve;
 use crate::source::{Located, Place};
 use crate::survey::Survey;
@@ -33,15 +33,15 @@ use crate::survey::paths::PathKind;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
 use network::Cut;
-use words::{LineReader, StepSyntax};
+use words::{StepParser, StepSyntax};
 
-pub(crate) use lost_edits::lost_edits;
+pub(crate) use lost_edits::find_overwritten_edits;
 pub(crate) use resource_tracker::ResourceTracker;
 
 /// The steps of a scenario, with names resolved to indexes.
 #[derive(Debug, Clone, Default)]
 pub struct Script {
-    /// The timed steps, sorted by time.
+    /// The script's steps, sorted by time.
     pub lines: Vec<Line>,
 }
 
@@ -52,11 +52,12 @@ pub struct Line {
     pub at: SimTime,
     /// The source location of the step.
     pub place: Place,
-    /// The fault, command or request.
+    /// The fault, command or client request that happens at this time.
     pub step: Step,
 }
 
-/// A fault, command or client request with its arguments. The numbers are indexes into the survey.
+/// A step of a script: a fault, command or client request with its arguments. The numbers are the indexes of
+/// nodes, roles and resources in the [`Survey`].
 #[derive(Debug, Clone)]
 #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
 pub enum Step {
@@ -98,7 +99,8 @@ pub enum Step {
     SiteLoss(usize),
 }
 
-/// A fault that persists for some time. The numbers are indexes into the survey.
+/// A fault that persists for some time, such as a hung service. The numbers are the indexes of nodes and
+/// resources in the [`Survey`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
 pub enum FaultRef {
@@ -127,8 +129,8 @@ pub fn read(lines: &[Located<ScriptDocument>], survey: &Survey, reader: &mut Rea
     let mut read: Vec<Line> = lines
         .iter()
         .filter_map(|line| {
-            let mut words = LineReader { line, survey, reader, spelling: StepSyntax::File };
-            let (at, step) = (words.at(), words.step());
+            let mut parser = StepParser { line, survey, reader, syntax: StepSyntax::File };
+            let (at, step) = (parser.parse_step_time(), parser.parse_step());
             Some(Line { at: at?, place: line.place, step: step? })
         })
         .collect();
@@ -136,9 +138,13 @@ pub fn read(lines: &[Located<ScriptDocument>], survey: &Survey, reader: &mut Rea
     Script { lines: read }
 }
 
-/// Parses the verb and arguments of one step, ignoring its time.
-pub(crate) fn step(line: &Located<ScriptDocument>, survey: &Survey, reader: &mut Reader<'_>) -> Option<Step> {
-    LineReader { line, survey, reader, spelling: StepSyntax::File }.step()
+/// Parses the verb and arguments of one script step, ignoring its time.
+pub(crate) fn parse_step(
+    line: &Located<ScriptDocument>,
+    survey: &Survey,
+    reader: &mut Reader<'_>,
+) -> Option<Step> {
+    StepParser { line, survey, reader, syntax: StepSyntax::File }.parse_step()
 }
 
 /// Parses a step from the command line, where the time is optional. Reports an invalid step and returns
@@ -148,100 +154,110 @@ pub(crate) fn read_from_command_line(
     survey: &Survey,
     reader: &mut Reader<'_>,
 ) -> Option<(Option<SimTime>, Step)> {
-    let mut words = LineReader { line, survey, reader, spelling: StepSyntax::CommandLine };
+    let mut parser = StepParser { line, survey, reader, syntax: StepSyntax::CommandLine };
     let at = match line.value.at.0 {
-        Some(_) => Some(words.at()?),
+        Some(_) => Some(parser.parse_step_time()?),
         None => None,
     };
-    words.step().map(|step| (at, step))
+    parser.parse_step().map(|step| (at, step))
 }
 
-impl<'a> LineReader<'a, '_> {
-    fn step(&mut self) -> Option<Step> {
+impl<'a> StepParser<'a, '_> {
+    fn parse_step(&mut self) -> Option<Step> {
         let Some(written) = self.line.value.verb.located() else {
             self.report_missing("do", "say what happens, for example `do = \"node-power-off\"`");
             return None;
         };
         let Some(verb) = Verb::named(written.value) else {
-            unknown_name(self.reader, "verb", written, VERBS.iter().map(|info| info.name));
+            report_unknown_name(self.reader, "verb", written, VERBS.iter().map(|info| info.name));
             return None;
         };
-        self.check_keys(verb);
-        let target = self.target(verb)?;
+        self.check_step_keys(verb);
+        let target = self.parse_target(verb)?;
         Some(match verb {
-            Verb::WitnessLoss => return self.interruption(Step::WitnessLoss),
+            Verb::WitnessLoss => return self.with_optional_duration(Step::WitnessLoss),
             Verb::WitnessReturn => Step::WitnessReturn,
-            Verb::Clock => Step::Clock { time_of_day: self.time_of_day()? },
-            Verb::DnsLoss => return self.fault(FaultRef::DnsLoss),
-            Verb::AdLoss => return self.fault(FaultRef::AdLoss),
-            Verb::NetworkCut => return self.network_cut(),
-            Verb::NetworkHeal => return self.network_heal(),
+            Verb::Clock => Step::Clock { time_of_day: self.parse_time_of_day()? },
+            Verb::DnsLoss => return self.parse_fault_step(FaultRef::DnsLoss),
+            Verb::AdLoss => return self.parse_fault_step(FaultRef::AdLoss),
+            Verb::NetworkCut => return self.parse_network_cut(),
+            Verb::NetworkHeal => return self.parse_network_heal(),
             Verb::NodePowerOff => {
-                return self.node(target?).and_then(|node| self.interruption(Step::NodePowerOff(node)));
+                return self
+                    .resolve_node(target?)
+                    .and_then(|node| self.with_optional_duration(Step::NodePowerOff(node)));
             }
-            Verb::SiteLoss => Step::SiteLoss(self.site(target?)?),
+            Verb::SiteLoss => Step::SiteLoss(self.resolve_site(target?)?),
             Verb::NodeHang => {
-                return self.node(target?).and_then(|node| self.fault(FaultRef::NodeHang(node)));
+                return self
+                    .resolve_node(target?)
+                    .and_then(|node| self.parse_fault_step(FaultRef::NodeHang(node)));
             }
-            Verb::NodeStop => Step::NodeStop { node: self.node(target?)?, how: self.stop_kind()? },
-            Verb::NodeStart => Step::NodeStart { node: self.node(target?)?, how: self.start_kind()? },
-            Verb::NodeReboot => Step::NodeReboot(self.node(target?)?),
-            Verb::Pause => Step::Pause(self.node(target?)?),
-            Verb::Resume if self.names_replica(target?) => self.resume_replica(target?)?,
-            Verb::Resume => Step::Resume { node: self.node(target?)?, failback: self.failback()? },
-            Verb::Drain => self.drain(target?)?,
+            Verb::NodeStop => {
+                Step::NodeStop { node: self.resolve_node(target?)?, how: self.parse_stop_kind()? }
+            }
+            Verb::NodeStart => {
+                Step::NodeStart { node: self.resolve_node(target?)?, how: self.parse_start_kind()? }
+            }
+            Verb::NodeReboot => Step::NodeReboot(self.resolve_node(target?)?),
+            Verb::Pause => Step::Pause(self.resolve_node(target?)?),
+            Verb::Resume if self.targets_replica(target?) => self.parse_resume_replica(target?)?,
+            Verb::Resume => {
+                Step::Resume { node: self.resolve_node(target?)?, failback: self.parse_failback()? }
+            }
+            Verb::Drain => self.parse_drain(target?)?,
             Verb::ServiceKill => match self.line.value.node.located() {
                 Some(node) if crate::survey::same_name(target?.value, CLUSTER_SERVICE) => {
-                    Step::ClusterServiceKill(self.node(node)?)
+                    Step::ClusterServiceKill(self.resolve_node(node)?)
                 }
-                _ => Step::ServiceKill(self.service(target?)?),
+                _ => Step::ServiceKill(self.resolve_service(target?)?),
             },
             Verb::ServiceHang => {
                 let hung = match self.line.value.node.located() {
                     Some(node) if crate::survey::same_name(target?.value, CLUSTER_SERVICE) => {
-                        FaultRef::ClusterServiceHang(self.node(node)?)
+                        FaultRef::ClusterServiceHang(self.resolve_node(node)?)
                     }
-                    _ => FaultRef::ServiceHang(self.service(target?)?),
+                    _ => FaultRef::ServiceHang(self.resolve_service(target?)?),
                 };
-                return self.fault(hung);
+                return self.parse_fault_step(hung);
             }
             Verb::DllHang | Verb::DiskCorrupt | Verb::IpConflict | Verb::DiskPathLoss => {
-                return self.resource_fault(verb, target?);
+                return self.parse_resource_fault(verb, target?);
             }
-            Verb::Online | Verb::Offline => return self.online_or_offline(verb, target?),
+            Verb::Online | Verb::Offline => return self.parse_online_or_offline(verb, target?),
             Verb::Move => {
                 let to = match self.line.value.to.located() {
-                    Some(to) => Some(self.node(to)?),
+                    Some(to) => Some(self.resolve_node(to)?),
                     None => None,
                 };
-                Step::Move { group: self.group(target?)?, to }
+                Step::Move { group: self.resolve_role(target?)?, to }
             }
-            Verb::Fail => Step::Fail(self.resource(target?)?),
-            Verb::Restart => Step::Restart(self.resource(target?)?),
-            Verb::RegistryEdit => self.registry_edit(target?)?,
-            Verb::FileEdit => self.file_edit(target?)?,
+            Verb::Fail => Step::Fail(self.resolve_resource(target?)?),
+            Verb::Restart => Step::Restart(self.resolve_resource(target?)?),
+            Verb::RegistryEdit => self.parse_registry_edit(target?)?,
+            Verb::FileEdit => self.parse_file_edit(target?)?,
             Verb::CheckpointAdd => Step::CheckpointAdd {
-                resource: self.resource(target?)?,
+                resource: self.resolve_resource(target?)?,
                 key: self.line.value.key.text()?.to_owned(),
             },
             Verb::CheckpointRemove => Step::CheckpointRemove {
-                resource: self.resource(target?)?,
+                resource: self.resolve_resource(target?)?,
                 key: self.line.value.key.text()?.to_owned(),
             },
-            Verb::PackageRun => self.package_run(target?)?,
-            Verb::ClientList => self.client(target?, RequestAction::List)?,
-            Verb::ClientLoad => self.client(target?, RequestAction::Load)?,
-            Verb::ClientSave => self.client(target?, RequestAction::Save)?,
-            Verb::Failover => self.failover(target?)?,
-            Verb::ServiceStart => self.service_start(target?)?,
-            Verb::Set if self.names_replica(target?) => self.modify_replica(target?)?,
-            Verb::Set => self.setting(target?)?,
+            Verb::PackageRun => self.parse_package_run(target?)?,
+            Verb::ClientList => self.parse_client_request(target?, RequestAction::List)?,
+            Verb::ClientLoad => self.parse_client_request(target?, RequestAction::Load)?,
+            Verb::ClientSave => self.parse_client_request(target?, RequestAction::Save)?,
+            Verb::Failover => self.parse_failover(target?)?,
+            Verb::ServiceStart => self.parse_service_start(target?)?,
+            Verb::Set if self.targets_replica(target?) => self.parse_modify_replica(target?)?,
+            Verb::Set => self.parse_set(target?)?,
         })
     }
 
     /// Returns the `target` of the step. `Some(None)` if the verb needs none, and `None` if a required one is
     /// missing.
-    fn target(&mut self, verb: Verb) -> Option<Option<Located<&'a String>>> {
+    fn parse_target(&mut self, verb: Verb) -> Option<Option<Located<&'a String>>> {
         let line = self.line;
         match (verb.info().target, line.value.target.located()) {
             (TargetKind::None, Some(target)) => {
@@ -258,40 +274,40 @@ impl<'a> LineReader<'a, '_> {
         }
     }
 
-    fn site(&mut self, name: Located<&String>) -> Option<usize> {
-        let known = self.survey.site(name.value);
+    fn resolve_site(&mut self, name: Located<&String>) -> Option<usize> {
+        let known = self.survey.find_site(name.value);
         if known.is_none() {
-            unknown_name(self.reader, "site", name, self.survey.sites().into_iter());
+            report_unknown_name(self.reader, "site", name, self.survey.site_names().into_iter());
         }
         known
     }
 
-    fn online_or_offline(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
+    fn parse_online_or_offline(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
         let online = verb == Verb::Online;
         match self.survey.group(target.value) {
             Some(group) if online => Some(Step::OnlineGroup(group)),
             Some(group) => Some(Step::OfflineGroup(group)),
-            None if online => self.resource(target).map(Step::OnlineResource),
-            None => self.resource(target).map(Step::OfflineResource),
+            None if online => self.resolve_resource(target).map(Step::OnlineResource),
+            None => self.resolve_resource(target).map(Step::OfflineResource),
         }
     }
 
-    fn package_run(&mut self, target: Located<&String>) -> Option<Step> {
-        let service = self.service(target);
+    fn parse_package_run(&mut self, target: Located<&String>) -> Option<Step> {
+        let service = self.resolve_service(target);
         let package = self.line.value.package.text()?.to_owned();
         let lasts = self.line.value.lasts.located()?;
-        let lasts = self.duration(lasts)?;
+        let lasts = self.parse_duration(lasts)?;
         Some(Step::PackageRun { service: service?, package, lasts })
     }
 
-    fn client(&mut self, target: Located<&String>, action: RequestAction) -> Option<Step> {
+    fn parse_client_request(&mut self, target: Located<&String>, action: RequestAction) -> Option<Step> {
         let client = self.survey.client(target.value);
         if client.is_none() {
             let names = self.survey.clients.iter().map(|client| client.name.value.as_str());
-            unknown_name(self.reader, "client", target, names);
+            report_unknown_name(self.reader, "client", target, names);
         }
         let store = self.line.value.store.located()?;
-        let store = store_name(self.reader, store)?;
+        let store = parse_store_name(self.reader, store)?;
         let package = self.line.value.package.text().map(str::to_owned);
         if action != RequestAction::List && package.is_none() {
             return None;
@@ -300,8 +316,8 @@ impl<'a> LineReader<'a, '_> {
     }
 }
 
-/// Parses `msdb` or `file-system`, and reports any other value.
-pub(crate) fn store_name(reader: &mut Reader<'_>, written: Located<&String>) -> Option<StoreName> {
+/// Parses the name of an SSIS package store, `msdb` or `file-system`, and reports any other value.
+pub(crate) fn parse_store_name(reader: &mut Reader<'_>, written: Located<&String>) -> Option<StoreName> {
     match written.value.as_str() {
         "msdb" => Some(StoreName::Msdb),
         "file-system" => Some(StoreName::FileSystem),
@@ -318,8 +334,9 @@ pub(crate) fn store_name(reader: &mut Reader<'_>, written: Located<&String>) -> 
     }
 }
 
-/// Parses a time since the start, and reports an invalid one. A bare number is milliseconds.
-pub(crate) fn moment(reader: &mut Reader<'_>, field: &Field<Quantity>) -> Option<SimTime> {
+/// Parses a time since the start of the simulation, and reports an invalid one. A bare number is
+/// milliseconds.
+pub(crate) fn parse_sim_time(reader: &mut Reader<'_>, field: &Field<Quantity>) -> Option<SimTime> {
     let written = field.located()?;
     let time = written.value.time(Unit::Milliseconds);
     if time.is_none() {

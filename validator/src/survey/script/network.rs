@@ -1,17 +1,18 @@
 //! Parses the script steps `network-cut` and `network-heal`.
 
-use super::{LineReader, Step};
+use super::{Step, StepParser};
 use crate::document::values::Side;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::Located;
 use crate::words::keywords::same_word;
 
-/// The connections that a step cuts or restores. Nodes and networks are indexes into the survey.
+/// The network connections that a script step cuts or restores. Nodes and networks are indexes into the
+/// survey.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Cut {
     /// All connections in all networks.
     Everything,
-    /// A whole network.
+    /// All connections in the network with this index.
     Network(usize),
     /// A node's adapters, in one network or in all.
     Adapters {
@@ -22,23 +23,23 @@ pub enum Cut {
     },
     /// The connections between two sets of nodes, in one network or in all.
     Between {
-        /// The nodes on the first side.
+        /// The indexes of the nodes on the first side of the network cut.
         these: Vec<usize>,
-        /// The nodes on the second side.
+        /// The indexes of the nodes on the second side of the network cut.
         those: Vec<usize>,
         /// The affected network. `None` means all networks.
         on: Option<usize>,
     },
 }
 
-impl LineReader<'_, '_> {
+impl StepParser<'_, '_> {
     /// Parses a `network-cut` step.
-    pub(super) fn network_cut(&mut self) -> Option<Step> {
+    pub(super) fn parse_network_cut(&mut self) -> Option<Step> {
         if self.line.value.target.0.is_none() && self.line.value.between.0.is_none() {
             self.report_missing("target", "name a network, a node, or the two sides in `between`");
             return None;
         }
-        let step = match (self.cut()?, self.line.value.how.located()) {
+        let step = match (self.parse_connections()?, self.line.value.how.located()) {
             (cut, None) => Step::NetworkCut(cut),
             (cut @ Cut::Between { .. }, Some(how)) if same_word(how.value, "one-way") => Step::OneWayCut(cut),
             (_, Some(how)) => {
@@ -48,28 +49,28 @@ impl LineReader<'_, '_> {
                 return None;
             }
         };
-        self.interruption(step)
+        self.with_optional_duration(step)
     }
 
     /// Parses a `network-heal` step. Without a target or network, it restores all connections.
-    pub(super) fn network_heal(&mut self) -> Option<Step> {
-        self.cut().map(Step::NetworkHeal)
+    pub(super) fn parse_network_heal(&mut self) -> Option<Step> {
+        self.parse_connections().map(Step::NetworkHeal)
     }
 
-    fn cut(&mut self) -> Option<Cut> {
+    fn parse_connections(&mut self) -> Option<Cut> {
         let on = match self.line.value.on.located() {
-            Some(on) => Some(self.network(on)?),
+            Some(on) => Some(self.resolve_network(on)?),
             None => None,
         };
         let target = self.line.value.target.located();
         let Some(between) = self.line.value.between.located() else {
             return match target {
                 None => Some(on.map_or(Cut::Everything, Cut::Network)),
-                Some(target) => self.network_or_node(target, on),
+                Some(target) => self.resolve_network_or_node(target, on),
             };
         };
         let network = match target {
-            Some(target) => Some(self.network(target)?),
+            Some(target) => Some(self.resolve_network(target)?),
             None => on,
         };
         let [these, those] = between.value.as_slice() else {
@@ -77,14 +78,14 @@ impl LineReader<'_, '_> {
                 1 => "`between` names only one side".to_owned(),
                 count => format!("`between` names {count} sides"),
             };
-            let help = self.spelling.two_sides_help();
+            let help = self.syntax.two_sides_help();
             self.report_invalid(between.place, message).help(help);
             return None;
         };
-        Some(Cut::Between { these: self.side(these)?, those: self.side(those)?, on: network })
+        Some(Cut::Between { these: self.resolve_side(these)?, those: self.resolve_side(those)?, on: network })
     }
 
-    fn network_or_node(&mut self, target: Located<&String>, on: Option<usize>) -> Option<Cut> {
+    fn resolve_network_or_node(&mut self, target: Located<&String>, on: Option<usize>) -> Option<Cut> {
         if let Some(network) = self.survey.network(target.value) {
             return Some(Cut::Network(network));
         }
@@ -93,21 +94,21 @@ impl LineReader<'_, '_> {
         }
         let networks = self.survey.networks.iter().map(|network| network.name.value.as_str());
         let nodes = self.survey.nodes.iter().map(|node| node.name.value.as_str());
-        unknown_name(self.reader, "network or node", target, networks.chain(nodes));
+        report_unknown_name(self.reader, "network or node", target, networks.chain(nodes));
         None
     }
 
-    fn network(&mut self, name: Located<&String>) -> Option<usize> {
+    fn resolve_network(&mut self, name: Located<&String>) -> Option<usize> {
         let known = self.survey.network(name.value);
         if known.is_none() {
             let names = self.survey.networks.iter().map(|network| network.name.value.as_str());
-            unknown_name(self.reader, "network", name, names);
+            report_unknown_name(self.reader, "network", name, names);
         }
         known
     }
 
-    /// Resolves one side of a cut to nodes. Each name is a node or a site.
-    fn side(&mut self, side: &Located<Side>) -> Option<Vec<usize>> {
+    /// Resolves one side of a network cut to node indexes. Each name is a node or a site.
+    fn resolve_side(&mut self, side: &Located<Side>) -> Option<Vec<usize>> {
         let mut nodes = Vec::new();
         for name in &side.value.0 {
             let of_site = self.survey.nodes_of_site(name);
@@ -116,7 +117,7 @@ impl LineReader<'_, '_> {
                 None if !of_site.is_empty() => nodes.extend(of_site),
                 None => {
                     let known = self.survey.nodes.iter().map(|node| node.name.value.as_str());
-                    unknown_name(self.reader, "node or site", Located::new(name, side.place), known);
+                    report_unknown_name(self.reader, "node or site", Located::new(name, side.place), known);
                     return None;
                 }
             }

@@ -3,16 +3,16 @@
 use super::*;
 use crate::words::times;
 
-impl LineReader<'_, '_> {
-    pub(super) fn start_kind(&mut self) -> Option<StartKind> {
-        let ways = [
+impl StepParser<'_, '_> {
+    pub(super) fn parse_start_kind(&mut self) -> Option<StartKind> {
+        let kinds = [
             ("normal", StartKind::Normal),
             ("force-quorum", StartKind::ForceQuorum),
             ("prevent-quorum", StartKind::PreventQuorum),
             ("clear-quarantine", StartKind::ClearQuarantine),
         ];
         let Some(how) = self.line.value.how.located() else { return Some(StartKind::Normal) };
-        let known = ways.iter().find(|(name, _)| name == how.value);
+        let known = kinds.iter().find(|(name, _)| name == how.value);
         if known.is_none() {
             self.report_invalid(how.place, format!("`{}` is not a way to start a node", how.value))
                 .help("one of: normal, force-quorum, prevent-quorum, clear-quarantine");
@@ -20,7 +20,7 @@ impl LineReader<'_, '_> {
         known.map(|(_, kind)| *kind)
     }
 
-    pub(super) fn stop_kind(&mut self) -> Option<StopKind> {
+    pub(super) fn parse_stop_kind(&mut self) -> Option<StopKind> {
         match self.line.value.how.located() {
             None => Some(StopKind::ClusterService),
             Some(how) => match how.value.as_str() {
@@ -35,7 +35,7 @@ impl LineReader<'_, '_> {
         }
     }
 
-    pub(super) fn failback(&mut self) -> Option<Option<ResumeFailback>> {
+    pub(super) fn parse_failback(&mut self) -> Option<Option<ResumeFailback>> {
         let Some(written) = self.line.value.failback.located() else { return Some(None) };
         let known = ResumeFailback::NAMED.iter().find(|(word, _)| word == written.value);
         if known.is_none() {
@@ -46,22 +46,22 @@ impl LineReader<'_, '_> {
     }
 
     /// Parses a `drain` step. Warns on releases before Windows Server 2012, which cannot drain.
-    pub(super) fn drain(&mut self, target: Located<&String>) -> Option<Step> {
+    pub(super) fn parse_drain(&mut self, target: Located<&String>) -> Option<Step> {
         if let Some(windows) = self.survey.windows.filter(|windows| !windows.has_priorities()) {
             let message = format!("`drain` has no effect on Windows Server {windows}");
             let help = "it needs Windows Server 2012 or later; move the roles, then pause the node";
             self.reader.report("SYN011", "drain", self.line.place, message).help(help);
         }
         let to = match self.line.value.to.located() {
-            Some(to) => Some(self.node(to)?),
+            Some(to) => Some(self.resolve_node(to)?),
             None => None,
         };
         let force = self.line.value.force.value().copied().unwrap_or(false);
-        Some(Step::Drain { node: self.node(target)?, to, force })
+        Some(Step::Drain { node: self.resolve_node(target)?, to, force })
     }
 
     /// Parses a time of day such as `"22:30"` or `"21:59:59.999"`.
-    pub(super) fn time_of_day(&mut self) -> Option<Millis> {
+    pub(super) fn parse_time_of_day(&mut self) -> Option<Millis> {
         let written = self.line.value.time_of_day.located()?;
         let time = times::time_of_day(written.value);
         if time.is_none() {

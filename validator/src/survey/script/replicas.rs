@@ -2,20 +2,20 @@
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, ModeChange};
 
-use super::{LineReader, ServiceRef, Step};
+use super::{ServiceRef, Step, StepParser};
 use crate::source::Located;
-use crate::survey::replicas::keyword;
+use crate::survey::replicas::parse_sql_keyword;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::Field;
 use crate::syntax::tree::Tree;
 
-impl LineReader<'_, '_> {
+impl StepParser<'_, '_> {
     /// Finds an availability group with replicas by its name, its role's name, or that of another resource in
     /// the role.
-    fn availability_group(&mut self, target: Located<&String>) -> Option<usize> {
-        if self.survey.availability_group_named(target.value).is_none() {
+    fn resolve_availability_group(&mut self, target: Located<&String>) -> Option<usize> {
+        if self.survey.find_availability_group(target.value).is_none() {
             if self.survey.node(target.value).is_none() {
-                self.group(target)?;
+                self.resolve_role(target)?;
             }
             self.report_invalid(
                 target.place,
@@ -23,25 +23,27 @@ impl LineReader<'_, '_> {
             )
             .help("state its replicas with `[[replica]]`; `move` moves any other role");
         }
-        self.survey.availability_group_named(target.value)
+        self.survey.find_availability_group(target.value)
     }
 
     /// Finds a node by its own name or by the name of the replica on it.
-    fn replica_node(&mut self, group: usize, name: Located<&String>) -> Option<usize> {
+    fn resolve_replica_node(&mut self, group: usize, name: Located<&String>) -> Option<usize> {
         let replica =
             self.survey.replicas_of(group).find(|replica| same_name(&replica.name.value, name.value));
-        replica.and_then(|replica| self.survey.replica_node(replica)).or_else(|| self.node(name))
+        replica
+            .and_then(|replica| self.survey.initial_replica_node(replica))
+            .or_else(|| self.resolve_node(name))
     }
 
     /// Resolves `target` and `node` to an availability group and a node that hosts one of its replicas.
-    fn replica(&mut self, target: Located<&String>) -> Option<(usize, usize)> {
-        let group = self.availability_group(target)?;
+    fn resolve_replica(&mut self, target: Located<&String>) -> Option<(usize, usize)> {
+        let group = self.resolve_availability_group(target)?;
         let Some(name) = self.line.value.node.located() else {
             self.report_missing("node", "add the node of the replica");
             return None;
         };
-        let node = self.replica_node(group, name)?;
-        if self.survey.replica_on(group, node).is_none() {
+        let node = self.resolve_replica_node(group, name)?;
+        if self.survey.replica_on_node(group, node).is_none() {
             let names: Vec<&str> =
                 self.survey.replicas_of(group).map(|replica| replica.name.value.as_str()).collect();
             self.report_invalid(name.place, format!("`{}` has no replica on `{}`", target.value, name.value))
@@ -51,11 +53,11 @@ impl LineReader<'_, '_> {
         Some((group, node))
     }
 
-    pub(super) fn failover(&mut self, target: Located<&String>) -> Option<Step> {
-        let availability_group = self.availability_group(target)?;
+    pub(super) fn parse_failover(&mut self, target: Located<&String>) -> Option<Step> {
+        let availability_group = self.resolve_availability_group(target)?;
         let allow_data_loss = self.line.value.allow_data_loss.value().is_some_and(|allows| allows.0);
         let to = match self.line.value.to.located() {
-            Some(to) => Some(self.replica_node(availability_group, to)?),
+            Some(to) => Some(self.resolve_replica_node(availability_group, to)?),
             None if allow_data_loss => {
                 self.report_missing(
                     "to",
@@ -68,32 +70,34 @@ impl LineReader<'_, '_> {
         Some(Step::Failover { availability_group, to, allow_data_loss })
     }
 
-    /// Whether a `resume` or a `set` is about a replica.
-    pub(super) fn names_replica(&self, target: Located<&String>) -> bool {
+    /// Whether a `resume` or `set` step applies to an availability group replica.
+    pub(super) fn targets_replica(&self, target: Located<&String>) -> bool {
         let is_mode = self.line.value.property.text().is_none_or(|key| ModeChange::KEYS.contains(&key));
         let is_group = self.survey.node(target.value).is_none()
-            && self.survey.availability_group_named(target.value).is_some();
+            && self.survey.find_availability_group(target.value).is_some();
         self.line.value.node.0.is_some() || is_mode && is_group
     }
 
-    pub(super) fn resume_replica(&mut self, target: Located<&String>) -> Option<Step> {
+    pub(super) fn parse_resume_replica(&mut self, target: Located<&String>) -> Option<Step> {
         if let Some(place) = self.line.value.failback.place() {
             self.report_invalid(place, "data movement has no `failback`".to_owned()).help("remove it");
         }
-        let (availability_group, node) = self.replica(target)?;
+        let (availability_group, node) = self.resolve_replica(target)?;
         Some(Step::ResumeReplica { availability_group, node })
     }
 
-    pub(super) fn modify_replica(&mut self, target: Located<&String>) -> Option<Step> {
-        let (availability_group, node) = self.replica(target)?;
+    pub(super) fn parse_modify_replica(&mut self, target: Located<&String>) -> Option<Step> {
+        let (availability_group, node) = self.resolve_replica(target)?;
         let property = self.line.value.property.located()?;
         let value = Tree::from(*self.line.value.value.0.clone()?);
         let written =
             self.reader.sources.get(value.place.source).text.get(value.place.span()).unwrap_or_default();
         let word = Field::of(Located::new(value.text().unwrap_or(written).to_owned(), value.place));
         let change = match ModeChange::KEYS.iter().position(|key| key == property.value) {
-            Some(0) => ModeChange::Availability(keyword(self.reader, &word, AvailabilityMode::NAMED)?),
-            Some(_) => ModeChange::Failover(keyword(self.reader, &word, FailoverMode::NAMED)?),
+            Some(0) => {
+                ModeChange::Availability(parse_sql_keyword(self.reader, &word, AvailabilityMode::NAMED)?)
+            }
+            Some(_) => ModeChange::Failover(parse_sql_keyword(self.reader, &word, FailoverMode::NAMED)?),
             None => {
                 self.report_invalid(
                     property.place,
@@ -108,8 +112,8 @@ impl LineReader<'_, '_> {
 
     /// Parses a `service-start` step for a service on a node or an availability group. Other resources need
     /// `online`.
-    pub(super) fn service_start(&mut self, target: Located<&String>) -> Option<Step> {
-        match self.service(target)? {
+    pub(super) fn parse_service_start(&mut self, target: Located<&String>) -> Option<Step> {
+        match self.resolve_service(target)? {
             ServiceRef::Resource(resource)
                 if self.survey.resources[resource].kind != ResourceType::AvailabilityGroup =>
             {

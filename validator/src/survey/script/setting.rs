@@ -1,11 +1,11 @@
 //! Parses and applies the script step `set`, which changes a property of the running cluster.
 
-use callboard_sim::model::effect::Consequence;
+use callboard_sim::model::effect::SettingSideEffects;
 
-use super::{LineReader, Step};
-use crate::document::keys::{Key, TableKind, UNKNOWN};
+use super::{Step, StepParser};
+use crate::document::keys::{Key, TableKind, UNKNOWN_KEY};
 use crate::document::spelling::normalize_value;
-use crate::reader::names::unknown_name;
+use crate::reader::names::report_unknown_name;
 use crate::source::Located;
 use crate::survey::{ResourceType, folded, same_name};
 use crate::syntax::tree::{Node, Tree};
@@ -19,10 +19,10 @@ pub struct PropertyAssignment {
     pub property: Located<String>,
     /// The new value of the property.
     pub value: Tree,
-    /// The value as the file writes it.
+    /// The new value of the property, as the file spells it.
     pub text: String,
     /// The side effects of the change on the running cluster.
-    pub consequence: Consequence,
+    pub consequence: SettingSideEffects,
 }
 
 /// The former name of [`PropertyAssignment`].
@@ -32,7 +32,7 @@ pub use PropertyAssignment as Setting;
 
 /// An object whose properties `set` can change. The numbers are indexes into the survey.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the variants are kinds of things")]
+#[allow(missing_docs, reason = "the variants are kinds of objects")]
 pub enum Settable {
     Cluster,
     Node(usize),
@@ -41,8 +41,9 @@ pub enum Settable {
 }
 
 impl Settable {
-    /// Finds a key of this object by name. The keys of `[quorum]` belong to the cluster.
-    fn key(self, name: &str) -> Option<Key> {
+    /// Finds an estate key of this cluster, node, role or resource by name. The keys of `[quorum]` belong to
+    /// the cluster.
+    fn find_key(self, name: &str) -> Option<Key> {
         match self {
             Settable::Cluster => TableKind::Cluster.key(name).or_else(|| TableKind::Quorum.key(name)),
             Settable::Node(_) => TableKind::Node.key(name),
@@ -52,20 +53,24 @@ impl Settable {
     }
 }
 
-/// Returns the help text with which `set` rejects a key on any object, if it does.
+/// Returns the help text for a key that a `set` step can never change. `None` for other keys.
 fn rejection_help(name: &str) -> Option<&'static str> {
     let mut keys = TableKind::ALL.iter().filter_map(|table| table.key(name));
-    if name == UNKNOWN { Some("set the key itself") } else { keys.find_map(|key| key.row().not_for_set) }
+    if name == UNKNOWN_KEY {
+        Some("set the key itself")
+    } else {
+        keys.find_map(|key| key.row().set_rejection_help)
+    }
 }
 
 impl PropertyAssignment {
-    /// Returns the key that is set, if the object has a key of that name.
+    /// Returns the estate key that the `set` step assigns, if its target has a key of that name.
     pub fn key(&self) -> Option<Key> {
-        self.of.key(&self.property.value)
+        self.of.find_key(&self.property.value)
     }
 
     /// Whether this step sets a resource property to the value that it already has in `estate`.
-    pub(crate) fn keeps_value_of(&self, estate: &Tree) -> bool {
+    pub(crate) fn is_no_op_in(&self, estate: &Tree) -> bool {
         let (Some(key), Settable::Resource(resource)) = (self.key(), self.of) else { return false };
         let stored = |value: &Tree| {
             let mut value = value.clone();
@@ -76,7 +81,8 @@ impl PropertyAssignment {
                 Node::Boolean(yes) => yes.to_string(),
                 _ => return None,
             };
-            let number = key.row().form.stored_number(&text).filter(|_| key.row().form.is_number());
+            let number =
+                key.row().value_type.stored_number(&text).filter(|_| key.row().value_type.is_number());
             Some(number.map_or(text, |number| number.to_string()))
         };
         let Some(Node::Array(resources)) = estate.get(Key::Resources.name()).map(|all| &all.node) else {
@@ -89,17 +95,17 @@ impl PropertyAssignment {
         old.is_some() && old == stored(&self.value)
     }
 
-    /// Writes the new value into the TOML tree of an estate.
+    /// Writes the property's new value into the TOML tree of an estate.
     pub fn apply(&self, estate: &mut Tree) {
         let place = self.property.place;
         let list = |estate: &mut Tree, list: &str, index: usize, put: &dyn Fn(&mut Tree)| {
-            if let Some(Tree { node: Node::Array(things), .. }) = estate.table_at(list, place)
-                && let Some(thing) = things.get_mut(index)
+            if let Some(Tree { node: Node::Array(tables), .. }) = estate.table_at(list, place)
+                && let Some(table) = tables.get_mut(index)
             {
-                put(thing);
+                put(table);
             }
         };
-        let put = |thing: &mut Tree| thing.put(self.property.clone(), self.value.clone());
+        let put = |table: &mut Tree| table.put(self.property.clone(), self.value.clone());
         match self.of {
             Settable::Node(node) => list(estate, "node", node, &put),
             Settable::Group(group) => list(estate, "group", group, &put),
@@ -115,9 +121,9 @@ impl PropertyAssignment {
     }
 }
 
-impl LineReader<'_, '_> {
-    pub(super) fn setting(&mut self, target: Located<&String>) -> Option<Step> {
-        let of = self.settable(target);
+impl StepParser<'_, '_> {
+    pub(super) fn parse_set(&mut self, target: Located<&String>) -> Option<Step> {
+        let of = self.resolve_set_target(target);
         let property = *self.line.value.property.0.clone()?;
         let value = *self.line.value.value.0.clone()?;
         if let Some(help) = rejection_help(&property.value) {
@@ -128,8 +134,10 @@ impl LineReader<'_, '_> {
         let source = &self.reader.sources.get(value.place.source).text;
         let text = source.get(value.place.span()).unwrap_or_default().to_owned();
         let (of, value) = (of?, Tree::from(value));
-        let key = of.key(&property.value);
-        if let Some(why) = key.zip(value.text()).and_then(|(key, text)| key.row().form.malformed(text)) {
+        let key = of.find_key(&property.value);
+        if let Some(why) =
+            key.zip(value.text()).and_then(|(key, text)| key.row().value_type.address_syntax_error(text))
+        {
             self.report_invalid(value.place, why).help("Windows would reject it");
             return None;
         }
@@ -137,11 +145,11 @@ impl LineReader<'_, '_> {
             Settable::Resource(resource) => self.survey.resources[resource].kind,
             _ => ResourceType::Other,
         };
-        let consequence = key.map(|key| key.consequence(resource_type)).unwrap_or_default();
+        let consequence = key.map(|key| key.change_consequence(resource_type)).unwrap_or_default();
         Some(Step::Set(PropertyAssignment { of, property, value, text, consequence }))
     }
 
-    fn settable(&mut self, target: Located<&String>) -> Option<Settable> {
+    fn resolve_set_target(&mut self, target: Located<&String>) -> Option<Settable> {
         let own_name = self.survey.document.cluster.name.text();
         let is_cluster =
             same_name(target.value, "cluster") || own_name.is_some_and(|name| same_name(name, target.value));
@@ -156,14 +164,14 @@ impl LineReader<'_, '_> {
         .collect();
         // If several objects share the name, prefer one that has the property, and the role among those.
         let property = self.line.value.property.text().unwrap_or_default();
-        match found.iter().find(|one| one.key(property).is_some()).or(found.first()) {
-            Some(one) => Some(*one),
+        match found.iter().find(|candidate| candidate.find_key(property).is_some()).or(found.first()) {
+            Some(candidate) => Some(*candidate),
             None => {
                 let nodes = self.survey.nodes.iter().map(|node| node.name.value.as_str());
                 let groups = self.survey.groups.iter().map(|group| group.name.value.as_str());
                 let resources = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
                 let names = nodes.chain(groups).chain(resources).chain(own_name).chain(["cluster"]);
-                unknown_name(self.reader, "node, role or resource", target, names);
+                report_unknown_name(self.reader, "node, role or resource", target, names);
                 None
             }
         }

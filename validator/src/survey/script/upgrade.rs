@@ -1,6 +1,6 @@
 //! Expands `patch` into a rolling upgrade, for an estate with availability group replicas.
 
-use callboard_sim::decisions::availability::GroupView;
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ReplicaId};
@@ -8,9 +8,9 @@ use callboard_sim::world::World;
 
 use crate::survey::Survey;
 
-/// Returns the command-line words of each upgrade step. `patch_node` gives the steps for one node. `None` if
-/// a name is not a node.
-pub(super) fn upgrade_actions(
+/// Returns the command-line words of each step of a rolling upgrade. `patch_node` gives the steps for one
+/// node. `None` if one of `names` is not a node.
+pub(super) fn rolling_upgrade_actions(
     names: &[&String],
     survey: &Survey,
     (estate, world): (&Estate, &World),
@@ -25,9 +25,12 @@ pub(super) fn upgrade_actions(
     let group_and_node = |replica: ReplicaId| {
         let resource = estate.replicas[replica].availability_group;
         let group = estate.availability_group(resource).expect("a replica belongs to an availability group");
-        (estate.resources[resource].name.clone(), name(GroupView { estate, world, group }.node_of(replica)))
+        (
+            estate.resources[resource].name.clone(),
+            name(AvailabilityGroupView { estate, world, group }.replica_node(replica)),
+        )
     };
-    let spell = |step| match step {
+    let to_words = |step| match step {
         UpgradeStep::SetMode(replica, change) => {
             let ((group, node), (key, value)) = (group_and_node(replica), change.key_and_value());
             vec![vec![
@@ -47,5 +50,5 @@ pub(super) fn upgrade_actions(
         }
         UpgradeStep::Patch(node) => patch_node(name(node)),
     };
-    Some(rolling_upgrade(estate, world, &nodes).into_iter().flat_map(spell).collect())
+    Some(rolling_upgrade(estate, world, &nodes).into_iter().flat_map(to_words).collect())
 }

@@ -7,9 +7,9 @@ use super::*;
 /// The syntax in which a step was written, so that error messages can use the same syntax.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum StepSyntax {
-    /// In a scenario: `to = "N2"`.
+    /// The syntax of a scenario file, as in `to = "N2"`.
     File,
-    /// On the command line: `to=N2`.
+    /// The syntax of the command line, as in `to=N2`.
     CommandLine,
 }
 
@@ -52,7 +52,7 @@ impl StepSyntax {
         }
     }
 
-    /// Returns the help text with an example of `between`.
+    /// Returns the help text that shows how to name the two sides of a network cut with `between`.
     pub(super) fn two_sides_help(self) -> &'static str {
         match self {
             StepSyntax::File => "name two sides: `between = [\"N1\", [\"N2\", \"N3\"]]`",
@@ -62,15 +62,15 @@ impl StepSyntax {
 }
 
 /// The parser for one script step.
-pub(super) struct LineReader<'a, 'r> {
+pub(super) struct StepParser<'a, 'r> {
     pub(super) line: &'a Located<ScriptDocument>,
     pub(super) survey: &'a Survey,
     pub(super) reader: &'a mut Reader<'r>,
-    pub(super) spelling: StepSyntax,
+    pub(super) syntax: StepSyntax,
 }
 
-impl LineReader<'_, '_> {
-    pub(super) fn at(&mut self) -> Option<SimTime> {
+impl StepParser<'_, '_> {
+    pub(super) fn parse_step_time(&mut self) -> Option<SimTime> {
         let Some(at) = self.line.value.at.located() else {
             self.report_missing("at", "say when, for example `at = \"0s\"`");
             return None;
@@ -85,7 +85,7 @@ impl LineReader<'_, '_> {
 
     pub(super) fn report_missing(&mut self, key: &str, help: &str) {
         let (verb, message) = match self.line.value.verb.text() {
-            Some(verb) => (verb, self.spelling.missing_key_message(verb, key)),
+            Some(verb) => (verb, self.syntax.missing_key_message(verb, key)),
             None => ("a step", format!("a step needs the key `{key}`")),
         };
         self.reader.report("SYN005", verb, self.line.place, message).help(help);
@@ -96,7 +96,7 @@ impl LineReader<'_, '_> {
         self.reader.report("SYN003", verb, place, message)
     }
 
-    pub(super) fn duration(&mut self, written: Located<&Quantity>) -> Option<Millis> {
+    pub(super) fn parse_duration(&mut self, written: Located<&Quantity>) -> Option<Millis> {
         let time = written.value.time(Unit::Milliseconds);
         if time.is_none() {
             self.report_invalid(written.place, format!("`{}` is not a duration", written.value))
@@ -106,7 +106,7 @@ impl LineReader<'_, '_> {
     }
 
     /// Reports keys that this verb does not accept, and required keys that are missing.
-    pub(super) fn check_keys(&mut self, verb: Verb) {
+    pub(super) fn check_step_keys(&mut self, verb: Verb) {
         let info = verb.info();
         let document = &self.line.value;
         let present: Vec<(&'static str, Option<Place>)> = vec![
@@ -133,21 +133,21 @@ impl LineReader<'_, '_> {
             let takes = info.required.contains(&key) || info.optional.contains(&key);
             match place {
                 Some(place) if !takes => {
-                    let (message, help) = self.spelling.unexpected_key_message(info, key);
+                    let (message, help) = self.syntax.unexpected_key_message(info, key);
                     self.reader.report("SYN002", info.name, place, message).help(help);
                 }
                 None if info.required.contains(&key) => {
-                    self.report_missing(key, &self.spelling.missing_key_help(info));
+                    self.report_missing(key, &self.syntax.missing_key_help(info));
                 }
                 _ => {}
             }
         }
     }
 
-    pub(super) fn node(&mut self, name: Located<&String>) -> Option<usize> {
+    pub(super) fn resolve_node(&mut self, name: Located<&String>) -> Option<usize> {
         let known = self.survey.node(name.value);
         if known.is_none() {
-            unknown_name(
+            report_unknown_name(
                 self.reader,
                 "node",
                 name,
@@ -157,22 +157,22 @@ impl LineReader<'_, '_> {
         known
     }
 
-    pub(super) fn resource(&mut self, name: Located<&String>) -> Option<usize> {
+    pub(super) fn resolve_resource(&mut self, name: Located<&String>) -> Option<usize> {
         let known = self.survey.resource(name.value);
         if known.is_none() {
             let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
-            unknown_name(self.reader, "resource", name, names);
+            report_unknown_name(self.reader, "resource", name, names);
         }
         known
     }
 
     /// Finds a role by its own name or by the name of one of its resources.
-    pub(super) fn group(&mut self, name: Located<&String>) -> Option<usize> {
+    pub(super) fn resolve_role(&mut self, name: Located<&String>) -> Option<usize> {
         let known = self.survey.group(name.value).or_else(|| {
             self.survey.resource(name.value).and_then(|resource| self.survey.resources[resource].group)
         });
         if known.is_none() {
-            unknown_name(
+            report_unknown_name(
                 self.reader,
                 "role",
                 name,
@@ -182,27 +182,27 @@ impl LineReader<'_, '_> {
         known
     }
 
-    /// Resolves the target to a resource, or to a service on the node that `node` names.
-    pub(super) fn service(&mut self, target: Located<&String>) -> Option<ServiceRef> {
+    /// Resolves a step's target to a resource, or to a service on the node that the step's `node` key names.
+    pub(super) fn resolve_service(&mut self, target: Located<&String>) -> Option<ServiceRef> {
         let Some(node) = self.line.value.node.located() else {
             return match self.survey.resource(target.value) {
                 Some(resource) => Some(ServiceRef::Resource(resource)),
-                None if self.is_service_somewhere(target.value) => {
+                None if self.is_service_on_any_node(target.value) => {
                     self.report_missing(
                         "node",
                         "add the node that runs the service, or name its cluster resource instead",
                     );
                     None
                 }
-                None => self.resource(target).map(ServiceRef::Resource),
+                None => self.resolve_resource(target).map(ServiceRef::Resource),
             };
         };
-        let node = self.node(node)?;
+        let node = self.resolve_node(node)?;
         let services = &self.survey.nodes[node].services;
         let known =
             services.iter().position(|service| crate::survey::same_name(&service.name.value, target.value));
         if known.is_none() {
-            unknown_name(
+            report_unknown_name(
                 self.reader,
                 "service",
                 target,
@@ -212,7 +212,7 @@ impl LineReader<'_, '_> {
         known.map(|service| ServiceRef::OnNode(node, service))
     }
 
-    pub(super) fn is_service_somewhere(&self, name: &str) -> bool {
+    pub(super) fn is_service_on_any_node(&self, name: &str) -> bool {
         let mut services = self.survey.nodes.iter().flat_map(|node| &node.services);
         services.any(|service| crate::survey::same_name(&service.name.value, name))
     }

@@ -7,7 +7,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::PromisesExpectation;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::ids::*;
-use callboard_sim::model::network::Reach;
+use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::{Action, Fault, Scenario};
 use callboard_sim::model::service::CLUSTER_SERVICE;
@@ -19,18 +19,23 @@ use callboard_sim::record_text::object_name;
 /// # Panics
 ///
 /// If the script has anything but faults, or the scenario expects anything but promises.
-pub fn scenario(scenario: &Scenario, estate_file: &str, about: &[String], expected: &[String]) -> String {
+pub fn render_scenario(
+    scenario: &Scenario,
+    estate_file: &str,
+    about: &[String],
+    expected: &[String],
+) -> String {
     let mut text = String::new();
     for line in about {
         let _ = writeln!(text, "# {}", line.escape_debug());
     }
-    let _ = writeln!(text, "title = {}", quoted(&scenario.title));
-    let _ = writeln!(text, "estate = {}", quoted(estate_file));
-    let _ = writeln!(text, "horizon = {}", quoted(&scenario.horizon.to_string()));
+    let _ = writeln!(text, "title = {}", toml_string(&scenario.title));
+    let _ = writeln!(text, "estate = {}", toml_string(estate_file));
+    let _ = writeln!(text, "horizon = {}", toml_string(&scenario.horizon.to_string()));
     for step in &scenario.script {
-        let _ = write!(text, "\n[[script]]\nat = {}\n", quoted(&step.at.to_string()));
-        for (key, value) in words(&scenario.estate, &step.action) {
-            let _ = writeln!(text, "{key} = {}", quoted(&value));
+        let _ = write!(text, "\n[[script]]\nat = {}\n", toml_string(&step.at.to_string()));
+        for (key, value) in fault_step_keys(&scenario.estate, &step.action) {
+            let _ = writeln!(text, "{key} = {}", toml_string(&value));
         }
     }
     for Chosen { number, decision } in &scenario.choices {
@@ -38,21 +43,26 @@ pub fn scenario(scenario: &Scenario, estate_file: &str, about: &[String], expect
             Decision::Picked(site, option) => (site, *option as u64),
             Decision::Lasted(site, lasted) => (site, lasted.0),
         };
-        let _ = write!(text, "\n[[choice]]\nnumber = {number}\nwhat = {}\n", quoted(site.name()));
+        let _ = write!(text, "\n[[choice]]\nnumber = {number}\nwhat = {}\n", toml_string(site.name()));
         let _ = writeln!(text, "takes = {takes}");
     }
     let _ = writeln!(text, "\n[expect]");
     if !expected.is_empty() {
-        let codes: Vec<String> = expected.iter().map(|code| quoted(code)).collect();
+        let codes: Vec<String> = expected.iter().map(|code| toml_string(code)).collect();
         let _ = writeln!(text, "validate = [{}]", codes.join(", "));
     }
     let promises = scenario.expect.promises.expect("only promises are expected");
     let named = PromisesExpectation::NAMED.iter().find(|(_, value)| *value == promises);
-    let _ = writeln!(text, "promises = {}", quoted(named.expect("every value has a word").0));
+    let _ = writeln!(text, "promises = {}", toml_string(named.expect("every value has a word").0));
     text
 }
 
-fn quoted(text: &str) -> String {
+/// Former name of [`render_scenario`].
+#[deprecated(note = "renamed: `render_scenario`")]
+#[doc(hidden)]
+pub use self::render_scenario as scenario;
+
+fn toml_string(text: &str) -> String {
     toml_edit::Value::from(text).to_string()
 }
 
@@ -61,7 +71,7 @@ fn quoted(text: &str) -> String {
 /// # Panics
 ///
 /// If `action` is not a fault.
-pub fn words(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
+pub fn fault_step_keys(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
     assert!(FaultClass::of(action).is_some(), "only faults are written");
     if let Action::Interruption { fault, lasts } = action {
         return [words(estate, fault), vec![("lasts", lasts.to_string())]].concat();
@@ -82,17 +92,27 @@ pub fn words(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
         (_, target) => keys.push(("target", object_name(estate, target))),
     }
     keys.extend(on_node.map(|on| ("node", node(on))));
-    if let Action::NetworkCut(Reach::Adapters { on: Some(on), .. }) = action {
+    if let Action::NetworkCut(LinkSelection::Adapters { on: Some(on), .. }) = action {
         keys.push(("on", estate.cluster.networks[*on].name.clone()));
     }
     keys
 }
 
+/// Former name of [`fault_step_keys`].
+#[deprecated(note = "renamed: `fault_step_keys`")]
+#[doc(hidden)]
+pub use self::fault_step_keys as words;
+
 /// Describes a fault on one line, such as `node-power-off N1`.
-pub fn line(estate: &Estate, action: &Action) -> String {
-    let words = words(estate, action).into_iter().map(|(key, value)| match key {
+pub fn describe_fault(estate: &Estate, action: &Action) -> String {
+    let parts = fault_step_keys(estate, action).into_iter().map(|(key, value)| match key {
         "node" | "on" | "lasts" => format!("{key} {value}"),
         _ => value,
     });
-    words.collect::<Vec<_>>().join(" ")
+    parts.collect::<Vec<_>>().join(" ")
 }
+
+/// Former name of [`describe_fault`].
+#[deprecated(note = "renamed: `describe_fault`")]
+#[doc(hidden)]
+pub use self::describe_fault as line;

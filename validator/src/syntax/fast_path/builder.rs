@@ -5,13 +5,13 @@ use std::collections::HashMap;
 use super::super::tree::{Node, Table, Tree};
 use crate::source::{Located, Place};
 
-type Positions = HashMap<String, usize>;
+type KeyPositions = HashMap<String, usize>;
 
 /// An ordered list of entries with lookup by key.
 pub(super) struct KeyedList<T> {
     pub(super) list: Vec<(Located<String>, T)>,
-    /// A hash index into `list`, built only when there are many entries.
-    positions: Option<Box<Positions>>,
+    /// A hash index from key to list position, built only when there are many entries.
+    positions: Option<Box<KeyPositions>>,
 }
 
 impl<T> Default for KeyedList<T> {
@@ -48,14 +48,14 @@ pub(super) struct TableBuilder {
     /// Whether the table was only created as a parent, as `a` is by the header `[a.b]`.
     pub(super) implicit: bool,
     pub(super) values: KeyedList<Tree>,
-    /// The subtables that headers have created.
+    /// The subtables that `[header]` lines have created in this table.
     pub(super) subtables: KeyedList<Subtable>,
 }
 
 pub(super) enum Subtable {
     Table(TableBuilder),
     /// An array of tables, created by `[[...]]` headers.
-    Tables(Place, Vec<TableBuilder>),
+    ArrayOfTables(Place, Vec<TableBuilder>),
 }
 
 impl TableBuilder {
@@ -63,20 +63,20 @@ impl TableBuilder {
         TableBuilder { place, implicit, values: KeyedList::default(), subtables: KeyedList::default() }
     }
 
-    pub(super) fn is_free(&self, key: &str) -> bool {
+    pub(super) fn is_key_unused(&self, key: &str) -> bool {
         self.values.position(key).is_none() && self.subtables.position(key).is_none()
     }
 
     /// Adds a subtable and returns its index. Returns `None` if the key is already in use.
-    pub(super) fn add(&mut self, key: Located<String>, part: Subtable) -> Option<usize> {
-        self.is_free(&key.value).then(|| self.subtables.push(key, part))
+    pub(super) fn add_subtable(&mut self, key: Located<String>, part: Subtable) -> Option<usize> {
+        self.is_key_unused(&key.value).then(|| self.subtables.push(key, part))
     }
 
     /// Returns the subtable at an index. For an array of tables, returns the last one.
     pub(super) fn subtable_mut(&mut self, at: usize) -> &mut TableBuilder {
         match &mut self.subtables.list[at].1 {
             Subtable::Table(table) => table,
-            Subtable::Tables(_, tables) => tables.last_mut().expect("a header makes the first"),
+            Subtable::ArrayOfTables(_, tables) => tables.last_mut().expect("a header makes the first"),
         }
     }
 
@@ -98,7 +98,7 @@ impl Subtable {
     fn into_tree(self) -> Tree {
         match self {
             Subtable::Table(table) => table.into_tree(),
-            Subtable::Tables(place, tables) => {
+            Subtable::ArrayOfTables(place, tables) => {
                 Tree { place, node: Node::Array(tables.into_iter().map(TableBuilder::into_tree).collect()) }
             }
         }

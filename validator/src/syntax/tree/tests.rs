@@ -3,7 +3,7 @@
 use super::*;
 use crate::source::Sources;
 
-fn read(text: &str) -> (Tree, Vec<Complaint>) {
+fn parse_text(text: &str) -> (Tree, Vec<Complaint>) {
     let mut sources = Sources::default();
     let source = sources.add("x.toml", text);
     parse(source, text)
@@ -12,7 +12,7 @@ fn read(text: &str) -> (Tree, Vec<Complaint>) {
 #[test]
 fn keys_keep_the_order_and_the_places_of_the_file() {
     let text = "b = 1\na = \"x\"\n[[c]]\nd = true\n";
-    let (tree, complaints) = read(text);
+    let (tree, complaints) = parse_text(text);
     assert_eq!(complaints, []);
     let Node::Table(entries) = &tree.node else { panic!("a file is a table") };
     let keys: Vec<_> = entries.iter().map(|(key, _)| key.value.as_str()).collect();
@@ -22,7 +22,7 @@ fn keys_keep_the_order_and_the_places_of_the_file() {
 
 #[test]
 fn a_syntax_error_has_a_place_and_the_rest_is_still_read() {
-    let (tree, complaints) = read("a = \nb = 2\n");
+    let (tree, complaints) = parse_text("a = \nb = 2\n");
     assert_eq!(complaints.len(), 1);
     assert_eq!(complaints[0].code, "SYN001");
     assert!(tree.get("b").is_some());
@@ -30,18 +30,18 @@ fn a_syntax_error_has_a_place_and_the_rest_is_still_read() {
 
 #[test]
 fn unbounded_nesting_is_rejected() {
-    let (_, complaints) = read(&"[".repeat(2_000_000));
+    let (_, complaints) = parse_text(&"[".repeat(2_000_000));
     assert!(!complaints.is_empty());
-    let (_, complaints) = read(&format!("a = {}", "[".repeat(2_000_000)));
+    let (_, complaints) = parse_text(&format!("a = {}", "[".repeat(2_000_000)));
     assert!(!complaints.is_empty());
 }
 
 /// Parses a text with the fast path and with the general parser. Each gives `None` if it rejects the text.
 fn parse_with_both(text: &str) -> (Option<Table>, Option<Table>) {
     let source = Sources::default().add("x.toml", "");
-    let fast_path = fast_path::read(text, fast_path::CHUNK_SIZE, &mut NodeFactory::new(source));
+    let fast_path = fast_path::parse_in_chunks(text, fast_path::CHUNK_SIZE, &mut NodeFactory::new(source));
     for chunk in [0, 5, 17] {
-        let in_chunks = fast_path::read(text, chunk, &mut NodeFactory::new(source));
+        let in_chunks = fast_path::parse_in_chunks(text, chunk, &mut NodeFactory::new(source));
         assert!(in_chunks.is_none() || in_chunks == fast_path, "in pieces of {chunk}: {text}");
     }
     let mut values = NodeFactory::new(source);
@@ -62,7 +62,8 @@ fn the_two_parsers_agree_on_tables_and_their_headers() {
         assert!(fast_path.is_some(), "{text}");
         assert_eq!(fast_path, any, "{text}");
         assert!(
-            fast_path::read(text, 0, &mut NodeFactory::new(Sources::default().add("x.toml", ""))).is_some(),
+            fast_path::parse_in_chunks(text, 0, &mut NodeFactory::new(Sources::default().add("x.toml", "")))
+                .is_some(),
             "{text}"
         );
     }

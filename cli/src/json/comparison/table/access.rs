@@ -9,44 +9,46 @@ use callboard_sim::trade_off::Measured;
 use callboard_sim::trade_off::access::{ClientLocation, MsdbAccess};
 use callboard_sim::trade_off::subject::Ssis;
 
-use super::{assumptions_of_runs, run_label, run_label_with_time};
+use super::{run_assumption_inputs, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// Builds the cell. Its value is the verdict for clients outside the cluster; its parts cover every client.
-pub(super) fn cell(measured: &Measured) -> CellV1 {
+/// Builds the table cell for access to msdb. Its value is the verdict for clients outside the cluster; its
+/// parts cover every client.
+pub(super) fn msdb_access_cell(measured: &Measured) -> CellV1 {
     let estate = measured.estate();
     let before = &measured.access[0];
-    let reasons: BTreeSet<&str> = outside_clients(before).map(|access| access.answer.detail).collect();
+    let reasons: BTreeSet<&str> =
+        outside_client_accesses(before).map(|access| access.answer.detail).collect();
     let connects: BTreeSet<&str> =
-        outside_clients(before).map(|access| access.answer.connect.name()).collect();
+        outside_client_accesses(before).map(|access| access.answer.connect.name()).collect();
     let parts = measured.courses.iter().zip(&measured.access).flat_map(|(run, accesses)| {
         let when = run_label(estate, run);
-        accesses.iter().map(move |access| part(estate, when.clone(), access))
+        accesses.iter().map(move |access| access_part(estate, when.clone(), access))
     });
     CellV1 {
-        value: ValueV1::Word(verdicts(before)),
+        value: ValueV1::Word(outside_client_verdicts(before)),
         unit: "verdict",
         assumed: measured.seats.third_is_assumed,
         detail: format!("connect {}: {}", comma_separated(&connects), comma_separated(&reasons)),
-        conditions: conditions(measured),
-        inputs: inputs(measured),
+        conditions: access_conditions(measured),
+        inputs: access_inputs(measured),
         parts: parts.collect(),
     }
 }
 
-fn outside_clients(accesses: &[MsdbAccess]) -> impl Iterator<Item = &MsdbAccess> {
+fn outside_client_accesses(accesses: &[MsdbAccess]) -> impl Iterator<Item = &MsdbAccess> {
     accesses.iter().filter(|access| access.seat == ClientLocation::ThirdComputer)
 }
 
-fn verdicts(accesses: &[MsdbAccess]) -> String {
-    comma_separated(&outside_clients(accesses).map(|access| access.answer.verdict.name()).collect())
+fn outside_client_verdicts(accesses: &[MsdbAccess]) -> String {
+    comma_separated(&outside_client_accesses(accesses).map(|access| access.answer.verdict.name()).collect())
 }
 
 fn comma_separated(words: &BTreeSet<&str>) -> String {
     words.iter().copied().collect::<Vec<_>>().join(", ")
 }
 
-fn part(estate: &Estate, when: String, access: &MsdbAccess) -> PartV1 {
+fn access_part(estate: &Estate, when: String, access: &MsdbAccess) -> PartV1 {
     PartV1 {
         when,
         what: format!("{} {}", access.seat.name(), client_names(estate, &access.clients)),
@@ -73,19 +75,22 @@ fn client_names(estate: &Estate, clients: &[ClientId]) -> String {
     }
 }
 
-fn conditions(measured: &Measured) -> Vec<String> {
+fn access_conditions(measured: &Measured) -> Vec<String> {
     let estate = measured.estate();
-    let before = verdicts(&measured.access[0]);
+    let before = outside_client_verdicts(&measured.access[0]);
     let mut conditions = Vec::new();
     for (run, accesses) in measured.courses.iter().zip(&measured.access).skip(1) {
-        if verdicts(accesses) != before {
+        if outside_client_verdicts(accesses) != before {
             let after = comma_separated(
-                &outside_clients(accesses).map(|access| access.answer.verdict.spoken()).collect(),
+                &outside_client_accesses(accesses)
+                    .map(|access| access.answer.verdict.human_readable())
+                    .collect(),
             );
             conditions.push(format!("changes {}: {after}", run_label_with_time(estate, run)));
         }
     }
-    let has = |verdict| outside_clients(&measured.access[0]).any(|access| access.answer.verdict == verdict);
+    let has =
+        |verdict| outside_client_accesses(&measured.access[0]).any(|access| access.answer.verdict == verdict);
     if has(RequestVerdict::Allowed) {
         conditions.push("applies while both are in one role and the user has DCOM access to SSIS".to_owned());
     }
@@ -102,7 +107,7 @@ fn conditions(measured: &Measured) -> Vec<String> {
     conditions
 }
 
-fn inputs(measured: &Measured) -> Vec<InputV1> {
+fn access_inputs(measured: &Measured) -> Vec<InputV1> {
     let mut inputs = Vec::new();
     let mut assumed = |name: &str, value: String| {
         inputs.push(InputV1 { name: name.to_owned(), value, assumed: true });
@@ -123,6 +128,6 @@ fn inputs(measured: &Measured) -> Vec<InputV1> {
     if measured.access.iter().flatten().any(|access| access.answer.dcom_not_stated) {
         assumed("DCOM permissions", "not stated, so callboard assumes that every user has access".to_owned());
     }
-    inputs.extend(assumptions_of_runs(measured));
+    inputs.extend(run_assumption_inputs(measured));
     inputs
 }

@@ -9,17 +9,18 @@ use callboard_sim::trade_off::contention::{
 };
 use callboard_sim::trade_off::subject::Ssis;
 
-use super::{assumptions_of_runs, node_name, node_names, run_label, run_label_with_time};
+use super::{node_name, node_names, run_assumption_inputs, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// Builds the cell. Its value is the worst overload without a fault; its parts cover every node in every run.
-pub(super) fn cell(measured: &Measured) -> CellV1 {
+/// Builds the table cell for load above capacity. Its value is the worst overload without a fault; its parts
+/// cover every node in every run.
+pub(super) fn overload_cell(measured: &Measured) -> CellV1 {
     let estate = measured.estate();
     let parts = measured.courses.iter().zip(&measured.contention).flat_map(|(run, contention)| {
         let when = run_label(estate, run);
-        contention.wanted.iter().map(move |wanted| part(estate, when.clone(), wanted))
+        contention.wanted.iter().map(move |wanted| node_load_part(estate, when.clone(), wanted))
     });
-    let figures = if is_assumed(estate) { assumed_inputs() } else { stated_inputs(measured) };
+    let figures = if is_assumed(estate) { assumed_load_inputs() } else { stated_load_inputs(measured) };
     CellV1 {
         value: match lacks_capacity(&measured.contention[0]) {
             true => ValueV1::Word("unknown".into()),
@@ -27,38 +28,38 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
         },
         unit: "% beyond capacity",
         assumed: figures.iter().any(|figure| figure.assumed),
-        detail: explanation(measured),
-        conditions: conditions(measured),
+        detail: describe_overload(measured),
+        conditions: overload_conditions(measured),
         inputs: with_assumptions(measured, figures),
         parts: parts.collect(),
     }
 }
 
-fn part(estate: &Estate, when: String, wanted: &NodeLoad) -> PartV1 {
+fn node_load_part(estate: &Estate, when: String, load: &NodeLoad) -> PartV1 {
     PartV1 {
         when,
-        what: node_name(estate, wanted.node).to_owned(),
-        value: ValueV1::Number(wanted.wanted),
-        unit: wanted.unit,
-        of: wanted.capacity,
-        detail: load_sources(estate, wanted),
+        what: node_name(estate, load.node).to_owned(),
+        value: ValueV1::Number(load.wanted),
+        unit: load.unit,
+        of: load.capacity,
+        detail: describe_load_sources(estate, load),
     }
 }
 
-fn load_sources(estate: &Estate, wanted: &NodeLoad) -> String {
-    let mut names: Vec<&str> = wanted.who.iter().map(|id| estate.resources[*id].name.as_str()).collect();
-    if wanted.ssis_service {
+fn describe_load_sources(estate: &Estate, load: &NodeLoad) -> String {
+    let mut names: Vec<&str> = load.who.iter().map(|id| estate.resources[*id].name.as_str()).collect();
+    if load.ssis_service {
         names.push("the SSIS service");
     }
     names.join(" and ")
 }
 
-fn explanation(measured: &Measured) -> String {
+fn describe_overload(measured: &Measured) -> String {
     let (estate, contention) = (measured.estate(), &measured.contention[0]);
     let over = contention.wanted.iter().filter(|wanted| wanted.excess() > 0).map(|wanted| {
         format!(
             "the load of {} is {} {} on {}, which has {}",
-            load_sources(estate, wanted),
+            describe_load_sources(estate, wanted),
             wanted.wanted,
             wanted.unit,
             node_name(estate, wanted.node),
@@ -91,7 +92,7 @@ fn describe_placement(measured: &Measured, contention: &Contention, run: usize) 
 }
 
 /// Lists the node losses that change the overload, or change whether SSIS and SQL Server share a node.
-fn conditions(measured: &Measured) -> Vec<String> {
+fn overload_conditions(measured: &Measured) -> Vec<String> {
     let (estate, before) = (measured.estate(), &measured.contention[0]);
     let mut conditions = Vec::new();
     for (index, after) in measured.contention.iter().enumerate().skip(1) {
@@ -111,11 +112,11 @@ fn conditions(measured: &Measured) -> Vec<String> {
 }
 
 fn with_assumptions(measured: &Measured, mut inputs: Vec<InputV1>) -> Vec<InputV1> {
-    inputs.extend(assumptions_of_runs(measured));
+    inputs.extend(run_assumption_inputs(measured));
     inputs
 }
 
-fn assumed_inputs() -> Vec<InputV1> {
+fn assumed_load_inputs() -> Vec<InputV1> {
     let figure = |name: &str, amount: u32| InputV1 {
         name: name.to_owned(),
         value: format!("{amount} cpu, {amount} memory"),
@@ -128,7 +129,7 @@ fn assumed_inputs() -> Vec<InputV1> {
     ]
 }
 
-fn stated_inputs(measured: &Measured) -> Vec<InputV1> {
+fn stated_load_inputs(measured: &Measured) -> Vec<InputV1> {
     let (estate, subject) = (measured.estate(), &measured.subject);
     let amounts = |units: &Units| {
         let amount = |(unit, of): (&'static str, _)| {

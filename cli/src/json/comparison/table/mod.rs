@@ -39,35 +39,35 @@ const NOT_MODELLED: [&str; 4] = [
 type RowDefinition = (&'static str, fn(&Measured) -> CellV1);
 
 const ROWS: [RowDefinition; 5] = [
-    ("msdb packages from a client computer", access::cell),
-    ("load above node capacity", contention::cell),
-    ("network traffic per package", traffic::cell),
-    ("SSIS online while SQL Server is offline", overlap::cell),
-    ("time to move SSIS", moving::cell),
+    ("msdb packages from a client computer", access::msdb_access_cell),
+    ("load above node capacity", contention::overload_cell),
+    ("network traffic per package", traffic::traffic_cell),
+    ("SSIS online while SQL Server is offline", overlap::ssis_alone_cell),
+    ("time to move SSIS", moving::move_time_cell),
 ];
 
 /// Builds the trade-off table from the measurements of all estates.
 pub fn table(columns: &ColumnsV1<Column>) -> ComparisonV1 {
-    let timings = timings::differences(columns);
+    let timings = timings::describe_timing_differences(columns);
     let row = |(number, (title, cell)): (u8, RowDefinition)| {
         let cells = columns.map(|column| cell(&column.measured));
-        let of_cells = cells.named().flat_map(|(name, cell)| {
+        let cell_conditions = cells.named().flat_map(|(name, cell)| {
             cell.conditions.iter().map(move |condition| format!("{name}: {condition}"))
         });
-        let of_times = timings.iter().filter(|_| number >= 4).cloned();
-        let conditions = of_cells.chain(of_times).collect();
+        let timing_conditions = timings.iter().filter(|_| number >= 4).cloned();
+        let conditions = cell_conditions.chain(timing_conditions).collect();
         RowV1 { row: number, title, cells, conditions }
     };
     ComparisonV1 {
         schema: "comparison/1",
-        estates: columns.map(estate),
-        notes: notes(columns).into_iter().chain(timings.iter().cloned()).collect(),
+        estates: columns.map(estate_to_json),
+        notes: comparison_notes(columns).into_iter().chain(timings.iter().cloned()).collect(),
         rows: (1..).zip(ROWS).map(row).collect(),
         not_modelled: NOT_MODELLED.to_vec(),
     }
 }
 
-fn estate(column: &Column) -> EstateV1 {
+fn estate_to_json(column: &Column) -> EstateV1 {
     let Column { path, measured } = column;
     let estate = measured.estate();
     let group = |resource: ResourceId| &estate.groups[estate.resources[resource].group].name;
@@ -79,18 +79,18 @@ fn estate(column: &Column) -> EstateV1 {
         }
         Ssis::StandAlone(services) => {
             let service = services.first().map_or("", |service| estate.services[*service].name.as_str());
-            format!("service {service} outside the cluster on {}", nodes_of(estate, services))
+            format!("service {service} outside the cluster on {}", service_node_names(estate, services))
         }
     };
     EstateV1 {
         path: path.clone(),
         name: estate.name.clone(),
-        placement: placement(measured),
+        placement: ssis_placement_name(measured),
         measured: format!("{ssis}; {sql}"),
     }
 }
 
-fn placement(measured: &Measured) -> &'static str {
+fn ssis_placement_name(measured: &Measured) -> &'static str {
     match (&measured.subject.ssis, measured.subject.share_a_group(measured.estate())) {
         (Ssis::StandAlone(_), _) => "stand-alone",
         (Ssis::Clustered(_), true) => "same-group",
@@ -100,23 +100,23 @@ fn placement(measured: &Measured) -> &'static str {
 
 /// Returns notes on estates whose SSIS placement does not match their column, and on resources that were not
 /// measured.
-fn notes(columns: &ColumnsV1<Column>) -> Vec<String> {
+fn comparison_notes(columns: &ColumnsV1<Column>) -> Vec<String> {
     let wanted = ["same-group", "different-group", "stand-alone"];
     let mut notes = Vec::new();
     for ((name, column), wanted) in columns.named().zip(wanted) {
         let measured = &column.measured;
-        let found = placement(measured);
+        let found = ssis_placement_name(measured);
         if found != wanted {
             notes.push(format!(
                 "{name}: the layout of this estate is {found}, not {wanted}; the results are shown anyway"
             ));
         }
-        notes.extend(unmeasured_notes(measured).into_iter().map(|note| format!("{name}: {note}")));
+        notes.extend(unmeasured_resource_notes(measured).into_iter().map(|note| format!("{name}: {note}")));
     }
     notes
 }
 
-fn unmeasured_notes(measured: &Measured) -> Vec<String> {
+fn unmeasured_resource_notes(measured: &Measured) -> Vec<String> {
     let (estate, subject) = (measured.estate(), &measured.subject);
     let names = |resources: &[ResourceId]| {
         let names: Vec<&str> = resources.iter().map(|id| estate.resources[*id].name.as_str()).collect();
@@ -146,7 +146,7 @@ fn unmeasured_notes(measured: &Measured) -> Vec<String> {
     notes
 }
 
-fn nodes_of(estate: &Estate, services: &[ServiceId]) -> String {
+fn service_node_names(estate: &Estate, services: &[ServiceId]) -> String {
     let nodes: NodeSet = services.iter().map(|service| estate.services[*service].node).collect();
     node_names(estate, nodes)
 }
@@ -168,14 +168,15 @@ fn run_label(estate: &Estate, run: &MeasuredRun) -> String {
     }
 }
 
-/// Like [`run_label`], plus the time at which SSIS and SQL Server started or stopped sharing a node.
+/// Labels a run like [`run_label`], and adds the time at which SSIS and SQL Server started or stopped sharing
+/// a node.
 fn run_label_with_time(estate: &Estate, run: &MeasuredRun) -> String {
-    let turned = run.turned_at.map_or(String::new(), |at| format!(" (from {} on)", at.spoken()));
+    let turned = run.turned_at.map_or(String::new(), |at| format!(" (from {} on)", at.human_readable()));
     format!("{}{turned}", run_label(estate, run))
 }
 
 /// Lists assumptions with their values, as inputs of a cell.
-fn assumptions<'a>(
+fn assumption_inputs<'a>(
     estate: &Estate,
     sets: impl IntoIterator<Item = &'a BTreeSet<Assumption>>,
 ) -> Vec<InputV1> {
@@ -188,6 +189,6 @@ fn assumptions<'a>(
 }
 
 /// Lists the assumptions that influenced the baseline run or any node-loss run.
-fn assumptions_of_runs(measured: &Measured) -> Vec<InputV1> {
-    assumptions(measured.estate(), measured.courses.iter().map(|run| &run.knobs))
+fn run_assumption_inputs(measured: &Measured) -> Vec<InputV1> {
+    assumption_inputs(measured.estate(), measured.courses.iter().map(|run| &run.knobs))
 }

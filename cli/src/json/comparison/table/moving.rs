@@ -5,16 +5,17 @@ use callboard_sim::trade_off::moving::Move;
 use callboard_sim::trade_off::subject::Ssis;
 use callboard_sim::trade_off::{Measured, RUN_LENGTH};
 
-use super::overlap::timings;
-use super::{assumptions, node_name, nodes_of};
+use super::overlap::timing_inputs;
+use super::{assumption_inputs, node_name, service_node_names};
 use crate::json::comparison::{CellV1, PartV1, ValueV1};
 
-/// Builds the cell. Its value is the time of the first successful move; its parts cover every target node.
-pub(super) fn cell(measured: &Measured) -> CellV1 {
+/// Builds the table cell for the time to move SSIS. Its value is the time of the first successful move; its
+/// parts cover every target node.
+pub(super) fn move_time_cell(measured: &Measured) -> CellV1 {
     let (value, detail, conditions, parts) = match (&measured.moves, &measured.subject.ssis) {
         (Some(moves), _) => content_from_moves(measured, moves),
         (None, Ssis::StandAlone(services)) => {
-            let nodes = nodes_of(measured.estate(), services);
+            let nodes = service_node_names(measured.estate(), services);
             let several = services.len() > 1;
             let value =
                 if several { ValueV1::Number(0) } else { ValueV1::Word("cannot be moved".to_owned()) };
@@ -28,9 +29,10 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
         }
         (None, Ssis::Clustered(_)) => unreachable!("a clustered service is moved"),
     };
-    let mut inputs = timings(measured);
+    let mut inputs = timing_inputs(measured);
     let assumed = measured.moves.is_some() && inputs.iter().any(|input| input.assumed);
-    inputs.extend(assumptions(measured.estate(), measured.moves.iter().flatten().map(|one| &one.knobs)));
+    inputs
+        .extend(assumption_inputs(measured.estate(), measured.moves.iter().flatten().map(|one| &one.knobs)));
     CellV1 { value, unit: "ms", assumed, detail, conditions, inputs, parts }
 }
 
@@ -38,51 +40,52 @@ type CellContent = (ValueV1, String, Vec<String>, Vec<PartV1>);
 
 fn content_from_moves(measured: &Measured, moves: &[Move]) -> CellContent {
     let estate = measured.estate();
-    let parts = moves.iter().map(|one| PartV1 {
+    let parts = moves.iter().map(|attempt| PartV1 {
         when: "an administrator moves the role of SSIS".to_owned(),
-        what: format!("to {}", node_name(estate, one.to)),
-        value: value(one),
+        what: format!("to {}", node_name(estate, attempt.to)),
+        value: move_time_value(attempt),
         unit: "ms",
         of: None,
-        detail: explanation(measured, one),
+        detail: describe_move(measured, attempt),
     });
     let parts: Vec<PartV1> = parts.collect();
-    let Some(first) = moves.iter().find(|one| one.took.is_some()) else {
-        let why = moves.first().map_or("no other node is up".to_owned(), |one| explanation(measured, one));
+    let Some(first) = moves.iter().find(|attempt| attempt.took.is_some()) else {
+        let why = moves
+            .first()
+            .map_or("no other node is up".to_owned(), |attempt| describe_move(measured, attempt));
         return (ValueV1::Word("cannot be moved".to_owned()), why, Vec::new(), parts);
     };
-    let detail_of_first = format!("to {}: {}", node_name(estate, first.to), explanation(measured, first));
-    let unlike = moves
-        .iter()
-        .filter(|one| one.took != first.took)
-        .map(|one| format!("differs for {}: {}", node_name(estate, one.to), explanation(measured, one)));
-    let mut conditions: Vec<String> = unlike.collect();
+    let detail_of_first = format!("to {}: {}", node_name(estate, first.to), describe_move(measured, first));
+    let differing = moves.iter().filter(|attempt| attempt.took != first.took).map(|attempt| {
+        format!("differs for {}: {}", node_name(estate, attempt.to), describe_move(measured, attempt))
+    });
+    let mut conditions: Vec<String> = differing.collect();
     conditions.push(match measured.subject.share_a_group(estate) {
         true => "applies while both are in one role, because a role always moves as a whole".to_owned(),
         false => "applies while SSIS has its own role".to_owned(),
     });
-    (value(first), detail_of_first, conditions, parts)
+    (move_time_value(first), detail_of_first, conditions, parts)
 }
 
-fn value(one: &Move) -> ValueV1 {
-    match one.took {
+fn move_time_value(attempt: &Move) -> ValueV1 {
+    match attempt.took {
         Some(took) => ValueV1::Number(took.0),
         None => ValueV1::Word("cannot be moved".to_owned()),
     }
 }
 
-fn explanation(measured: &Measured, one: &Move) -> String {
-    let took = match (one.took, &one.refused) {
-        (Some(took), _) => format!("SSIS is back online after {}", took.spoken()),
+fn describe_move(measured: &Measured, attempt: &Move) -> String {
+    let took = match (attempt.took, &attempt.refused) {
+        (Some(took), _) => format!("SSIS is back online after {}", took.human_readable()),
         (None, Some(reason)) => format!("refused: {reason}"),
-        (None, None) => format!("SSIS does not come online there within {}", RUN_LENGTH.spoken()),
+        (None, None) => format!("SSIS does not come online there within {}", RUN_LENGTH.human_readable()),
     };
-    let sql = match (one.sql_moved, one.sql_down) {
-        (true, down) => format!("SQL Server moves too and is offline for {}", down.spoken()),
+    let sql = match (attempt.sql_moved, attempt.sql_down) {
+        (true, down) => format!("SQL Server moves too and is offline for {}", down.human_readable()),
         (false, Millis::ZERO) => "SQL Server is not affected".to_owned(),
-        (false, down) => format!("SQL Server does not move but is offline for {}", down.spoken()),
+        (false, down) => format!("SQL Server does not move but is offline for {}", down.human_readable()),
     };
     let same_group = measured.subject.share_a_group(measured.estate());
-    let whole = if same_group && one.took.is_some() { ", with the whole role" } else { "" };
+    let whole = if same_group && attempt.took.is_some() { ", with the whole role" } else { "" };
     format!("{took}{whole}; {sql}")
 }

@@ -7,11 +7,11 @@ use callboard_sim::trade_off::overlap::FailureImpact;
 use callboard_sim::trade_off::subject::Ssis;
 use callboard_sim::trade_off::{Measured, RUN_LENGTH};
 
-use super::{assumptions, node_name};
+use super::{assumption_inputs, node_name};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// Builds the cell: how long SSIS runs without SQL Server after one SQL Server failure, and why.
-pub(super) fn cell(measured: &Measured) -> CellV1 {
+/// Builds the table cell for how long SSIS runs without SQL Server after one SQL Server failure, and why.
+pub(super) fn ssis_alone_cell(measured: &Measured) -> CellV1 {
     let overlap = &measured.overlap;
     let value = match overlap.both_worked {
         true => ValueV1::Number(overlap.ssis_alone.0),
@@ -23,17 +23,17 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
     };
     let estate = measured.estate();
     let sets = std::iter::once(overlap).chain(&measured.reverse).map(|overlap| &overlap.knobs);
-    let mut inputs = timings(measured);
+    let mut inputs = timing_inputs(measured);
     let assumed = inputs.iter().any(|input| input.assumed);
-    inputs.extend(assumptions(estate, sets));
+    inputs.extend(assumption_inputs(estate, sets));
     CellV1 {
         value,
         unit: "ms",
         assumed,
         detail,
-        conditions: conditions(measured),
+        conditions: dependency_conditions(measured),
         inputs,
-        parts: parts(measured),
+        parts: failure_parts(measured),
     }
 }
 
@@ -41,7 +41,7 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
 fn dependency_path(measured: &Measured) -> Option<String> {
     let Ssis::Clustered(ssis) = measured.subject.ssis else { return None };
     let estate = measured.estate();
-    let between = estate.requirement(ssis, measured.subject.sql);
+    let between = estate.dependency_path(ssis, measured.subject.sql);
     let all = std::iter::once(ssis).chain(between.iter().copied());
     let names: Vec<&str> = all.map(|id| estate.resources[id].name.as_str()).collect();
     (!between.is_empty()).then(|| names.join(" -> "))
@@ -64,29 +64,29 @@ fn describe_recovery(measured: &Measured) -> String {
     let overlap = &measured.overlap;
     let down = overlap.ssis_alone + overlap.neither;
     let back = match (overlap.both_came_back, overlap.sql_went_to) {
-        (false, _) => format!("SSIS or SQL Server is still offline after {}", RUN_LENGTH.spoken()),
+        (false, _) => format!("SSIS or SQL Server is still offline after {}", RUN_LENGTH.human_readable()),
         (true, None) => "SQL Server restarts on the same node".to_owned(),
         (true, Some(node)) => format!("SQL Server fails over to {}", node_name(measured.estate(), node)),
     };
     let meanwhile = overlap.meanwhile.as_ref().map_or(String::new(), |[msdb, folder]| {
         format!(
             "; meanwhile, requests to msdb get \"{}\" and requests to the package folder get \"{}\"",
-            msdb.verdict.spoken(),
-            folder.verdict.spoken()
+            msdb.verdict.human_readable(),
+            folder.verdict.human_readable()
         )
     });
-    format!("{back} (SQL Server downtime {}){meanwhile}", down.spoken())
+    format!("{back} (SQL Server downtime {}){meanwhile}", down.human_readable())
 }
 
-fn parts(measured: &Measured) -> Vec<PartV1> {
-    let mut parts = time_parts("SQL Server fails once", &measured.overlap);
+fn failure_parts(measured: &Measured) -> Vec<PartV1> {
+    let mut parts = duration_parts("SQL Server fails once", &measured.overlap);
     if let Some(reverse) = &measured.reverse {
-        parts.extend(time_parts("SSIS fails once", reverse));
+        parts.extend(duration_parts("SSIS fails once", reverse));
     }
     parts
 }
 
-fn time_parts(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
+fn duration_parts(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
     let part = |what: &str, time: Millis| PartV1 {
         when: when.to_owned(),
         what: what.to_owned(),
@@ -104,7 +104,7 @@ fn time_parts(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
 
 /// Lists the conditions for SSIS and SQL Server to go offline and online together, each marked as met or
 /// missing.
-fn conditions(measured: &Measured) -> Vec<String> {
+fn dependency_conditions(measured: &Measured) -> Vec<String> {
     let Ssis::Clustered(ssis) = measured.subject.ssis else {
         return vec!["missing: SSIS is not a cluster resource, so it cannot depend on SQL Server".to_owned()];
     };
@@ -126,7 +126,7 @@ fn conditions(measured: &Measured) -> Vec<String> {
         let time = reverse.sql_alone;
         conditions.push(format!(
             "does not apply in reverse: when SSIS fails once, SQL Server runs for {} without it",
-            time.spoken()
+            time.human_readable()
         ));
     }
     if let Some(node) = measured.overlap.sql_went_to {
@@ -141,14 +141,14 @@ fn conditions(measured: &Measured) -> Vec<String> {
 }
 
 /// Lists the start and stop times of SQL Server and SSIS, as inputs of a cell.
-pub(super) fn timings(measured: &Measured) -> Vec<InputV1> {
+pub(super) fn timing_inputs(measured: &Measured) -> Vec<InputV1> {
     let estate = measured.estate();
     let input = |id: ResourceId| {
         let resource = &estate.resources[id];
         let (online, offline) = (resource.online_time.nominal(), resource.offline_time.nominal());
         InputV1 {
             name: format!("times of {}", resource.name),
-            value: format!("online {}, offline {}", online.spoken(), offline.spoken()),
+            value: format!("online {}, offline {}", online.human_readable(), offline.human_readable()),
             assumed: resource.times_are_assumed,
         }
     };

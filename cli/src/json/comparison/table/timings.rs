@@ -9,7 +9,7 @@ use super::Column;
 use crate::json::comparison::ColumnsV1;
 
 /// Maps each resource type to the start and stop times of its first resource.
-fn by_type(estate: &Estate) -> BTreeMap<String, (&str, Timing, Timing)> {
+fn timings_by_resource_type(estate: &Estate) -> BTreeMap<String, (&str, Timing, Timing)> {
     let mut times = BTreeMap::new();
     for resource in estate.resources.iter() {
         let own = (resource.type_name.as_str(), resource.online_time, resource.offline_time);
@@ -20,9 +20,9 @@ fn by_type(estate: &Estate) -> BTreeMap<String, (&str, Timing, Timing)> {
 
 /// Lists where the other estates differ from the first in Windows release, or in the times of a resource
 /// type.
-pub(super) fn differences(columns: &ColumnsV1<Column>) -> Vec<String> {
+pub(super) fn describe_timing_differences(columns: &ColumnsV1<Column>) -> Vec<String> {
     let first = columns.same.measured.estate();
-    let own = by_type(first);
+    let own = timings_by_resource_type(first);
     let mut found = Vec::new();
     for (name, column) in columns.named().skip(1) {
         let other = column.measured.estate();
@@ -33,11 +33,11 @@ pub(super) fn differences(columns: &ColumnsV1<Column>) -> Vec<String> {
                  defaults can differ"
             ));
         }
-        for (kind, (shown, online, offline)) in by_type(other) {
+        for (kind, (shown, online, offline)) in timings_by_resource_type(other) {
             let Some((_, own_online, own_offline)) = own.get(&kind) else { continue };
             if (online, offline) != (*own_online, *own_offline) {
                 let times = |online: Timing, offline: Timing| {
-                    format!("{}/{}", online.nominal().spoken(), offline.nominal().spoken())
+                    format!("{}/{}", online.nominal().human_readable(), offline.nominal().human_readable())
                 };
                 found.push(format!(
                     "{name}: {shown} takes {} to come online/go offline, but {} in the first estate, so \

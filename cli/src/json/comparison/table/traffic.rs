@@ -6,23 +6,24 @@ use callboard_sim::model::transfer::{Figure, Transfer};
 use callboard_sim::trade_off::Measured;
 use callboard_sim::trade_off::traffic::PackageTransfer;
 
-use super::{assumptions_of_runs, node_name, run_label, run_label_with_time};
+use super::{node_name, run_assumption_inputs, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// Builds the cell. Its value is the bytes per load or save without a fault; its parts cover every run.
-pub(super) fn cell(measured: &Measured) -> CellV1 {
+/// Builds the table cell for network traffic. Its value is the bytes per package load or save without a
+/// fault; its parts cover every run.
+pub(super) fn traffic_cell(measured: &Measured) -> CellV1 {
     let estate = measured.estate();
     let all = measured.courses.iter().zip(&measured.traffic).flat_map(|(run, carried)| {
         let when = run_label(estate, run);
-        carried.iter().flat_map(move |carried| parts(estate, &when, carried))
+        carried.iter().flat_map(move |carried| transfer_parts(estate, &when, carried))
     });
     CellV1 {
-        value: value(&measured.traffic[0]),
+        value: traffic_value(&measured.traffic[0]),
         unit: "bytes",
-        assumed: is_assumed(measured),
-        detail: explanation(estate, &measured.traffic[0]),
-        conditions: conditions(measured),
-        inputs: inputs(measured),
+        assumed: is_traffic_assumed(measured),
+        detail: describe_traffic(estate, &measured.traffic[0]),
+        conditions: traffic_conditions(measured),
+        inputs: traffic_inputs(measured),
         parts: all.collect(),
     }
 }
@@ -33,7 +34,7 @@ fn largest_transfer(carried: &[PackageTransfer]) -> Option<&PackageTransfer> {
     arrived.max_by_key(|carried| carried.bytes)
 }
 
-fn value(carried: &[PackageTransfer]) -> ValueV1 {
+fn traffic_value(carried: &[PackageTransfer]) -> ValueV1 {
     match largest_transfer(carried) {
         Some(carried) => ValueV1::Number(carried.bytes),
         None => ValueV1::Word("unavailable".to_owned()),
@@ -41,14 +42,14 @@ fn value(carried: &[PackageTransfer]) -> ValueV1 {
 }
 
 /// Returns true if there is network traffic and its size or speed is assumed.
-fn is_assumed(measured: &Measured) -> bool {
+fn is_traffic_assumed(measured: &Measured) -> bool {
     let Transfer { package_size, link_speed, round_trips, round_trip_time } = measured.estate().transfer;
     let any = [package_size, link_speed, round_trips, round_trip_time].iter().any(|figure| figure.assumed);
     any && largest_transfer(&measured.traffic[0]).is_some_and(|carried| carried.bytes > 0)
 }
 
 /// Returns the size and duration of a transfer, or the reason why it failed.
-fn parts(estate: &Estate, when: &str, carried: &PackageTransfer) -> Vec<PartV1> {
+fn transfer_parts(estate: &Estate, when: &str, carried: &PackageTransfer) -> Vec<PartV1> {
     let action = match carried.action {
         RequestAction::Save => "save",
         RequestAction::Load | RequestAction::List => "load",
@@ -75,14 +76,14 @@ fn parts(estate: &Estate, when: &str, carried: &PackageTransfer) -> Vec<PartV1> 
     }
 }
 
-fn explanation(estate: &Estate, carried: &[PackageTransfer]) -> String {
+fn describe_traffic(estate: &Estate, carried: &[PackageTransfer]) -> String {
     match (largest_transfer(carried), carried.first()) {
         (Some(PackageTransfer { ssis, sql: Some(sql), time, bytes, .. }), _) if ssis != sql => {
             let (from, to) = (node_name(estate, *ssis), node_name(estate, *sql));
             let size = format_size(*bytes);
             format!(
                 "each load or save sends {size} in {} between SSIS on {from} and msdb on {to}",
-                time.spoken()
+                time.human_readable()
             )
         }
         (Some(PackageTransfer { ssis, .. }), _) => {
@@ -102,15 +103,15 @@ fn format_size(bytes: u64) -> String {
     format!("{} {name}", bytes / unit)
 }
 
-fn conditions(measured: &Measured) -> Vec<String> {
+fn traffic_conditions(measured: &Measured) -> Vec<String> {
     let estate = measured.estate();
-    let before = value(&measured.traffic[0]);
+    let before = traffic_value(&measured.traffic[0]);
     let mut conditions = Vec::new();
     for (run, carried) in measured.courses.iter().zip(&measured.traffic).skip(1) {
-        let after = value(carried);
+        let after = traffic_value(carried);
         if after != before {
             let when = run_label_with_time(estate, run);
-            conditions.push(format!("changes {when}: {}", explanation(estate, carried)));
+            conditions.push(format!("changes {when}: {}", describe_traffic(estate, carried)));
         }
     }
     if conditions.is_empty() {
@@ -128,7 +129,7 @@ fn conditions(measured: &Measured) -> Vec<String> {
     conditions
 }
 
-fn inputs(measured: &Measured) -> Vec<InputV1> {
+fn traffic_inputs(measured: &Measured) -> Vec<InputV1> {
     let estate = measured.estate();
     let transfer = &estate.transfer;
     let input = |name: &str, figure: Figure, unit: &str| InputV1 {
@@ -142,6 +143,6 @@ fn inputs(measured: &Measured) -> Vec<InputV1> {
         input("round-trips", transfer.round_trips, ""),
         input("round-trip-time", transfer.round_trip_time, " ms"),
     ];
-    inputs.extend(assumptions_of_runs(measured));
+    inputs.extend(run_assumption_inputs(measured));
     inputs
 }

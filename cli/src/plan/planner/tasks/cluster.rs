@@ -4,54 +4,62 @@ use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value, Witnes
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
-use super::disks::DiskWork;
+use super::disks::DiskChanges;
 use super::regrouping::temporary_nodes;
 use super::{Task, is_simple_setting, setting_task};
 use crate::plan::planner::addresses::nodes_of_network;
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::step::Lifecycle;
+use crate::plan::planner::step::ObjectLifecycle;
 
-pub(super) fn addition_tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
+pub(super) fn addition_tasks(differences: &Differences<'_>, disks: &DiskChanges) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &all.wanted {
-        let is_new = all.current.read(setting) == Value::None;
+    for (setting, to) in &differences.pending_changes {
+        let is_new = differences.current.read(setting) == Value::None;
         tasks.push(match setting {
             Setting::Node(node) if is_new => Task::new(format!("Add the node {node}"))
-                .set(setting.clone(), Value::UP)
-                .implying(networks_of_node(all, node))
-                .set_all(all.changes_of(Kind::Node, node, &is_simple_setting), Lifecycle::Created)
-                .after(NetworksConnected, "")
-                .provides(NodeJoined, node)
-                .provides(NodesAdded, ""),
+                .with_write(setting.clone(), Value::UP)
+                .with_implied_writes(network_changes_of_node(differences, node))
+                .with_writes(
+                    differences.changes_of_object(Kind::Node, node, &is_simple_setting),
+                    ObjectLifecycle::Created,
+                )
+                .requires_milestone(NetworksConnected, "")
+                .provides_milestone(NodeJoined, node)
+                .provides_milestone(NodesAdded, ""),
             Setting::Node(node) if *to == Value::UP => Task::new(format!("Bring {node} back"))
-                .set(setting.clone(), Value::UP)
-                .provides(NodesAdded, ""),
+                .with_write(setting.clone(), Value::UP)
+                .provides_milestone(NodesAdded, ""),
             Setting::Role(role) if is_new => {
                 // Windows chooses the first owner, so the plan sets it at once.
-                let node = temporary_nodes(all, role)
+                let node = temporary_nodes(differences, role)
                     .first()
                     .copied()
-                    .or(all.desired.owner(role))
+                    .or(differences.desired.owner(role))
                     .unwrap_or_default();
                 Task::new(format!("Create the role {role} on {node}"))
-                    .set(setting.clone(), to.clone())
-                    .set_all(
+                    .with_write(setting.clone(), to.clone())
+                    .with_writes(
                         vec![(Setting::Owner(role.clone()), Value::Text(node.to_owned()))],
-                        Lifecycle::Created,
+                        ObjectLifecycle::Created,
                     )
-                    .set_all(all.changes_of(Kind::Role, role, &is_simple_setting), Lifecycle::Created)
-                    .after(NodesAdded, "")
-                    .provides(RoleCreated, role)
+                    .with_writes(
+                        differences.changes_of_object(Kind::Role, role, &is_simple_setting),
+                        ObjectLifecycle::Created,
+                    )
+                    .requires_milestone(NodesAdded, "")
+                    .provides_milestone(RoleCreated, role)
             }
-            Setting::Other { name, key: "", .. } if node_bringing_network(all, name).is_some() => continue,
+            Setting::Other { name, key: "", .. } if node_changing_network(differences, name).is_some() => {
+                continue;
+            }
             Setting::Other { name, key: "", .. } if is_new => {
                 Task::new(format!("Connect the network {name}"))
-                    .set(setting.clone(), to.clone())
-                    .provides(NetworksConnected, "")
+                    .with_write(setting.clone(), to.clone())
+                    .provides_milestone(NetworksConnected, "")
             }
             Setting::Other { name, key: "", .. } => Task::new(format!("Disconnect the network {name}"))
-                .set(setting.clone(), to.clone())
-                .after(NodesRemoved, ""),
+                .with_write(setting.clone(), to.clone())
+                .requires_milestone(NodesRemoved, ""),
             Setting::Other { kind: Kind::Resource, .. } if setting.effect().needs_restart() => continue,
             Setting::Other { name, .. }
                 if setting.key() == Some(Key::Volumes) && disks.changes_letter(name) =>
@@ -60,14 +68,14 @@ pub(super) fn addition_tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Tas
             }
             Setting::Other { name, .. } => {
                 let task = Task::new(setting.to_string().replacen("The", "Change the", 1))
-                    .set(setting.clone(), to.clone());
+                    .with_write(setting.clone(), to.clone());
                 let cuts_a_node_off = setting.key() == Some(Key::NetworkNodes)
-                    && nodes_of_network(all.current, name)
+                    && nodes_of_network(differences.current, name)
                         .iter()
-                        .any(|node| !all.is_in_both(Kind::Node, node));
-                if cuts_a_node_off { task.after(NodesRemoved, "") } else { task }
+                        .any(|node| !differences.exists_in_both(Kind::Node, node));
+                if cuts_a_node_off { task.requires_milestone(NodesRemoved, "") } else { task }
             }
-            Setting::Witness => witness_task(all, to),
+            Setting::Witness => witness_task(differences, to),
             _ => continue,
         });
     }
@@ -76,65 +84,78 @@ pub(super) fn addition_tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Tas
 
 /// Returns the node whose addition or removal also adds or removes a network. The cluster detects a network
 /// by its adapters, and drops it with the last one.
-fn node_bringing_network(all: &Differences<'_>, network: &str) -> Option<String> {
+fn node_changing_network(differences: &Differences<'_>, network: &str) -> Option<String> {
     let changing = |cluster: &LiveCluster| {
         let nodes = nodes_of_network(cluster, network);
         let mut in_order = cluster.description().names(Kind::Node);
-        in_order.retain(|node| nodes.contains(node) && !all.is_in_both(Kind::Node, node));
+        in_order.retain(|node| nodes.contains(node) && !differences.exists_in_both(Kind::Node, node));
         (nodes.len(), in_order)
     };
-    if all.desired.description().has(Kind::Network, network) {
+    if differences.desired.description().has(Kind::Network, network) {
         let listed =
             Setting::Other { kind: Kind::Network, name: network.to_owned(), key: Key::NetworkNodes.name() };
-        changing(&all.desired).1.pop().filter(|_| !all.desired.read(&listed).means(&Value::None))
+        changing(&differences.desired)
+            .1
+            .pop()
+            .filter(|_| !differences.desired.read(&listed).is_equivalent_to(&Value::None))
     } else {
-        let (count, mut leaving) = changing(all.current);
+        let (count, mut leaving) = changing(differences.current);
         (leaving.len() == count).then(|| leaving.pop()).flatten()
     }
 }
 
-fn networks_of_node(all: &Differences<'_>, node: &str) -> Vec<(Setting, Value)> {
+fn network_changes_of_node(differences: &Differences<'_>, node: &str) -> Vec<(Setting, Value)> {
     let is_carried = |setting: &Setting| {
         matches!(
             setting,
             Setting::Other { name, key: "", .. }
-                if node_bringing_network(all, name).is_some_and(|one| same_name(&one, node))
+                if node_changing_network(differences, name).is_some_and(|one| same_name(&one, node))
         )
     };
-    all.wanted.iter().filter(|(setting, _)| is_carried(setting)).cloned().collect()
+    differences.pending_changes.iter().filter(|(setting, _)| is_carried(setting)).cloned().collect()
 }
 
 /// Builds the task that sets the witness. Setting a share or cloud witness also creates its resource, and
 /// replacing it removes that.
-fn witness_task(all: &Differences<'_>, to: &Value) -> Task {
+fn witness_task(differences: &Differences<'_>, to: &Value) -> Task {
     let title =
         if *to == Value::None { "Remove the witness".to_owned() } else { format!("Make {to} the witness") };
-    let mut task = Task::new(title).after(NodesAdded, "").provides(WitnessSet, "");
-    if let Value::Witness(Witness::Share(_) | Witness::Cloud, old) = all.current.read(&Setting::Witness)
-        && !all.is_in_both(Kind::Resource, &old)
+    let mut task = Task::new(title).requires_milestone(NodesAdded, "").provides_milestone(WitnessSet, "");
+    if let Value::Witness(Witness::Share(_) | Witness::Cloud, old) =
+        differences.current.read(&Setting::Witness)
+        && !differences.exists_in_both(Kind::Resource, &old)
     {
         task = task
-            .set_all(all.settings_lost_with(Kind::Resource, &old), Lifecycle::Removed)
-            .provides(Removed, &old);
+            .with_writes(differences.settings_lost_on_removal(Kind::Resource, &old), ObjectLifecycle::Removed)
+            .provides_milestone(ResourceRemoved, &old);
     }
-    task = task.set(Setting::Witness, to.clone());
+    task = task.with_write(Setting::Witness, to.clone());
     match to {
-        Value::Witness(Witness::Disk | Witness::DiskOnly, disk) => task.after(Started, disk),
-        Value::Witness(_, new) if !all.is_in_both(Kind::Resource, new) => {
-            task.set_all(all.changes_of(Kind::Resource, new, &is_simple_setting), Lifecycle::Created)
+        Value::Witness(Witness::Disk | Witness::DiskOnly, disk) => {
+            task.requires_milestone(ResourceStarted, disk)
         }
+        Value::Witness(_, new) if !differences.exists_in_both(Kind::Resource, new) => task.with_writes(
+            differences.changes_of_object(Kind::Resource, new, &is_simple_setting),
+            ObjectLifecycle::Created,
+        ),
         _ => task,
     }
 }
 
-pub(super) fn setting_tasks(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn setting_tasks(differences: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for kind in [Kind::Cluster, Kind::Network, Kind::Node, Kind::Role] {
-        for name in all.desired.description().names(kind).iter().filter(|name| all.is_in_both(kind, name)) {
+        for name in differences
+            .desired
+            .description()
+            .names(kind)
+            .iter()
+            .filter(|name| differences.exists_in_both(kind, name))
+        {
             tasks.push(
-                setting_task(name, all.changes_of(kind, name, &is_simple_setting))
-                    .after(NodesAdded, "")
-                    .provides(NodesFree, ""),
+                setting_task(name, differences.changes_of_object(kind, name, &is_simple_setting))
+                    .requires_milestone(NodesAdded, "")
+                    .provides_milestone(NodesVacated, ""),
             );
         }
     }
@@ -151,57 +172,63 @@ pub(super) fn setting_tasks(all: &Differences<'_>) -> Vec<Task> {
 
 /// Builds the tasks that move each role to its desired node, or back after a temporary move. Availability
 /// groups are handled in `replicas`.
-pub(super) fn move_tasks(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn move_tasks(differences: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for role in all.desired.description().names(Kind::Role) {
-        if all.current.availability_group_in(&role).is_some() {
+    for role in differences.desired.description().names(Kind::Role) {
+        if differences.current.availability_group_in_role(&role).is_some() {
             continue;
         }
         let owner = Setting::Owner(role.clone());
-        let back = || {
-            temporary_nodes(all, &role)
+        let original_owner = || {
+            temporary_nodes(differences, &role)
                 .first()
-                .and(all.current.owner(&role))
+                .and(differences.current.owner(&role))
                 .map(|node| Value::Text(node.to_owned()))
         };
-        if let Some(node) = all.target(&owner).cloned().or_else(back) {
+        if let Some(node) = differences.desired_value(&owner).cloned().or_else(original_owner) {
             tasks.push(
                 Task::new(format!("Move the role {role} to {node}"))
-                    .set(owner, node)
-                    .after(RoleCreated, &role)
-                    .after(RoleRegrouped, &role)
-                    .provides(RolePlaced, &role)
-                    .provides(NodesFree, ""),
+                    .with_write(owner, node)
+                    .requires_milestone(RoleCreated, &role)
+                    .requires_milestone(RoleResourcesMoved, &role)
+                    .provides_milestone(RolePlaced, &role)
+                    .provides_milestone(NodesVacated, ""),
             );
         }
     }
     tasks
 }
 
-pub(super) fn removal_tasks(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn removal_tasks(differences: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &all.wanted {
+    for (setting, to) in &differences.pending_changes {
         let task = match (setting, to) {
             (Setting::Role(role), Value::None) => Task::new(format!("Remove the role {role}"))
-                .set_all(all.settings_lost_with(Kind::Role, role), Lifecycle::Removed)
-                .after(RoleEmptied, role)
-                .provides(NodesFree, ""),
+                .with_writes(differences.settings_lost_on_removal(Kind::Role, role), ObjectLifecycle::Removed)
+                .requires_milestone(RoleEmptied, role)
+                .provides_milestone(NodesVacated, ""),
             (Setting::Node(node), _) if *to != Value::UP => match to {
                 Value::None => Task::new(format!("Evict the node {node}"))
-                    .set_all(all.settings_lost_with(Kind::Node, node), Lifecycle::Removed)
-                    .after(InstancesRemoved, node)
-                    .provides(NodesRemoved, ""),
+                    .with_writes(
+                        differences.settings_lost_on_removal(Kind::Node, node),
+                        ObjectLifecycle::Removed,
+                    )
+                    .requires_milestone(InstancesRemoved, node)
+                    .provides_milestone(NodesRemoved, ""),
                 _ if *to == Value::PAUSED => Task::new(format!("Drain {node}")),
                 _ => Task::new(format!("Stop the Cluster service on {node}")),
             }
-            .after(NodesAdded, "")
-            .after(NodesFree, "")
-            .after(WitnessSet, ""),
+            .requires_milestone(NodesAdded, "")
+            .requires_milestone(NodesVacated, "")
+            .requires_milestone(WitnessSet, ""),
             _ => continue,
         };
-        let networks =
-            if let Setting::Node(node) = setting { networks_of_node(all, node) } else { Vec::new() };
-        tasks.push(task.set(setting.clone(), to.clone()).implying(networks));
+        let networks = if let Setting::Node(node) = setting {
+            network_changes_of_node(differences, node)
+        } else {
+            Vec::new()
+        };
+        tasks.push(task.with_write(setting.clone(), to.clone()).with_implied_writes(networks));
     }
     tasks
 }

@@ -7,40 +7,40 @@ use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 use super::Milestone::*;
 use super::Task;
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::services::is_instance;
+use crate::plan::planner::services::is_sql_instance;
 
 /// Returns the instances that exist in both estates and have `node` as a possible owner in `cluster`.
-fn instances_on(all: &Differences<'_>, cluster: &LiveCluster, node: &str) -> Vec<String> {
-    let resources = cluster.estate().resources.iter().filter(|one| is_instance(one));
+fn instances_on_node(differences: &Differences<'_>, cluster: &LiveCluster, node: &str) -> Vec<String> {
+    let resources = cluster.estate().resources.iter().filter(|resource| is_sql_instance(resource));
     resources
-        .filter(|one| cluster.node(node).is_ok_and(|node| one.possible_owners.contains(node)))
-        .map(|one| one.name.clone())
-        .filter(|name| all.is_in_both(Kind::Resource, name))
+        .filter(|resource| cluster.node(node).is_ok_and(|node| resource.possible_owners.contains(node)))
+        .map(|resource| resource.name.clone())
+        .filter(|name| differences.exists_in_both(Kind::Resource, name))
         .collect()
 }
 
-pub(super) fn tasks(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn sql_setup_tasks(differences: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &all.wanted {
+    for (setting, to) in &differences.pending_changes {
         let Setting::Node(node) = setting else { continue };
-        let from = all.current.read(setting);
+        let from = differences.current.read(setting);
         let instance =
             |resource: &str| Setting::Instance { node: node.clone(), resource: resource.to_owned() };
         if from == Value::None {
-            tasks.extend(instances_on(all, &all.desired, node).iter().map(|resource| {
+            tasks.extend(instances_on_node(differences, &differences.desired, node).iter().map(|resource| {
                 Task::new(format!("Add {node} to {resource} with SQL Server Setup"))
-                    .set(instance(resource), Value::PRESENT)
-                    .after(NodeJoined, node)
-                    .provides(NodesAdded, "")
+                    .with_write(instance(resource), Value::PRESENT)
+                    .requires_milestone(NodeJoined, node)
+                    .provides_milestone(NodesAdded, "")
             }));
         } else if *to == Value::None && from != Value::DOWN {
-            tasks.extend(instances_on(all, all.current, node).iter().map(|resource| {
+            tasks.extend(instances_on_node(differences, differences.current, node).iter().map(|resource| {
                 Task::new(format!("Remove {node} from {resource} with SQL Server Setup"))
-                    .set(instance(resource), Value::None)
-                    .after(NodesAdded, "")
-                    .after(NodesFree, "")
-                    .after(WitnessSet, "")
-                    .provides(InstancesRemoved, node)
+                    .with_write(instance(resource), Value::None)
+                    .requires_milestone(NodesAdded, "")
+                    .requires_milestone(NodesVacated, "")
+                    .requires_milestone(WitnessSet, "")
+                    .provides_milestone(InstancesRemoved, node)
             }));
         }
     }

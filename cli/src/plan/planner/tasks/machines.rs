@@ -12,7 +12,7 @@ use super::Milestone::*;
 use super::Task;
 use crate::plan::planner::differences::{Differences, stored_value};
 use crate::plan::planner::services::{ServiceClass, resources_of_service};
-use crate::plan::planner::step::Lifecycle;
+use crate::plan::planner::step::ObjectLifecycle;
 
 /// A Windows service on one node.
 #[derive(Clone, Copy)]
@@ -22,21 +22,21 @@ struct NodeService<'a> {
 }
 
 impl NodeService<'_> {
-    fn name(self) -> String {
+    fn label(self) -> String {
         format!("{} on {}", self.service, self.node)
     }
 
-    fn state(self) -> Setting {
+    fn state_setting(self) -> Setting {
         Setting::Service { node: self.node.to_owned(), service: self.service.to_owned() }
     }
 }
 
-pub(super) fn owns(cluster: &LiveCluster, node: &str, resource: &str) -> bool {
+pub(super) fn node_owns_resource(cluster: &LiveCluster, node: &str, resource: &str) -> bool {
     cluster.owner(cluster.description().role_of(resource)).is_some_and(|owner| same_name(owner, node))
 }
 
 /// Returns the SSIS services that read this registry value or file at startup.
-fn services_reading<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<NodeService<'a>> {
+fn services_reading_setting<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<NodeService<'a>> {
     let estate = cluster.estate();
     let mut readers = Vec::new();
     for (id, service) in estate.services.pairs().filter(|(id, _)| estate.is_ssis(*id)) {
@@ -65,151 +65,172 @@ fn services_reading<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<Node
     readers
 }
 
-fn reconfigured_services<'a>(all: &'a Differences<'_>) -> impl Iterator<Item = NodeService<'a>> {
-    all.wanted.iter().flat_map(|(setting, _)| match setting {
-        Setting::ServiceAccount { node, service } if all.service_class(service) != ServiceClass::Foreign => {
+fn reconfigured_services<'a>(differences: &'a Differences<'_>) -> impl Iterator<Item = NodeService<'a>> {
+    differences.pending_changes.iter().flat_map(|(setting, _)| match setting {
+        Setting::ServiceAccount { node, service }
+            if differences.service_class(service) != ServiceClass::NotSimulated =>
+        {
             vec![NodeService { node, service }]
         }
-        _ => services_reading(all.current, setting),
+        _ => services_reading_setting(differences.current, setting),
     })
 }
 
-pub(super) fn resources_to_restart(all: &Differences<'_>) -> Vec<String> {
-    reconfigured_services(all)
+pub(super) fn resources_to_restart(differences: &Differences<'_>) -> Vec<String> {
+    reconfigured_services(differences)
         .flat_map(|one| {
             // The SQL Server tools stop a clustered instance, no matter which node they run on.
-            let stops_anywhere = all.service_class(one.service) == ServiceClass::Instance;
-            resources_of_service(all.current, one.service)
-                .into_iter()
-                .filter(move |resource| stops_anywhere || owns(all.current, one.node, resource))
+            let stops_anywhere = differences.service_class(one.service) == ServiceClass::ClusteredInstance;
+            resources_of_service(differences.current, one.service).into_iter().filter(move |resource| {
+                stops_anywhere || node_owns_resource(differences.current, one.node, resource)
+            })
         })
         .collect()
 }
 
 /// Orders a task after the stop, and before the start, of every service that reads its setting.
-fn between_stop_and_start(mut task: Task, all: &Differences<'_>, setting: &Setting) -> Task {
-    for one in services_reading(all.current, setting) {
+fn schedule_while_stopped(mut task: Task, differences: &Differences<'_>, setting: &Setting) -> Task {
+    for one in services_reading_setting(differences.current, setting) {
         task = task
-            .after(ServiceStopped, &one.name())
-            .after_all(Stopped, &resources_of_service(all.current, one.service));
+            .requires_milestone(ServiceStopped, &one.label())
+            .requires_for_each(ResourceStopped, &resources_of_service(differences.current, one.service));
     }
-    for one in services_reading(&all.desired, setting) {
+    for one in services_reading_setting(&differences.desired, setting) {
         task = task
-            .provides(ServiceConfigured, &one.name())
-            .provides_all(Configured, &resources_of_service(&all.desired, one.service));
+            .provides_milestone(ServiceConfigured, &one.label())
+            .provides_for_each(ResourceConfigured, &resources_of_service(&differences.desired, one.service));
     }
-    task.after(ServicesInstalled, "")
+    task.requires_milestone(ServicesInstalled, "")
 }
 
 /// Returns the services that the plan changes. Those on their resource's owner node come last, so that ending
 /// the outage does not depend on another node.
-fn changed_services<'a>(all: &'a Differences<'_>) -> Vec<NodeService<'a>> {
-    let changed = all.wanted.iter().filter_map(|(setting, _)| match setting {
+fn changed_services<'a>(differences: &'a Differences<'_>) -> Vec<NodeService<'a>> {
+    let changed = differences.pending_changes.iter().filter_map(|(setting, _)| match setting {
         Setting::StartType { node, service }
         | Setting::ServiceAccount { node, service }
         | Setting::Service { node, service } => Some(NodeService { node, service }),
         _ => None,
     });
-    let mut services: Vec<NodeService<'_>> = changed.chain(reconfigured_services(all)).collect();
+    let mut services: Vec<NodeService<'_>> = changed.chain(reconfigured_services(differences)).collect();
     services.sort_by_cached_key(|one| {
         (
-            resources_of_service(&all.desired, one.service)
+            resources_of_service(&differences.desired, one.service)
                 .iter()
-                .any(|resource| owns(&all.desired, one.node, resource)),
-            one.name().to_lowercase(),
+                .any(|resource| node_owns_resource(&differences.desired, one.node, resource)),
+            one.label().to_lowercase(),
         )
     });
-    services.dedup_by(|one, other| same_name(&one.name(), &other.name()));
+    services.dedup_by(|one, other| same_name(&one.label(), &other.label()));
     services
 }
 
-pub(super) fn service_tasks(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn service_tasks(differences: &Differences<'_>) -> Vec<Task> {
     let (mut tasks, restarted) =
-        (Vec::new(), reconfigured_services(all).map(NodeService::name).collect::<Vec<_>>());
-    for one in changed_services(all) {
-        let (name, node, service) = (one.name(), one.node.to_owned(), one.service.to_owned());
+        (Vec::new(), reconfigured_services(differences).map(NodeService::label).collect::<Vec<_>>());
+    for one in changed_services(differences) {
+        let (name, node, service) = (one.label(), one.node.to_owned(), one.service.to_owned());
         let task = |title| {
-            Task::new(title)
-                .provides(ServiceConfigured, &name)
-                .provides_all(Configured, &resources_of_service(&all.desired, one.service))
+            Task::new(title).provides_milestone(ServiceConfigured, &name).provides_for_each(
+                ResourceConfigured,
+                &resources_of_service(&differences.desired, one.service),
+            )
         };
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
-        let class = all.service_class(one.service);
-        let stops = class != ServiceClass::Instance
-            && all.current.read(&one.state()) == Value::RUNNING
-            && (all.target(&one.state()) == Some(&Value::STOPPED)
+        let class = differences.service_class(one.service);
+        let stops = class != ServiceClass::ClusteredInstance
+            && differences.current.read(&one.state_setting()) == Value::RUNNING
+            && (differences.desired_value(&one.state_setting()) == Some(&Value::STOPPED)
                 || restarted.iter().any(|other| same_name(other, &name)));
         let mut stop = task(format!("Stop {name}"));
-        match all.target(&start_type).cloned() {
+        match differences.desired_value(&start_type).cloned() {
             None => {}
             Some(Value::None) => tasks.push(
                 task(format!("Uninstall {name}"))
-                    .set(start_type, Value::None)
-                    .after(ServiceStopped, &name)
-                    .after_all(Stopped, &resources_of_service(all.current, one.service)),
+                    .with_write(start_type, Value::None)
+                    .requires_milestone(ServiceStopped, &name)
+                    .requires_for_each(
+                        ResourceStopped,
+                        &resources_of_service(differences.current, one.service),
+                    ),
             ),
-            Some(to) if all.current.read(&start_type) == Value::None => {
+            Some(to) if differences.current.read(&start_type) == Value::None => {
                 tasks.push(
-                    task(format!("Install {name}")).set(start_type, to).provides(ServicesInstalled, ""),
+                    task(format!("Install {name}"))
+                        .with_write(start_type, to)
+                        .provides_milestone(ServicesInstalled, ""),
                 );
             }
             Some(to) if stops => {
-                stop = task(format!("Stop {name}, with the start type {to}")).set(start_type, to);
+                stop = task(format!("Stop {name}, with the start type {to}")).with_write(start_type, to);
             }
             Some(to) => tasks.push(
                 task(format!("Set the start type of {name} to {to}"))
-                    .set(start_type, to)
-                    .after_all(Stopped, &resources_of_service(all.current, one.service)),
+                    .with_write(start_type, to)
+                    .requires_for_each(
+                        ResourceStopped,
+                        &resources_of_service(differences.current, one.service),
+                    ),
             ),
         }
-        tasks.extend(stops.then(|| stop.set(one.state(), Value::STOPPED).provides(ServiceStopped, &name)));
+        tasks.extend(stops.then(|| {
+            stop.with_write(one.state_setting(), Value::STOPPED).provides_milestone(ServiceStopped, &name)
+        }));
         let account = Setting::ServiceAccount { node, service };
-        tasks.extend(all.target(&account).map(|to| {
-            let task = task(format!("Run {name} as {to}")).set(account.clone(), to.clone());
+        tasks.extend(differences.desired_value(&account).map(|to| {
+            let task = task(format!("Run {name} as {to}")).with_write(account.clone(), to.clone());
             match class {
-                ServiceClass::Foreign => task,
-                _ => task
-                    .after(ServiceStopped, &name)
-                    .after_all(Stopped, &resources_of_service(all.current, one.service)),
+                ServiceClass::NotSimulated => task,
+                _ => task.requires_milestone(ServiceStopped, &name).requires_for_each(
+                    ResourceStopped,
+                    &resources_of_service(differences.current, one.service),
+                ),
             }
         }));
     }
     tasks
 }
 
-pub(super) fn service_starts(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn service_start_tasks(differences: &Differences<'_>) -> Vec<Task> {
     let runs = |one: &NodeService<'_>| {
-        all.target(&one.state()).cloned().unwrap_or_else(|| all.current.read(&one.state())) == Value::RUNNING
+        differences
+            .desired_value(&one.state_setting())
+            .cloned()
+            .unwrap_or_else(|| differences.current.read(&one.state_setting()))
+            == Value::RUNNING
     };
-    changed_services(all)
+    changed_services(differences)
         .into_iter()
         .filter(|one| {
-            matches!(all.service_class(one.service), ServiceClass::Simulated | ServiceClass::Foreign)
+            matches!(
+                differences.service_class(one.service),
+                ServiceClass::Simulated | ServiceClass::NotSimulated
+            )
         })
         .filter(runs)
         .map(|one| {
-            Task::new(format!("Start {}", one.name()))
-                .set(one.state(), Value::RUNNING)
-                .after(ServiceConfigured, &one.name())
-                .after_all(Stopped, &resources_of_service(all.current, one.service))
+            Task::new(format!("Start {}", one.label()))
+                .with_write(one.state_setting(), Value::RUNNING)
+                .requires_milestone(ServiceConfigured, &one.label())
+                .requires_for_each(ResourceStopped, &resources_of_service(differences.current, one.service))
         })
         .collect()
 }
 
-pub(super) fn registry_tasks(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn registry_tasks(differences: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &all.wanted {
+    for (setting, to) in &differences.pending_changes {
         let Setting::RegistryValue { node, key, name } = setting else { continue };
         let title = match (
             to,
-            services_reading(&all.desired, setting).is_empty(),
+            services_reading_setting(&differences.desired, setting).is_empty(),
             if name.is_empty() { file_name(key) } else { name },
         ) {
             (Value::None, _, name) => format!("Delete the registry value {name} on {node}"),
             (_, true, name) => format!("Set the registry value {name} on {node}"),
             (_, false, _) => format!("Point SSIS on {node} to {to}"),
         };
-        let saving = |cluster: &LiveCluster| -> Vec<String> {
+        let checkpointing_resources = |cluster: &LiveCluster| -> Vec<String> {
             cluster
                 .description()
                 .checkpoints()
@@ -218,17 +239,17 @@ pub(super) fn registry_tasks(all: &Differences<'_>) -> Vec<Task> {
                 .collect()
         };
         let task = Task::new(title)
-            .set(setting.clone(), to.clone())
-            .after_all(CheckpointRemoved, &saving(all.current))
-            .provides_all(RegistryEdited, &saving(&all.desired));
-        tasks.push(between_stop_and_start(task, all, setting));
+            .with_write(setting.clone(), to.clone())
+            .requires_for_each(CheckpointRemoved, &checkpointing_resources(differences.current))
+            .provides_for_each(RegistryEdited, &checkpointing_resources(&differences.desired));
+        tasks.push(schedule_while_stopped(task, differences, setting));
     }
     tasks
 }
 
-pub(super) fn file_tasks(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn file_tasks(differences: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &all.wanted {
+    for (setting, to) in &differences.pending_changes {
         let (Setting::Folder(volume, path)
         | Setting::File(volume, path)
         | Setting::Rights { volume, path, .. }) = setting
@@ -239,46 +260,50 @@ pub(super) fn file_tasks(all: &Differences<'_>) -> Vec<Task> {
             Volume::Local(node) => format!("{path} on {node}"),
             Volume::Disk(_) => path.clone(),
         };
-        let is_its_right = |one: &Setting| matches!(one, Setting::Rights { path: of, .. } if of == path);
+        let is_folder_right = |one: &Setting| matches!(one, Setting::Rights { path: of, .. } if of == path);
         let parents: Vec<String> =
             std::iter::successors(parent_of(path), |folder| parent_of(folder)).map(str::to_owned).collect();
         let create = |title| {
             Task::new(title)
-                .set_all(missing_folders(all, volume, &parents), Lifecycle::Kept)
-                .set(setting.clone(), to.clone())
-                .after_all(FolderCreated, &parents)
+                .with_writes(missing_folders(differences, volume, &parents), ObjectLifecycle::Kept)
+                .with_write(setting.clone(), to.clone())
+                .requires_for_each(FolderCreated, &parents)
         };
         let task = match (setting, to) {
             (Setting::Folder(..), Value::None) => {
-                let rights = all
+                let rights = differences
                     .current
                     .description()
                     .contents(volume)
                     .into_iter()
-                    .filter(is_its_right)
+                    .filter(is_folder_right)
                     .map(|one| (one, Value::None));
                 Task::new(format!("Delete the empty folder {place}"))
-                    .set_all(rights.collect(), Lifecycle::Removed)
-                    .set(setting.clone(), Value::None)
-                    .after(FolderEmptied, path)
-                    .provides_all(FolderEmptied, &parents)
+                    .with_writes(rights.collect(), ObjectLifecycle::Removed)
+                    .with_write(setting.clone(), Value::None)
+                    .requires_milestone(FolderEmptied, path)
+                    .provides_for_each(FolderEmptied, &parents)
             }
             (Setting::Folder(..), _) => create(format!("Create the folder {place}, with its rights"))
-                .set_all(all.changes_of(volume.kind(), volume.name(), &is_its_right), Lifecycle::Created)
-                .provides(FolderCreated, path),
+                .with_writes(
+                    differences.changes_of_object(volume.kind(), volume.name(), &is_folder_right),
+                    ObjectLifecycle::Created,
+                )
+                .provides_milestone(FolderCreated, path),
             (Setting::Rights { account, .. }, _) => {
                 Task::new(format!("Set the rights of {account} in {place}"))
-                    .set(setting.clone(), to.clone())
-                    .after(FolderCreated, path)
+                    .with_write(setting.clone(), to.clone())
+                    .requires_milestone(FolderCreated, path)
             }
             (_, Value::None) => Task::new(format!("Delete {place}"))
-                .set(setting.clone(), Value::None)
-                .provides_all(FolderEmptied, &parents),
+                .with_write(setting.clone(), Value::None)
+                .provides_for_each(FolderEmptied, &parents),
             _ => create(format!("Write {place}")),
         };
-        tasks.push(between_stop_and_start(
-            task.after(Started, volume.name()).after(LetterSet, volume.name()),
-            all,
+        tasks.push(schedule_while_stopped(
+            task.requires_milestone(ResourceStarted, volume.name())
+                .requires_milestone(DriveLetterSet, volume.name()),
+            differences,
             setting,
         ));
     }
@@ -287,14 +312,18 @@ pub(super) fn file_tasks(all: &Differences<'_>) -> Vec<Task> {
 
 /// Returns the parent folders to create, outermost first. Only for cluster disks, because an estate lists too
 /// little of a local drive.
-fn missing_folders(all: &Differences<'_>, volume: &Volume, parents: &[String]) -> Vec<(Setting, Value)> {
-    let roots = all.desired.description().mount_points(volume.name());
+fn missing_folders(
+    differences: &Differences<'_>,
+    volume: &Volume,
+    parents: &[String],
+) -> Vec<(Setting, Value)> {
+    let roots = differences.desired.description().mount_points(volume.name());
     let inside = parents
         .iter()
         .take_while(|folder| matches!(volume, Volume::Disk(_)) && !roots.contains(&canonical(folder)));
     let mut missing: Vec<_> = inside
         .map(|folder| Setting::Folder(volume.clone(), folder.clone()))
-        .filter(|folder| stored_value(all.current, folder) == Value::None)
+        .filter(|folder| stored_value(differences.current, folder) == Value::None)
         .map(|folder| (folder, Value::PRESENT))
         .collect();
     missing.reverse();

@@ -15,72 +15,75 @@ use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::folded;
 use callboard_validator::words::names::same_name;
 
-use self::disks::DiskWork;
+use self::disks::DiskChanges;
 use super::differences::Differences;
-use super::step::{Lifecycle, object_of};
+use super::step::{ObjectLifecycle, owning_object};
 
-/// A kind of prerequisite. For a given object name, it is reached when all tasks that provide it are done.
+/// A point of progress that a plan task can wait for. For a given object name, it is reached when all tasks
+/// that provide it are done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Milestone {
     NetworksConnected,
     NodeJoined,
-    /// The new nodes have joined, and have the software for their roles.
+    /// Reached when the new nodes have joined the cluster, and have the software for their roles.
     NodesAdded,
-    /// Nothing depends on the departing nodes any more.
-    NodesFree,
-    /// SQL Server Setup has removed the node.
+    /// Reached when no role or resource needs the nodes that will be drained or evicted.
+    NodesVacated,
+    /// Reached when SQL Server Setup has removed a node from its failover cluster instances.
     InstancesRemoved,
     NodesRemoved,
     WitnessSet,
     RoleCreated,
-    /// All resources that move into or out of the role have moved.
-    RoleRegrouped,
-    /// The role is on its final node.
+    /// Reached when all resources that move into or out of a role have moved.
+    RoleResourcesMoved,
+    /// Reached when a role is on the node where the plan leaves it.
     RolePlaced,
     RoleEmptied,
-    Created,
-    /// The SQL Server resource now also depends on its new disks.
+    ResourceCreated,
+    /// Reached when a SQL Server resource depends on its new disks as well as its old ones.
     DisksAdded,
-    /// Everything that must happen before the resource stops is done.
-    Prepared,
-    Stopped,
+    /// Reached when all tasks are done that must precede taking a resource offline.
+    ReadyToStop,
+    ResourceStopped,
     FilesMoved,
-    LetterSet,
-    /// The dependencies that would drag other resources into another role are removed.
-    Detached,
-    /// The resource's unwanted dependencies are removed.
+    DriveLetterSet,
+    /// Reached when the dependencies are removed that would drag other resources along into another role.
+    CrossRoleLinksRemoved,
+    /// Reached when a resource has lost the dependencies that the desired estate does not have.
     DependenciesRemoved,
-    /// The resource is in its final role.
-    Regrouped,
-    /// Each resource has as possible owners all nodes that its role will visit.
+    /// Reached when a resource has moved into the role that the desired estate gives it.
+    ResourceInFinalRole,
+    /// Reached when each resource's possible owners include all nodes that its role moves to during the plan.
     OwnersWidened,
     CheckpointRemoved,
-    Configured,
-    Started,
-    /// Nothing refers to the resource any more, so it can be removed.
-    Released,
-    Removed,
+    ResourceConfigured,
+    ResourceStarted,
+    /// Reached when no other resource depends on a resource any more, so that it can be removed.
+    ResourceUnreferenced,
+    ResourceRemoved,
     ServicesInstalled,
     ServiceStopped,
     ServiceConfigured,
     FolderCreated,
     FolderEmptied,
     RegistryEdited,
-    /// A position in a fixed sequence of tasks.
+    /// Reached when the task at a given position of a fixed sequence is done.
     SequencePosition,
 }
 
-/// A future step: the settings that it writes, and the milestones that it requires and provides.
+/// A plan step that is not ordered yet: the settings that it writes, and the milestones that it requires and
+/// provides.
 #[derive(Debug, Clone)]
 pub(super) struct Task {
     pub(super) title: String,
-    pub(super) writes: Vec<(Setting, Value, Lifecycle)>,
+    pub(super) writes: Vec<(Setting, Value, ObjectLifecycle)>,
     /// The settings that change implicitly, keyed by the index of the write that causes them.
-    pub(super) implied: BTreeMap<usize, Vec<(Setting, Value)>>,
+    pub(super) implied_writes: BTreeMap<usize, Vec<(Setting, Value)>>,
     pub(super) provides: Vec<(Milestone, String)>,
     pub(super) requires: Vec<(Milestone, String)>,
-    /// The task is skipped if this setting already has this value.
-    pub(super) unless: Option<(Setting, Value)>,
+    /// A setting and value that make the task unnecessary: it is skipped if the setting already has the
+    /// value.
+    pub(super) skip_if: Option<(Setting, Value)>,
 }
 
 impl Task {
@@ -88,62 +91,62 @@ impl Task {
         Task {
             title,
             writes: Vec::new(),
-            implied: BTreeMap::new(),
+            implied_writes: BTreeMap::new(),
             provides: Vec::new(),
             requires: Vec::new(),
-            unless: None,
+            skip_if: None,
         }
     }
 
-    /// Creates an empty task that only makes one milestone wait for others.
+    /// Creates a task without writes, whose only purpose is to make one milestone wait for others.
     fn barrier() -> Task {
         Task::new(String::new())
     }
 
-    /// Adds settings that the last write changes implicitly.
-    fn implying(mut self, settings: Vec<(Setting, Value)>) -> Task {
-        self.implied.insert(self.writes.len() - 1, settings);
+    /// Adds settings that change implicitly with the task's most recently added write.
+    fn with_implied_writes(mut self, settings: Vec<(Setting, Value)>) -> Task {
+        self.implied_writes.insert(self.writes.len() - 1, settings);
         self
     }
 
-    fn set(self, setting: Setting, to: Value) -> Task {
-        self.set_all(vec![(setting, to)], Lifecycle::Kept)
+    fn with_write(self, setting: Setting, to: Value) -> Task {
+        self.with_writes(vec![(setting, to)], ObjectLifecycle::Kept)
     }
 
-    fn set_all(mut self, writes: Vec<(Setting, Value)>, lifecycle: Lifecycle) -> Task {
+    fn with_writes(mut self, writes: Vec<(Setting, Value)>, lifecycle: ObjectLifecycle) -> Task {
         self.writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, lifecycle)));
         self
     }
 
-    fn provides(mut self, milestone: Milestone, name: &str) -> Task {
+    fn provides_milestone(mut self, milestone: Milestone, name: &str) -> Task {
         self.provides.push((milestone, folded(name)));
         self
     }
 
-    fn after(mut self, milestone: Milestone, name: &str) -> Task {
+    fn requires_milestone(mut self, milestone: Milestone, name: &str) -> Task {
         self.requires.push((milestone, folded(name)));
         self
     }
 
-    fn provides_all(self, milestone: Milestone, names: &[String]) -> Task {
-        names.iter().fold(self, |task, name| task.provides(milestone, name))
+    fn provides_for_each(self, milestone: Milestone, names: &[String]) -> Task {
+        names.iter().fold(self, |task, name| task.provides_milestone(milestone, name))
     }
 
-    fn after_all(self, milestone: Milestone, names: &[String]) -> Task {
-        names.iter().fold(self, |task, name| task.after(milestone, name))
+    fn requires_for_each(self, milestone: Milestone, names: &[String]) -> Task {
+        names.iter().fold(self, |task, name| task.requires_milestone(milestone, name))
     }
 }
 
 /// Builds all tasks, in order of preference. Tasks that end an outage come first. The rest follows
 /// Microsoft's SSIS procedure: the resource, its checkpoint, folders and files, then the registry.
-pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
-    let disks = DiskWork::of(differences);
-    let stopped = resources::to_stop(differences, &disks);
+pub(super) fn build_tasks(differences: &Differences<'_>) -> Vec<Task> {
+    let disks = DiskChanges::from_differences(differences);
+    let stopped = resources::resources_to_stop(differences, &disks);
     let mut tasks = [
         resources::start_tasks(differences, &stopped),
-        machines::service_starts(differences),
+        machines::service_start_tasks(differences),
         cluster::addition_tasks(differences, &disks),
-        instances::tasks(differences),
+        instances::sql_setup_tasks(differences),
         resources::creation_tasks(differences, &disks),
         cluster::setting_tasks(differences),
         resources::setting_tasks(differences),
@@ -151,11 +154,11 @@ pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
         machines::file_tasks(differences),
         machines::service_tasks(differences),
         machines::registry_tasks(differences),
-        disks.tasks(differences),
+        disks.build_tasks(differences),
         resources::stop_tasks(differences, &stopped),
-        regrouping::tasks(differences, &disks),
+        regrouping::transfer_tasks(differences, &disks),
         cluster::move_tasks(differences),
-        replicas::tasks(differences),
+        replicas::availability_group_tasks(differences),
         resources::removal_tasks(differences),
         cluster::removal_tasks(differences),
     ]
@@ -173,7 +176,7 @@ pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
 /// instead.
 pub(super) fn patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
     if !cluster.estate().availability_groups.is_empty() {
-        return in_sequence("patch", replicas::rolling_upgrade_tasks(cluster));
+        return chain_tasks("patch", replicas::rolling_upgrade_tasks(cluster));
     }
     let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
     let mut nodes = cluster.description().names(Kind::Node);
@@ -184,48 +187,57 @@ pub(super) fn patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
             .map(|role| role.resources.len())
             .sum::<usize>()
     });
-    in_sequence("patch", nodes.iter().flat_map(|node| patch_node(cluster, node)).collect())
+    chain_tasks("patch", nodes.iter().flat_map(|node| node_patch_tasks(cluster, node)).collect())
 }
 
 /// Builds the drain, update and resume tasks for one node; none if the node is down.
-fn patch_node(cluster: &LiveCluster, node: &str) -> Vec<Task> {
+fn node_patch_tasks(cluster: &LiveCluster, node: &str) -> Vec<Task> {
     let state = Setting::Node(node.to_owned());
     match cluster.read(&state) {
         was if was == Value::DOWN => Vec::new(),
         was => vec![
-            Task::new(format!("Drain {node}")).set(state.clone(), Value::PAUSED),
+            Task::new(format!("Drain {node}")).with_write(state.clone(), Value::PAUSED),
             Task::new(format!("Update and restart {node}"))
-                .set(Setting::Update(node.to_owned()), Value::DONE),
-            Task::new(format!("Resume {node}")).set(state, was),
+                .with_write(Setting::Update(node.to_owned()), Value::DONE),
+            Task::new(format!("Resume {node}")).with_write(state, was),
         ],
     }
 }
 
 /// Makes each task wait for the one before it. Sequences of different names are independent.
-fn in_sequence(name: &str, tasks: Vec<Task>) -> Vec<Task> {
+fn chain_tasks(name: &str, tasks: Vec<Task>) -> Vec<Task> {
     tasks
         .into_iter()
         .zip(1..)
-        .map(|(task, turn)| {
-            task.after(Milestone::SequencePosition, &format!("{name} {}", turn - 1))
-                .provides(Milestone::SequencePosition, &format!("{name} {turn}"))
+        .map(|(task, position)| {
+            task.requires_milestone(Milestone::SequencePosition, &format!("{name} {}", position - 1))
+                .provides_milestone(Milestone::SequencePosition, &format!("{name} {position}"))
         })
         .collect()
 }
 
 impl Differences<'_> {
-    /// Returns the desired changes to one object's settings that `fits` accepts.
-    fn changes_of(&self, kind: Kind, name: &str, fits: &dyn Fn(&Setting) -> bool) -> Vec<(Setting, Value)> {
-        let is_its = |setting| {
-            let (of, holder) = object_of(setting);
-            of == kind && same_name(holder, name)
+    /// Returns the desired changes to those settings of one object that `filter` accepts.
+    fn changes_of_object(
+        &self,
+        kind: Kind,
+        name: &str,
+        filter: &dyn Fn(&Setting) -> bool,
+    ) -> Vec<(Setting, Value)> {
+        let belongs_to_object = |setting| {
+            let (owner_kind, holder) = owning_object(setting);
+            owner_kind == kind && same_name(holder, name)
         };
-        self.wanted.iter().filter(|(setting, _)| fits(setting) && is_its(setting)).cloned().collect()
+        self.pending_changes
+            .iter()
+            .filter(|(setting, _)| filter(setting) && belongs_to_object(setting))
+            .cloned()
+            .collect()
     }
 
     /// Returns the settings that are lost when an object is removed and that the undo must restore, in
     /// reverse order.
-    fn settings_lost_with(&self, kind: Kind, name: &str) -> Vec<(Setting, Value)> {
+    fn settings_lost_on_removal(&self, kind: Kind, name: &str) -> Vec<(Setting, Value)> {
         let all = self.current.settings_of(kind, name).into_iter().rev();
         all.filter(|setting| is_simple_setting(setting) || matches!(setting, Setting::Owner(_)))
             .map(|setting| (setting, Value::None))
@@ -239,7 +251,7 @@ impl Differences<'_> {
     fn should_defer(&self, setting: &Setting, to: &Value) -> bool {
         match setting {
             Setting::State(name) if *to == Value::ONLINE => {
-                self.target(setting).is_some()
+                self.desired_value(setting).is_some()
                     && self.desired.resource(name).is_ok_and(|id| self.desired.estate().is_alternative(id))
             }
             Setting::State(name) => !self.desired.description().has(Kind::Resource, name),
@@ -281,5 +293,5 @@ fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
         [one, other] => format!("Set {} and {} of {name}", label(one), label(other)),
         all => format!("Change {} settings of {name}", all.len()),
     })
-    .set_all(writes, Lifecycle::Kept)
+    .with_writes(writes, ObjectLifecycle::Kept)
 }

@@ -8,27 +8,27 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
-use super::disks::{DiskWork, volumes_setting};
+use super::disks::{DiskChanges, volumes_setting};
 use super::regrouping::visited_nodes;
 use super::{Task, is_simple_setting, machines, setting_task};
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::step::Lifecycle;
+use crate::plan::planner::step::ObjectLifecycle;
 use crate::plan::planner::{addresses, services};
 
 pub(super) fn contains_name(names: &[String], name: &str) -> bool {
-    names.iter().any(|one| same_name(one, name))
+    names.iter().any(|candidate| same_name(candidate, name))
 }
 
 fn is_online(cluster: &LiveCluster, resource: &str) -> bool {
     cluster.read(&Setting::State(resource.to_owned())) == Value::ONLINE
 }
 
-fn providers(cluster: &LiveCluster, resource: &str) -> Vec<String> {
+fn direct_dependencies(cluster: &LiveCluster, resource: &str) -> Vec<String> {
     cluster.description().dependencies(resource).concat()
 }
 
 /// Returns the resources that a resource depends on, directly or indirectly.
-pub(super) fn all_providers<'a>(
+pub(super) fn transitive_dependencies<'a>(
     cluster: &'a LiveCluster,
     resource: &str,
 ) -> impl Iterator<Item = &'a Resource> + use<'a> {
@@ -42,26 +42,31 @@ pub(super) fn all_providers<'a>(
 
 /// Returns true if an instance loses all network names, or all addresses, that it listens on. It binds new
 /// ones only at startup.
-fn loses_endpoints(all: &Differences<'_>, instance: &str) -> bool {
+fn loses_endpoints(differences: &Differences<'_>, instance: &str) -> bool {
     let kinds: [fn(&Resource) -> bool; 2] = [
         |one| matches!(one.kind, ResourceKind::NetworkName { .. }),
         |one| matches!(one.kind, ResourceKind::IpAddress { .. }),
     ];
-    let later: Vec<String> = all_providers(&all.desired, instance).map(|one| one.name.clone()).collect();
+    let later: Vec<String> =
+        transitive_dependencies(&differences.desired, instance).map(|one| one.name.clone()).collect();
     kinds.iter().any(|is_of_kind| {
-        let used = all_providers(all.current, instance)
-            .filter(|one| is_of_kind(one) && is_online(all.current, &one.name));
+        let used = transitive_dependencies(differences.current, instance)
+            .filter(|one| is_of_kind(one) && is_online(differences.current, &one.name));
         used.map(|one| contains_name(&later, &one.name)).max() == Some(false)
     })
 }
 
 /// Returns the instances that must restart to bind new network names or addresses.
-fn instances_to_rebind(all: &Differences<'_>) -> Vec<String> {
-    let instances = all.current.estate().resources.iter().filter(|one| services::is_instance(one));
-    instances.map(|one| one.name.clone()).filter(|name| loses_endpoints(all, name)).collect()
+fn instances_to_rebind(differences: &Differences<'_>) -> Vec<String> {
+    let instances =
+        differences.current.estate().resources.iter().filter(|resource| services::is_sql_instance(resource));
+    instances
+        .map(|instance| instance.name.clone())
+        .filter(|name| loses_endpoints(differences, name))
+        .collect()
 }
 
-fn dependents(cluster: &LiveCluster, resource: &str) -> Vec<String> {
+fn direct_dependents(cluster: &LiveCluster, resource: &str) -> Vec<String> {
     let all = &cluster.estate().resources;
     cluster
         .resource(resource)
@@ -80,15 +85,15 @@ pub(super) fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witn
 
 /// Returns the resources that exist only in `cluster`, except the witnesses that `Set-ClusterQuorum` creates
 /// and removes.
-fn only_in(all: &Differences<'_>, cluster: &LiveCluster) -> Vec<String> {
-    let names = all
-        .wanted
+fn resources_only_in(differences: &Differences<'_>, cluster: &LiveCluster) -> Vec<String> {
+    let names = differences
+        .pending_changes
         .iter()
         .filter_map(|(setting, _)| if let Setting::Resource(name) = setting { Some(name) } else { None });
     names
         .filter(|name| {
             cluster.resource(name).is_ok()
-                && !all.is_in_both(Kind::Resource, name)
+                && !differences.exists_in_both(Kind::Resource, name)
                 && !matches!(witness_kind(cluster, name), Some(Witness::Share(_) | Witness::Cloud))
         })
         .cloned()
@@ -101,111 +106,126 @@ fn needs_restart(setting: &Setting) -> bool {
 
 /// Returns true if a resource loses an OR dependency that is online. Windows refuses that while the resource
 /// runs (`wsfc:W-DEP-10`).
-fn loses_or_dependency(all: &Differences<'_>, name: &str, to: &Value) -> bool {
-    all.current.description().dependencies(name).iter().filter(|any| any.len() > 1).flatten().any(|one| {
-        is_online(all.current, one)
-            && !(contains_name(&to.names(), one) && all.is_in_both(Kind::Resource, one))
-            && !may_stop_first(all, name, one)
-    })
+fn loses_or_dependency(differences: &Differences<'_>, name: &str, to: &Value) -> bool {
+    differences.current.description().dependencies(name).iter().filter(|any| any.len() > 1).flatten().any(
+        |one| {
+            is_online(differences.current, one)
+                && !(contains_name(&to.names(), one) && differences.exists_in_both(Kind::Resource, one))
+                && !may_stop_first(differences, name, one)
+        },
+    )
 }
 
 /// Returns true if `provider` goes offline permanently while another OR dependency keeps `dependent` online.
-fn may_stop_first(all: &Differences<'_>, dependent: &str, provider: &str) -> bool {
-    let carries = |other: &String| {
-        all.is_in_both(Kind::Resource, other)
-            && is_online(all.current, other)
-            && is_online(&all.desired, other)
-            && contains_name(&providers(&all.desired, dependent), other)
+fn may_stop_first(differences: &Differences<'_>, dependent: &str, provider: &str) -> bool {
+    let stays_online = |other: &String| {
+        differences.exists_in_both(Kind::Resource, other)
+            && is_online(differences.current, other)
+            && is_online(&differences.desired, other)
+            && contains_name(&direct_dependencies(&differences.desired, dependent), other)
     };
-    !is_online(&all.desired, provider)
-        && all
+    !is_online(&differences.desired, provider)
+        && differences
             .current
             .description()
             .dependencies(dependent)
             .iter()
-            .all(|any| !contains_name(any, provider) || any.iter().any(carries))
+            .all(|any| !contains_name(any, provider) || any.iter().any(stays_online))
 }
 
 /// Returns the online resources that must stop, temporarily or permanently, including their dependents.
-pub(super) fn to_stop(all: &Differences<'_>, disks: &DiskWork) -> Vec<String> {
-    let mut open = only_in(all, all.current);
-    open.extend(machines::resources_to_restart(all));
-    open.extend(disks.users().cloned());
-    open.extend(instances_to_rebind(all));
-    for (setting, to) in &all.wanted {
+pub(super) fn resources_to_stop(differences: &Differences<'_>, disks: &DiskChanges) -> Vec<String> {
+    let mut queue = resources_only_in(differences, differences.current);
+    queue.extend(machines::resources_to_restart(differences));
+    queue.extend(disks.resources_to_stop().cloned());
+    queue.extend(instances_to_rebind(differences));
+    for (setting, to) in &differences.pending_changes {
         match setting {
-            Setting::State(name) if *to == Value::OFFLINE => open.push(name.clone()),
+            Setting::State(name) if *to == Value::OFFLINE => queue.push(name.clone()),
             Setting::Property(name, _) | Setting::Other { name, .. } if needs_restart(setting) => {
-                open.push(name.clone());
+                queue.push(name.clone());
             }
-            Setting::Dependencies(name) if loses_or_dependency(all, name, to) => open.push(name.clone()),
+            Setting::Dependencies(name) if loses_or_dependency(differences, name, to) => {
+                queue.push(name.clone())
+            }
             _ => {}
         }
     }
     let mut stopped = Vec::new();
-    while let Some(name) = open.pop() {
-        if !is_online(all.current, &name) || contains_name(&stopped, &name) {
+    while let Some(name) = queue.pop() {
+        if !is_online(differences.current, &name) || contains_name(&stopped, &name) {
             continue;
         }
         stopped.push(name.clone());
         let has_no_other = |any: &Vec<String>| {
             contains_name(any, &name)
-                && any.iter().all(|one| contains_name(&stopped, one) || !is_online(all.current, one))
+                && any.iter().all(|one| contains_name(&stopped, one) || !is_online(differences.current, one))
         };
-        open.extend(dependents(all.current, &name).into_iter().filter(|one| {
-            (contains_name(&providers(&all.desired, one), &name) || may_stop_first(all, one, &name))
-                && all.current.description().dependencies(one).iter().any(has_no_other)
+        queue.extend(direct_dependents(differences.current, &name).into_iter().filter(|one| {
+            (contains_name(&direct_dependencies(&differences.desired, one), &name)
+                || may_stop_first(differences, one, &name))
+                && differences.current.description().dependencies(one).iter().any(has_no_other)
         }));
     }
     stopped
 }
 
-pub(super) fn stop_tasks(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn stop_tasks(differences: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
     stopped
         .iter()
         .map(|name| {
-            let (stopping, running): (Vec<_>, Vec<_>) =
-                dependents(all.current, name).into_iter().partition(|one| contains_name(stopped, one));
+            let (stopping, running): (Vec<_>, Vec<_>) = direct_dependents(differences.current, name)
+                .into_iter()
+                .partition(|one| contains_name(stopped, one));
             let detaching: Vec<_> = running
                 .into_iter()
                 .filter(|one| {
-                    !contains_name(&providers(&all.desired, one), name) && !may_stop_first(all, one, name)
+                    !contains_name(&direct_dependencies(&differences.desired, one), name)
+                        && !may_stop_first(differences, one, name)
                 })
                 .collect();
             let task = Task::new(format!("Take {name} offline"))
-                .set(Setting::State(name.clone()), Value::OFFLINE)
-                .after_all(Stopped, &stopping)
-                .after(Prepared, name)
-                .after(FilesMoved, name)
-                .after_all(DependenciesRemoved, &detaching)
-                .provides(Stopped, name);
-            if witness_kind(all.current, name).is_some() { task.after(WitnessSet, "") } else { task }
+                .with_write(Setting::State(name.clone()), Value::OFFLINE)
+                .requires_for_each(ResourceStopped, &stopping)
+                .requires_milestone(ReadyToStop, name)
+                .requires_milestone(FilesMoved, name)
+                .requires_for_each(DependenciesRemoved, &detaching)
+                .provides_milestone(ResourceStopped, name);
+            if witness_kind(differences.current, name).is_some() {
+                task.requires_milestone(WitnessSet, "")
+            } else {
+                task
+            }
         })
         .collect()
 }
 
-pub(super) fn start_tasks(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn start_tasks(differences: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for name in
-        all.desired.description().names(Kind::Resource).iter().filter(|name| is_online(&all.desired, name))
+    for name in differences
+        .desired
+        .description()
+        .names(Kind::Resource)
+        .iter()
+        .filter(|name| is_online(&differences.desired, name))
     {
         let state = Setting::State(name.clone());
-        if !contains_name(stopped, name) && all.target(&state).is_none()
-            || matches!(witness_kind(&all.desired, name), Some(Witness::Share(_) | Witness::Cloud))
+        if !contains_name(stopped, name) && differences.desired_value(&state).is_none()
+            || matches!(witness_kind(&differences.desired, name), Some(Witness::Share(_) | Witness::Cloud))
                 && !contains_name(stopped, name)
         {
             continue;
         }
         let task = Task::new(format!("Bring {name} online"))
-            .set(state, Value::ONLINE)
-            .after(Created, name)
-            .after(Stopped, name)
-            .after(Configured, name)
-            .after_all(Started, &providers(&all.desired, name))
-            .provides(Started, name);
+            .with_write(state, Value::ONLINE)
+            .requires_milestone(ResourceCreated, name)
+            .requires_milestone(ResourceStopped, name)
+            .requires_milestone(ResourceConfigured, name)
+            .requires_for_each(ResourceStarted, &direct_dependencies(&differences.desired, name))
+            .provides_milestone(ResourceStarted, name);
         // A stopped resource starts only after its role has moved, to avoid a second outage.
         tasks.push(if contains_name(stopped, name) {
-            task.after(RolePlaced, all.desired.description().role_of(name))
+            task.requires_milestone(RolePlaced, differences.desired.description().role_of(name))
         } else {
             task
         });
@@ -215,108 +235,124 @@ pub(super) fn start_tasks(all: &Differences<'_>, stopped: &[String]) -> Vec<Task
 
 /// Builds the tasks that create resources. Policies are set in the same step, because by default a failing
 /// resource fails over its whole role.
-pub(super) fn creation_tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
-    only_in(all, &all.desired)
+pub(super) fn creation_tasks(differences: &Differences<'_>, disks: &DiskChanges) -> Vec<Task> {
+    resources_only_in(differences, &differences.desired)
         .iter()
         .map(|name| {
-            let role = if witness_kind(&all.desired, name).is_some() {
+            let role = if witness_kind(&differences.desired, name).is_some() {
                 AVAILABLE_STORAGE
             } else {
-                all.desired.description().role_of(name)
+                differences.desired.description().role_of(name)
             };
             let resource = Value::Resource {
-                kind: all.desired.description().type_of(name).to_owned(),
+                kind: differences.desired.description().type_of(name).to_owned(),
                 role: role.to_owned(),
             };
-            let providers = providers(&all.desired, name);
-            let limited_later = !possible_owner_tasks(all, name).is_empty();
+            let providers = direct_dependencies(&differences.desired, name);
+            let limited_later = !possible_owner_tasks(differences, name).is_empty();
             let is_set_at_once = |setting: &Setting| {
                 is_simple_setting(setting)
                     && !(limited_later && matches!(setting, Setting::PossibleOwners(_)))
             };
             Task::new(format!("Create the resource {name} in the role {role}, offline"))
-                .set(Setting::Resource(name.clone()), resource)
+                .with_write(Setting::Resource(name.clone()), resource)
                 // The new disk has no letter yet, because the old disk still holds it.
-                .implying(Vec::from_iter(
+                .with_implied_writes(Vec::from_iter(
                     disks.changes_letter(name).then(|| (volumes_setting(name), Value::None)),
                 ))
-                .set_all(all.changes_of(Kind::Resource, name, &is_set_at_once), Lifecycle::Created)
-                .after(RoleCreated, role)
-                .after(Removed, name)
-                .after(ServicesInstalled, "")
-                .after(NodesAdded, "")
-                .after_all(Created, &providers)
-                .after_all(Regrouped, &providers)
-                .provides(Created, name)
+                .with_writes(
+                    differences.changes_of_object(Kind::Resource, name, &is_set_at_once),
+                    ObjectLifecycle::Created,
+                )
+                .requires_milestone(RoleCreated, role)
+                .requires_milestone(ResourceRemoved, name)
+                .requires_milestone(ServicesInstalled, "")
+                .requires_milestone(NodesAdded, "")
+                .requires_for_each(ResourceCreated, &providers)
+                .requires_for_each(ResourceInFinalRole, &providers)
+                .provides_milestone(ResourceCreated, name)
         })
         .collect()
 }
 
-pub(super) fn removal_tasks(all: &Differences<'_>) -> Vec<Task> {
-    only_in(all, all.current)
+pub(super) fn removal_tasks(differences: &Differences<'_>) -> Vec<Task> {
+    resources_only_in(differences, differences.current)
         .iter()
         .map(|name| {
-            let (old, providers) = (all.current.description(), providers(all.current, name));
-            let is_in_the_way = providers.iter().any(|one| {
-                all.is_in_both(Kind::Resource, one)
-                    && !same_name(old.role_of(one), all.desired.description().role_of(one))
+            let (old, providers) =
+                (differences.current.description(), direct_dependencies(differences.current, name));
+            let is_in_the_way = providers.iter().any(|provider| {
+                differences.exists_in_both(Kind::Resource, provider)
+                    && !same_name(old.role_of(provider), differences.desired.description().role_of(provider))
             });
             let task = Task::new(format!("Remove the resource {name}"))
-                .set_all(all.settings_lost_with(Kind::Resource, name), Lifecycle::Removed)
-                .set(Setting::Resource(name.clone()), Value::None)
-                .after(Stopped, name)
-                .after(Released, name)
-                .after(CheckpointRemoved, name)
-                .after(FilesMoved, name)
-                .provides(Removed, name)
-                .provides_all(Released, &providers)
-                .provides(RoleEmptied, old.role_of(name))
-                .provides(NodesFree, "");
-            if is_in_the_way { task.provides(Detached, old.role_of(name)) } else { task }
+                .with_writes(
+                    differences.settings_lost_on_removal(Kind::Resource, name),
+                    ObjectLifecycle::Removed,
+                )
+                .with_write(Setting::Resource(name.clone()), Value::None)
+                .requires_milestone(ResourceStopped, name)
+                .requires_milestone(ResourceUnreferenced, name)
+                .requires_milestone(CheckpointRemoved, name)
+                .requires_milestone(FilesMoved, name)
+                .provides_milestone(ResourceRemoved, name)
+                .provides_for_each(ResourceUnreferenced, &providers)
+                .provides_milestone(RoleEmptied, old.role_of(name))
+                .provides_milestone(NodesVacated, "");
+            if is_in_the_way {
+                task.provides_milestone(CrossRoleLinksRemoved, old.role_of(name))
+            } else {
+                task
+            }
         })
         .collect()
 }
 
-pub(super) fn setting_tasks(all: &Differences<'_>) -> Vec<Task> {
-    let mut tasks: Vec<Task> =
-        only_in(all, &all.desired).iter().flat_map(|name| possible_owner_tasks(all, name)).collect();
-    for name in all
+pub(super) fn setting_tasks(differences: &Differences<'_>) -> Vec<Task> {
+    let mut tasks: Vec<Task> = resources_only_in(differences, &differences.desired)
+        .iter()
+        .flat_map(|name| possible_owner_tasks(differences, name))
+        .collect();
+    for name in differences
         .desired
         .description()
         .names(Kind::Resource)
         .iter()
-        .filter(|name| all.is_in_both(Kind::Resource, name))
+        .filter(|name| differences.exists_in_both(Kind::Resource, name))
     {
-        let task =
-            |fits: &dyn Fn(&Setting) -> bool| setting_task(name, all.changes_of(Kind::Resource, name, fits));
+        let task = |filter: &dyn Fn(&Setting) -> bool| {
+            setting_task(name, differences.changes_of_object(Kind::Resource, name, filter))
+        };
         tasks.push(task(&|setting| matches!(setting, Setting::Property(..)) && !needs_restart(setting)));
-        tasks.extend(
-            restart_setting_tasks(all, name)
-                .into_iter()
-                .map(|task| task.after(Stopped, name).provides(Configured, name)),
-        );
-        tasks.extend(possible_owner_tasks(all, name));
-        tasks.extend(dependency_tasks(all, name));
+        tasks.extend(restart_setting_tasks(differences, name).into_iter().map(|task| {
+            task.requires_milestone(ResourceStopped, name).provides_milestone(ResourceConfigured, name)
+        }));
+        tasks.extend(possible_owner_tasks(differences, name));
+        tasks.extend(dependency_tasks(differences, name));
     }
     tasks
 }
 
 /// Builds the tasks for the settings that take effect only at the resource's next start.
-fn restart_setting_tasks(all: &Differences<'_>, name: &str) -> Vec<Task> {
-    let (mut properties, by_person): (Vec<_>, Vec<_>) = all
-        .changes_of(Kind::Resource, name, &needs_restart)
+fn restart_setting_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task> {
+    let (mut properties, by_person): (Vec<_>, Vec<_>) = differences
+        .changes_of_object(Kind::Resource, name, &needs_restart)
         .into_iter()
         .partition(|(setting, _)| matches!(setting, Setting::Property(..)));
-    let mut tasks = Vec::from_iter(new_subnet(all, name, &mut properties));
+    let mut tasks = Vec::from_iter(subnet_change_task(differences, name, &mut properties));
     tasks.push(setting_task(name, properties));
     for (setting, to) in by_person {
         tasks.push(match setting.key() {
             Some(Key::SqlServiceAccount) => {
-                let on_nodes =
-                    service_accounts(all, name).into_iter().map(|account| (account, to.clone())).collect();
-                Task::new(format!("Let {name} log on as {to}")).set(setting, to).implying(on_nodes)
+                let on_nodes = service_account_settings(differences, name)
+                    .into_iter()
+                    .map(|account| (account, to.clone()))
+                    .collect();
+                Task::new(format!("Let {name} log on as {to}"))
+                    .with_write(setting, to)
+                    .with_implied_writes(on_nodes)
             }
-            _ => Task::new(setting.to_string().replacen("The", "Change the", 1)).set(setting, to),
+            _ => Task::new(setting.to_string().replacen("The", "Change the", 1)).with_write(setting, to),
         });
     }
     tasks
@@ -324,10 +360,14 @@ fn restart_setting_tasks(all: &Differences<'_>, name: &str) -> Vec<Task> {
 
 /// If the subnet changes, moves address, network and mask from `properties` into one task. Windows accepts
 /// them only together.
-fn new_subnet(all: &Differences<'_>, name: &str, properties: &mut Vec<(Setting, Value)>) -> Option<Task> {
-    let address = addresses::property(name, Key::Address);
-    let to = all.target(&address)?.clone();
-    let companions = addresses::subnet_changes(all.current, &all.desired, name);
+fn subnet_change_task(
+    differences: &Differences<'_>,
+    name: &str,
+    properties: &mut Vec<(Setting, Value)>,
+) -> Option<Task> {
+    let address = addresses::property_setting(name, Key::Address);
+    let to = differences.desired_value(&address)?.clone();
+    let companions = addresses::subnet_changes(differences.current, &differences.desired, name);
     if companions.is_empty() {
         return None;
     }
@@ -335,109 +375,117 @@ fn new_subnet(all: &Differences<'_>, name: &str, properties: &mut Vec<(Setting, 
         .retain(|(setting, _)| !matches!(setting.key(), Some(Key::Address | Key::Network | Key::SubnetMask)));
     // A key that neither estate states is not written, so that its value is still derived.
     let stated = [Key::Network, Key::SubnetMask].into_iter().filter_map(|key| {
-        let setting = addresses::property(name, key);
+        let setting = addresses::property_setting(name, key);
         let value =
             companions.iter().find(|(one, _)| *one == key).map(|(_, value)| Value::Text(value.clone()));
-        let is_stated =
-            [all.current, &all.desired].iter().any(|cluster| cluster.read(&setting) != Value::None);
+        let is_stated = [differences.current, &differences.desired]
+            .iter()
+            .any(|cluster| cluster.read(&setting) != Value::None);
         is_stated.then(|| (setting, value.unwrap_or(Value::None)))
     });
-    let network =
-        addresses::network_of(&all.desired, name).map(|network| format!(" in {network}")).unwrap_or_default();
+    let network = addresses::network_of_address(&differences.desired, name)
+        .map(|network| format!(" in {network}"))
+        .unwrap_or_default();
     Some(
         Task::new(format!("Give {name} the address {to}{network}"))
-            .set(address, to)
-            .implying(stated.collect()),
+            .with_write(address, to)
+            .with_implied_writes(stated.collect()),
     )
 }
 
 /// Returns an instance's service account setting on each node that lists the service. SQL Server
 /// Configuration Manager changes them all at once.
-fn service_accounts(all: &Differences<'_>, instance: &str) -> Vec<Setting> {
-    let Some(service) =
-        services::instance_of(all.current, instance).map(|one| services::engine_service(&one))
+fn service_account_settings(differences: &Differences<'_>, instance: &str) -> Vec<Setting> {
+    let Some(service) = services::sql_instance_name(differences.current, instance)
+        .map(|one| services::engine_service_name(&one))
     else {
         return Vec::new();
     };
-    let nodes = all
+    let nodes = differences
         .current
         .description()
         .names(Kind::Node)
         .into_iter()
-        .filter(|node| all.is_in_both(Kind::Node, node));
+        .filter(|node| differences.exists_in_both(Kind::Node, node));
     nodes
         .map(|node| Setting::ServiceAccount { node, service: service.clone() })
-        .filter(|account| all.current.read(account) != Value::None)
+        .filter(|account| differences.current.read(account) != Value::None)
         .collect()
 }
 
 /// Builds the tasks that set a resource's possible owners. It must be allowed on every node that its role
 /// visits, so the list may first grow and then shrink.
-fn possible_owner_tasks(all: &Differences<'_>, name: &str) -> Vec<Task> {
-    let (setting, visited) = (Setting::PossibleOwners(name.to_owned()), visited_nodes(all, name));
-    let (mut wide, wanted) = (all.current.read(&setting).names(), all.target(&setting).map(Value::names));
+fn possible_owner_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task> {
+    let (setting, visited) = (Setting::PossibleOwners(name.to_owned()), visited_nodes(differences, name));
+    let (mut widened, wanted) =
+        (differences.current.read(&setting).names(), differences.desired_value(&setting).map(Value::names));
     let task = |nodes| {
         setting_task(name, vec![(setting.clone(), Value::Set(nodes))])
-            .after(NodesAdded, "")
-            .provides(NodesFree, "")
+            .requires_milestone(NodesAdded, "")
+            .provides_milestone(NodesVacated, "")
     };
     if let Some(wanted) =
         wanted.clone().filter(|wanted| visited.iter().all(|node| contains_name(wanted, node)))
     {
-        return all
-            .is_in_both(Kind::Resource, name)
-            .then(|| task(wanted).provides(OwnersWidened, ""))
+        return differences
+            .exists_in_both(Kind::Resource, name)
+            .then(|| task(wanted).provides_milestone(OwnersWidened, ""))
             .into_iter()
             .collect();
     }
-    let is_limited =
-        all.is_in_both(Kind::Resource, name) && all.current.description().states(name, Key::PossibleOwners);
+    let is_limited = differences.exists_in_both(Kind::Resource, name)
+        && differences.current.description().has_explicit_value(name, Key::PossibleOwners);
     let lacking: Vec<String> =
-        visited.into_iter().filter(|node| is_limited && !contains_name(&wide, node)).collect();
-    let last = wanted.or((!lacking.is_empty()).then(|| wide.clone()));
+        visited.into_iter().filter(|node| is_limited && !contains_name(&widened, node)).collect();
+    let last = wanted.or((!lacking.is_empty()).then(|| widened.clone()));
     let last = last.map(|nodes| {
         task(nodes)
-            .after(Created, name)
-            .after(OwnersWidened, "")
-            .after(Regrouped, name)
-            .after(RolePlaced, all.desired.description().role_of(name))
+            .requires_milestone(ResourceCreated, name)
+            .requires_milestone(OwnersWidened, "")
+            .requires_milestone(ResourceInFinalRole, name)
+            .requires_milestone(RolePlaced, differences.desired.description().role_of(name))
     });
     let first = (!lacking.is_empty()).then(|| {
-        wide.extend(lacking);
-        task(wide).provides(OwnersWidened, "")
+        widened.extend(lacking);
+        task(widened).provides_milestone(OwnersWidened, "")
     });
     first.into_iter().chain(last).collect()
 }
 
-fn dependency_tasks(all: &Differences<'_>, name: &str) -> Vec<Task> {
-    let (old, new, setting) =
-        (all.current.description(), all.desired.description(), Setting::Dependencies(name.to_owned()));
+fn dependency_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task> {
+    let (old, new, setting) = (
+        differences.current.description(),
+        differences.desired.description(),
+        Setting::Dependencies(name.to_owned()),
+    );
     let task = |parts| {
-        let mut instances = instances_to_rebind(all);
-        instances
-            .retain(|instance| all_providers(all.current, instance).any(|one| same_name(&one.name, name)));
+        let mut instances = instances_to_rebind(differences);
+        instances.retain(|instance| {
+            transitive_dependencies(differences.current, instance).any(|one| same_name(&one.name, name))
+        });
         setting_task(name, vec![(setting.clone(), Value::Dependencies(parts))])
-            .after_all(Stopped, &instances)
-            .provides_all(Configured, &instances)
-            .after(Stopped, name)
-            .after(Prepared, name)
-            .provides(Configured, name)
+            .requires_for_each(ResourceStopped, &instances)
+            .provides_for_each(ResourceConfigured, &instances)
+            .requires_milestone(ResourceStopped, name)
+            .requires_milestone(ReadyToStop, name)
+            .provides_milestone(ResourceConfigured, name)
     };
     // Normally one command replaces the expression. Old dependencies are removed first if a resource changes
     // its role, which would drag them along, or is re-created.
-    let is_rearranged = all.wanted.iter().any(|(one, _)| {
+    let is_rearranged = differences.pending_changes.iter().any(|(one, _)| {
         matches!(
             one,
             Setting::Resource(name)
                 if old.has(Kind::Resource, name) && new.has(Kind::Resource, name)
         )
     });
-    let wanted = providers(&all.desired, name);
+    let wanted = direct_dependencies(&differences.desired, name);
     let must_be_removed = |provider: &String| {
-        is_rearranged && !(all.is_in_both(Kind::Resource, provider) && contains_name(&wanted, provider))
+        is_rearranged
+            && !(differences.exists_in_both(Kind::Resource, provider) && contains_name(&wanted, provider))
     };
     let (removed, staying): (Vec<_>, Vec<_>) =
-        providers(all.current, name).into_iter().partition(must_be_removed);
+        direct_dependencies(differences.current, name).into_iter().partition(must_be_removed);
     let mut tasks = Vec::new();
     if !removed.is_empty() {
         let mut kept = old.dependencies(name);
@@ -445,61 +493,62 @@ fn dependency_tasks(all: &Differences<'_>, name: &str) -> Vec<Task> {
         kept.retain(|any| !any.is_empty());
         tasks.push(
             task(kept)
-                .provides(DependenciesRemoved, name)
-                .provides(Detached, old.role_of(name))
-                .provides_all(Released, &removed),
+                .provides_milestone(DependenciesRemoved, name)
+                .provides_milestone(CrossRoleLinksRemoved, old.role_of(name))
+                .provides_for_each(ResourceUnreferenced, &removed),
         );
     }
-    if !removed.is_empty() || all.target(&setting).is_some() {
+    if !removed.is_empty() || differences.desired_value(&setting).is_some() {
         let last = task(new.dependencies(name))
-            .after(Detached, old.role_of(name))
-            .after(Regrouped, name)
-            .after_all(Created, &wanted)
-            .after_all(Regrouped, &wanted);
+            .requires_milestone(CrossRoleLinksRemoved, old.role_of(name))
+            .requires_milestone(ResourceInFinalRole, name)
+            .requires_for_each(ResourceCreated, &wanted)
+            .requires_for_each(ResourceInFinalRole, &wanted);
         tasks.push(if is_rearranged {
             last
         } else {
-            last.provides(DependenciesRemoved, name).provides_all(Released, &staying)
+            last.provides_milestone(DependenciesRemoved, name)
+                .provides_for_each(ResourceUnreferenced, &staying)
         });
     }
     tasks
 }
 
-pub(super) fn checkpoint_tasks(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn checkpoint_tasks(differences: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
     let setting =
         |name: &str, key: &str| Setting::Checkpoint { resource: name.to_owned(), key: key.to_owned() };
     let add = |name: &str, key: &str| {
         Task::new(format!("Save the registry key with the resource {name}"))
-            .set(setting(name, key), Value::PRESENT)
-            .after(Created, name)
-            .after(CheckpointRemoved, name)
-            .provides(Configured, name)
+            .with_write(setting(name, key), Value::PRESENT)
+            .requires_milestone(ResourceCreated, name)
+            .requires_milestone(CheckpointRemoved, name)
+            .provides_milestone(ResourceConfigured, name)
     };
     let mut tasks = Vec::new();
-    for (name, key, _) in all.current.description().checkpoints() {
-        let goes = all.target(&setting(name, key)) == Some(&Value::None)
-            || contains_name(&only_in(all, all.current), name);
+    for (name, key, _) in differences.current.description().checkpoints() {
+        let is_removed = differences.desired_value(&setting(name, key)) == Some(&Value::None)
+            || contains_name(&resources_only_in(differences, differences.current), name);
         // A checkpoint does not track edits while its resource is offline, so it must be removed and added
         // again.
-        let is_renewed = (contains_name(stopped, name) || !is_online(all.current, name))
-            && all.wanted.iter().any(|(one, _)| {
+        let is_renewed = (contains_name(stopped, name) || !is_online(differences.current, name))
+            && differences.pending_changes.iter().any(|(one, _)| {
                 matches!(
                     one,
                     Setting::RegistryValue { key: edited, node, .. }
-                        if is_at_or_below(edited, key) && machines::owns(all.current, node, name)
+                        if is_at_or_below(edited, key) && machines::node_owns_resource(differences.current, node, name)
                 )
             });
-        if goes || is_renewed {
+        if is_removed || is_renewed {
             tasks.push(
                 Task::new(format!("Remove the registry checkpoint of {name}"))
-                    .set(setting(name, key), Value::None)
-                    .after(Stopped, name)
-                    .provides(CheckpointRemoved, name),
+                    .with_write(setting(name, key), Value::None)
+                    .requires_milestone(ResourceStopped, name)
+                    .provides_milestone(CheckpointRemoved, name),
             );
-            tasks.extend((!goes).then(|| add(name, key)));
+            tasks.extend((!is_removed).then(|| add(name, key)));
         }
     }
-    for (one, to) in &all.wanted {
+    for (one, to) in &differences.pending_changes {
         if let (Setting::Checkpoint { resource, key }, true) = (one, *to == Value::PRESENT) {
             tasks.push(add(resource, key));
         }

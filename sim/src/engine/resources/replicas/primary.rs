@@ -1,7 +1,7 @@
 //! Changes which replica is the primary (`ag:AG-15`, `AG-40`, `AG-42`, `AG-50` to `AG-52`, `AG-62` to
 //! `AG-64`).
 
-use super::{sessions, view};
+use super::{availability_group_view, sessions};
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::availability_group::{AvailabilityGroup, FailoverKind};
@@ -20,23 +20,28 @@ pub(crate) fn on_cluster_formed(cx: &mut StepContext<'_>, by_force: bool) {
 
 /// Promotes the replica on whose node the availability group has just come online.
 pub(super) fn promote_if_online(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
-    let (view, resource) = (view(cx, group), &cx.world.resources[group.resource]);
+    let (view, resource) = (availability_group_view(cx, group), &cx.world.resources[group.resource]);
     if resource.state != ResourceState::Online || resource.since != cx.world.now || resource.broken {
         return;
     }
-    let Some(replica) = view.replica_at(view.owner()) else { return };
+    let Some(replica) = view.replica_on_node(view.owner_node()) else { return };
     if let Some(kind) = view.failover_kind(replica) {
-        promote(cx, group, replica, kind);
+        promote_to_primary(cx, group, replica, kind);
     }
 }
 
-fn promote(cx: &mut StepContext<'_>, group: &AvailabilityGroup, to: ReplicaId, kind: FailoverKind) {
-    let before = view(cx, group);
+fn promote_to_primary(
+    cx: &mut StepContext<'_>,
+    group: &AvailabilityGroup,
+    to: ReplicaId,
+    kind: FailoverKind,
+) {
+    let before = availability_group_view(cx, group);
     let (from, can_lose_data) = (before.primary(), !before.has_all_commits(to));
-    let was_lost = !cx.world.view.contains(before.node_of(from));
+    let was_lost = !cx.world.view.contains(before.replica_node(from));
     let was_forced = cx.world.availability_group(group.resource).needs_forced_failover;
     let suspends = kind == FailoverKind::Forced && (can_lose_data || was_forced || from == to);
-    record_change(cx, group, to, kind);
+    record_primary_change(cx, group, to, kind);
     *cx.world.availability_group_mut(group.resource) = AvailabilityGroupWorld {
         primary: to,
         keeps_stated_possible_owners: false,
@@ -48,7 +53,7 @@ fn promote(cx: &mut StepContext<'_>, group: &AvailabilityGroup, to: ReplicaId, k
     };
     let old = cx.world.replica_mut(from);
     (old.has_diverged, old.is_withdrawn) = (can_lose_data, was_lost);
-    sessions::cancel_timers(cx, to);
+    sessions::cancel_session_timers(cx, to);
     let new = cx.world.replica_mut(to);
     *new = ReplicaWorld {
         session: Session::Connected,
@@ -61,24 +66,25 @@ fn promote(cx: &mut StepContext<'_>, group: &AvailabilityGroup, to: ReplicaId, k
         was_stopped: false,
         ..*new
     };
-    for replica in view(cx, group).secondaries().collect::<Vec<_>>() {
+    for replica in availability_group_view(cx, group).secondaries().collect::<Vec<_>>() {
         if suspends {
-            sessions::suspend(cx, group, replica);
-        } else if !view(cx, group).reaches_primary(replica) {
-            sessions::disconnect(cx, replica);
+            sessions::suspend_data_movement(cx, group, replica);
+        } else if !availability_group_view(cx, group).reaches_primary(replica) {
+            sessions::disconnect_session(cx, replica);
         }
     }
 }
 
-/// Records a failover. Call it before the replica states change, because it reads them.
-pub(crate) fn record_change(
+/// Records the failover of an availability group. Call it before the replica states change, because it reads
+/// them.
+pub(crate) fn record_primary_change(
     cx: &mut StepContext<'_>,
     group: &AvailabilityGroup,
     to: ReplicaId,
     kind: FailoverKind,
 ) {
-    let view = view(cx, group);
-    let (from, can_lose_data, node) = (view.primary(), !view.has_all_commits(to), view.node_of(to));
+    let view = availability_group_view(cx, group);
+    let (from, can_lose_data, node) = (view.primary(), !view.has_all_commits(to), view.replica_node(to));
     let reason = match kind {
         _ if view.is_in_second_cluster(to) => Reason::SecondPrimary,
         FailoverKind::Automatic => Reason::AutomaticFailover,

@@ -1,25 +1,25 @@
-//! Distinguished names (RFC 4514), such as `CN=Lee\, Kim,OU=Staff,DC=corp,DC=example`.
+//! Parses LDAP distinguished names (RFC 4514), such as `CN=Lee\, Kim,OU=Staff,DC=corp,DC=example`.
 
 use crate::words::names::same_name;
 
-/// The value of the first component, if that is a `CN`.
+/// Returns the value of the first component of a distinguished name, if that is a `CN`.
 pub(in crate::import) fn common_name(name: &str) -> Option<String> {
-    components(name).next().filter(|(kind, _)| same_name(kind, "CN")).map(|(_, value)| value)
+    split_components(name).next().filter(|(kind, _)| same_name(kind, "CN")).map(|(_, value)| value)
 }
 
-/// The DNS name that the `DC` components spell.
+/// Returns the DNS domain formed by the `DC` components of a distinguished name.
 pub(in crate::import) fn dns_domain(name: &str) -> Option<String> {
-    let labels = components(name).filter(|(kind, _)| same_name(kind, "DC"));
+    let labels = split_components(name).filter(|(kind, _)| same_name(kind, "DC"));
     Some(labels.map(|(_, label)| label).collect::<Vec<_>>().join(".")).filter(|domain| !domain.is_empty())
 }
 
-/// Whether the object lies directly in a container or organizational unit of this name.
-pub(super) fn is_in(name: &str, container: &str) -> bool {
-    components(name).nth(1).is_some_and(|(_, parent)| same_name(&parent, container))
+/// Whether a distinguished name lies directly in the container or organizational unit of this name.
+pub(super) fn is_in_container(name: &str, container: &str) -> bool {
+    split_components(name).nth(1).is_some_and(|(_, parent)| same_name(&parent, container))
 }
 
-/// Splits at the commas that are not escaped, into attribute types and unescaped values.
-fn components(name: &str) -> impl Iterator<Item = (&str, String)> {
+/// Splits a distinguished name at its unescaped commas, into attribute types and unescaped values.
+fn split_components(name: &str) -> impl Iterator<Item = (&str, String)> {
     let mut is_escaped = false;
     let is_separator = move |c: char| {
         let separates = c == ',' && !is_escaped;
@@ -31,7 +31,8 @@ fn components(name: &str) -> impl Iterator<Item = (&str, String)> {
         .map(|(kind, value)| (kind.trim(), unescape(value.trim())))
 }
 
-/// A backslash stands before a special character, or before two hexadecimal digits that give a byte of UTF-8.
+/// Decodes the escapes in a distinguished name: a backslash before a special character, or before two
+/// hexadecimal digits that give a byte of UTF-8.
 fn unescape(value: &str) -> String {
     let (mut bytes, mut rest) = (Vec::new(), value.as_bytes());
     let digit = |byte: &u8| char::from(*byte).to_digit(16).map(|digit| digit as u8);

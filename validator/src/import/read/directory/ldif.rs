@@ -1,32 +1,35 @@
-//! LDIF (RFC 2849), as `ldifde` and `ldapsearch` write it.
+//! Reads directory accounts from LDIF (RFC 2849), as `ldifde` and `ldapsearch` write it.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
 use crate::import::read::security;
-use crate::import::record::{Export, Kind, Record, Value, column};
-use crate::words::names::{after, same_name};
+use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, normalize_property_name};
+use crate::words::names::{same_name, strip_prefix_ignore_case};
 
-/// The attributes that can have several values.
-const LISTS: [&str; 4] = ["objectclass", "serviceprincipalname", "msdsallowedtodelegateto", "memberof"];
+/// The LDAP attributes that can have several values.
+const MULTI_VALUED_ATTRIBUTES: [&str; 4] =
+    ["objectclass", "serviceprincipalname", "msdsallowedtodelegateto", "memberof"];
 
 pub(in crate::import::read) fn is_ldif(start: &str) -> bool {
-    start.lines().any(|line| after(line, "dn:").is_some())
+    start.lines().any(|line| strip_prefix_ignore_case(line, "dn:").is_some())
 }
 
-pub(in crate::import::read) fn read_ldif(text: &str, export: &mut Export) {
+pub(in crate::import::read) fn read_ldif(text: &str, export: &mut ParsedExport) {
     export.format = "LDIF";
-    let mut lines = unfold(text);
-    let says = |line: &str, name, value| after(line, name).is_some_and(|rest| same_name(rest.trim(), value));
+    let mut lines = unfold_lines(text);
+    let is_directive = |line: &str, name, value| {
+        strip_prefix_ignore_case(line, name).is_some_and(|rest| same_name(rest.trim(), value))
+    };
     lines.retain(|(_, line)| {
         !(line.trim().is_empty()
             || line.starts_with('#')
-            || says(line, "changetype:", "add")
-            || says(line, "version:", "1"))
+            || is_directive(line, "changetype:", "add")
+            || is_directive(line, "version:", "1"))
     });
-    for entry in lines.chunk_by(|_, (_, next)| after(next, "dn:").is_none()) {
-        if entry.iter().any(|(_, line)| after(line, "changetype:").is_some()) {
-            export.skip(entry[0].0, "a change to the directory, which may not have been made");
+    for entry in lines.chunk_by(|_, (_, next)| strip_prefix_ignore_case(next, "dn:").is_none()) {
+        if entry.iter().any(|(_, line)| strip_prefix_ignore_case(line, "changetype:").is_some()) {
+            export.push_skipped(entry[0].0, "a change to the directory, which may not have been made");
         } else {
             read_entry(entry, export);
         }
@@ -34,7 +37,7 @@ pub(in crate::import::read) fn read_ldif(text: &str, export: &mut Export) {
 }
 
 /// Joins each line that begins with a space to the one above it, and numbers the lines.
-fn unfold(text: &str) -> Vec<(usize, String)> {
+fn unfold_lines(text: &str) -> Vec<(usize, String)> {
     let mut lines: Vec<(usize, String)> = Vec::new();
     for (line, number) in text.lines().zip(1..) {
         match (line.strip_prefix(' '), lines.last_mut()) {
@@ -45,31 +48,42 @@ fn unfold(text: &str) -> Vec<(usize, String)> {
     lines
 }
 
-fn read_entry(entry: &[(usize, String)], export: &mut Export) {
-    let (mut record, mut lists) = (Record::new(Kind::Account, entry[0].0), LISTS.map(|_| Vec::new()));
+fn read_entry(entry: &[(usize, String)], export: &mut ParsedExport) {
+    let (mut record, mut lists) =
+        (ExportRecord::new(ObjectKind::Account, entry[0].0), MULTI_VALUED_ATTRIBUTES.map(|_| Vec::new()));
     for (number, line) in entry {
         let Some((description, value)) = line.split_once(':') else {
-            export.skip(*number, "a line that is no attribute");
+            export.push_skipped(*number, "a line that is no attribute");
             continue;
         };
         // Options such as `;binary` follow the name of the attribute.
         let name = description.split(';').next().unwrap_or(description);
         let name = if same_name(name, "dn") { "distinguishedName" } else { name };
-        let column = column(name);
-        match (decode(&column, value), LISTS.iter().position(|list| *list == column)) {
-            (Value::Text(item), Some(list)) => lists[list].push(item),
-            (value, _) => record.put(name, value, *number),
+        let column = normalize_property_name(name);
+        match (
+            decode_attribute_value(&column, value),
+            MULTI_VALUED_ATTRIBUTES.iter().position(|list| *list == column),
+        ) {
+            (PropertyValue::Text(item), Some(list)) => lists[list].push(item),
+            (value, _) => record.push_property(name, value, *number),
         }
     }
-    let lists = LISTS.iter().zip(lists).filter(|(_, items)| !items.is_empty());
+    let lists = MULTI_VALUED_ATTRIBUTES.iter().zip(lists).filter(|(_, items)| !items.is_empty());
     export.records.push(lists.fold(record, |record, (name, items)| record.with_list(name, items)));
 }
 
-/// A second colon marks a value in Base64.
-fn decode(column: &str, written: &str) -> Value {
-    let Some(encoded) = written.strip_prefix(':') else { return Value::Text(written.trim().to_owned()) };
+/// Decodes the text after the colon of an LDIF attribute. A second colon marks a value in Base64.
+fn decode_attribute_value(column: &str, written: &str) -> PropertyValue {
+    let Some(encoded) = written.strip_prefix(':') else {
+        return PropertyValue::Text(written.trim().to_owned());
+    };
     match STANDARD.decode(encoded.replace([' ', '\t'], "")) {
-        Ok(bytes) if security::is_binary(column) => security::attribute(column, &bytes),
-        bytes => bytes.ok().and_then(|bytes| String::from_utf8(bytes).ok()).map_or(Value::Lost, Value::Text),
+        Ok(bytes) if security::is_binary_attribute(column) => {
+            security::decode_binary_attribute(column, &bytes)
+        }
+        bytes => bytes
+            .ok()
+            .and_then(|bytes| String::from_utf8(bytes).ok())
+            .map_or(PropertyValue::Lost, PropertyValue::Text),
     }
 }

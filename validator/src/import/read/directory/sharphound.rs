@@ -1,10 +1,10 @@
-//! The JSON files of users and computers that SharpHound writes.
+//! Reads the JSON files of users and computers that SharpHound, the collector of BloodHound, writes.
 
 use crate::import::read::objects;
-use crate::import::record::{Export, Kind, Lines, Record, Value};
+use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport, PropertyValue};
 use crate::syntax::tree::{Node, Tree};
 
-pub(in crate::import::read) fn read_sharphound(tree: &Tree, lines: &Lines, export: &mut Export) {
+pub(in crate::import::read) fn read_sharphound(tree: &Tree, lines: &LineIndex, export: &mut ParsedExport) {
     export.format = "SharpHound";
     let kind = tree
         .get("meta")
@@ -13,22 +13,23 @@ pub(in crate::import::read) fn read_sharphound(tree: &Tree, lines: &Lines, expor
     let Some(Tree { node: Node::Array(entries), .. }) =
         kind.and_then(|kind| tree.get("data").or_else(|| tree.get(kind)))
     else {
-        return export.skip(1, "objects other than users and computers");
+        return export.push_skipped(1, "objects other than users and computers");
     };
     for entry in entries {
-        let mut record = Record {
-            kind: Some(Kind::Account),
-            ..objects::record(entry.get("Properties").unwrap_or(entry), lines)
+        let mut record = ExportRecord {
+            kind: Some(ObjectKind::Account),
+            ..objects::record_from_object(entry.get("Properties").unwrap_or(entry), lines)
         };
         // SharpHound leaves out a delegation list without protocol transition, so an empty one says nothing.
-        record
-            .properties
-            .retain(|one| one.column != "msdsallowedtodelegateto" || one.value != Value::List(Vec::new()));
+        record.properties.retain(|property| {
+            property.normalized_name != "msdsallowedtodelegateto"
+                || property.value != PropertyValue::List(Vec::new())
+        });
         for (key, name) in [("ObjectIdentifier", "SID"), ("AllowedToAct", "AllowedToAct")] {
             if let Some(found) = entry.get(key) {
-                record.put(name, objects::value(found), record.line);
+                record.push_property(name, objects::convert_property_value(found), record.line);
             }
         }
-        export.records.push(record.with("ObjectClass", kind.unwrap_or_default().trim_end_matches('s')));
+        export.records.push(record.with_text("ObjectClass", kind.unwrap_or_default().trim_end_matches('s')));
     }
 }

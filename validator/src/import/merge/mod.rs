@@ -1,0 +1,195 @@
+//! Combines the records of all files into one inventory. The first file to state a fact wins, and a conflict
+//! is a finding.
+
+mod identify;
+mod properties;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::inventory::{ExportCoverage, IS_SHARED_VOLUME, Inventory};
+use super::names::ObjectNameIndex;
+use super::notes::Notes;
+use super::record::{ExportRecord, ObjectKind, ParsedExport, is_guid};
+use super::replicas;
+
+const TRUNCATION_ADVICE: &str =
+    "is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV";
+
+/// Combines the records of all exports into one inventory. `node` is the default node for per-node files
+/// whose names don't contain one.
+pub(super) fn merge_exports(
+    exports: &[ParsedExport],
+    names: &ObjectNameIndex,
+    node: Option<&str>,
+    notes: &mut Notes,
+) -> Inventory {
+    let mut inventory = Inventory::default();
+    for export in exports {
+        export
+            .findings
+            .iter()
+            .for_each(|(line, text)| notes.push_finding(&format!("{}:{line}", export.name), text.clone()));
+        export
+            .skipped_items
+            .iter()
+            .for_each(|(line, text)| notes.push_skipped(&format!("{}:{line}", export.name), text.clone()));
+        if export.unlisted_skipped_count > 0 {
+            notes.push_skipped(&export.name, format!("further lines: {}", export.unlisted_skipped_count));
+        }
+        // The exports are sorted newest first, so the inventory holds only newer facts at this point.
+        let newer = export.time.map(|_| inventory.coverage());
+        inventory.complete_kinds.extend(&export.complete_kinds);
+        inventory.listed_kinds.extend(&export.complete_kinds);
+        let node = names.node_of_file(&export.name).or(node);
+        let owner_kinds = export
+            .records
+            .iter()
+            .filter(|record| record.infer_kind() == Some(ObjectKind::Owners))
+            .filter_map(|record| {
+                Some((record.line, names.role_or_resource_kind(record.get_text("object")?)?))
+            })
+            .collect();
+        let mut merger = FileMerger {
+            export,
+            names,
+            default_node: node,
+            owner_list_kinds: owner_kinds,
+            newer_coverage: newer,
+            inventory: &mut inventory,
+            notes,
+            reported_messages: BTreeSet::new(),
+            listed_kinds: BTreeSet::new(),
+            incomplete_kinds: export.truncated_listing.iter().map(|(_, kind)| *kind).collect(),
+            is_transcript: false,
+        };
+        export.records.iter().for_each(|record| merger.merge_record(record));
+        export.unreadable_row_lines.iter().for_each(|line| merger.mark_incomplete(*line));
+        let whole = &merger.listed_kinds - &merger.incomplete_kinds;
+        inventory.listed_kinds.extend(whole);
+    }
+    replicas::add_availability_groups(exports, &mut inventory, notes);
+    inventory
+}
+
+/// The state of merging one file into the inventory.
+struct FileMerger<'a> {
+    export: &'a ParsedExport,
+    names: &'a ObjectNameIndex,
+    default_node: Option<&'a str>,
+    /// For each line of `Get-ClusterOwnerNode` output whose object is unambiguous, whether that is a role or
+    /// a resource.
+    owner_list_kinds: BTreeMap<usize, ObjectKind>,
+    /// The parts of the cluster that newer exports list completely.
+    newer_coverage: Option<ExportCoverage>,
+    inventory: &'a mut Inventory,
+    notes: &'a mut Notes,
+    /// The messages already reported for this file.
+    reported_messages: BTreeSet<String>,
+    listed_kinds: BTreeSet<ObjectKind>,
+    /// The kinds of object for which this file has a truncated name or an unreadable row.
+    incomplete_kinds: BTreeSet<ObjectKind>,
+    /// Whether the current record is console output, where a later value replaces an earlier one.
+    is_transcript: bool,
+}
+
+impl FileMerger<'_> {
+    fn format_place(&self, line: usize) -> String {
+        format!("{}:{line}", self.export.name)
+    }
+
+    fn report_skipped(&mut self, line: usize, text: String) {
+        self.notes.push_skipped(&self.format_place(line), text);
+    }
+
+    fn report_once(&mut self, line: usize, text: String) {
+        if self.reported_messages.insert(text.clone()) {
+            self.notes.push_finding(&self.format_place(line), text);
+        }
+    }
+
+    /// Whether a newer, complete listing lacks the object, which means that it was removed.
+    fn is_removed(&self, kind: ObjectKind, names: &[&str]) -> bool {
+        self.newer_coverage.as_ref().is_some_and(|newer| newer.is_fully_listed(kind, names))
+            && self.inventory.get(kind, names).is_none()
+    }
+
+    /// Adds an object that is known only because another record refers to it.
+    fn add_referenced_object(&mut self, kind: ObjectKind, name: &str, line: usize) {
+        if !self.is_removed(kind, &[name]) && !self.names.is_unresolved_id(kind, name) {
+            self.inventory.get_or_insert(kind, &[name], &self.format_place(line));
+        }
+    }
+
+    /// Marks the table around an unreadable row as incomplete. The row is assumed to describe the same kind
+    /// of object as the nearest record.
+    fn mark_incomplete(&mut self, line: usize) {
+        let records = &self.export.records;
+        let next = records.partition_point(|record| record.line < line);
+        let neighbors = records.iter().skip(next.saturating_sub(1)).take(2);
+        let kind =
+            neighbors.min_by_key(|record| record.line.abs_diff(line)).and_then(ExportRecord::infer_kind);
+        if self.incomplete_kinds.insert(kind.unwrap_or(ObjectKind::Other)) {
+            let text = "a row was not read, so the estate may lack what it names; export this list as CSV";
+            self.notes.push_doubt(&self.format_place(line), text.to_owned());
+        }
+    }
+
+    fn merge_record(&mut self, record: &ExportRecord) {
+        self.is_transcript = record.listing_line > 0;
+        let Some(record_kind) = record.infer_kind().filter(|kind| *kind != ObjectKind::Other) else {
+            return self.report_skipped(
+                record.line,
+                match record.kind_hint {
+                    None => {
+                        "an object of no kind that an estate has; if it is one, keep its command above it"
+                    }
+                    Some(ObjectKind::Other) => "an object of no kind that an estate has",
+                    Some(_) => "an object without its name; export it with `| Format-List *`",
+                }
+                .to_owned(),
+            );
+        };
+        // A replica has several rows, which are read together.
+        if record_kind == ObjectKind::Replica {
+            return;
+        }
+        let Some((kind, names)) = self.identify_object(record_kind, record) else {
+            return self.report_unidentified_object(record_kind, record);
+        };
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        if record_kind == ObjectKind::SharedVolume && !self.is_removed(record_kind, &names) {
+            self.inventory.get_or_insert(kind, &names, &self.format_place(record.line));
+        }
+        if self.is_removed(kind, &names) {
+            let text = format!("`{}` is left out, because a newer file does not have it", names.join("`, `"));
+            if self.reported_messages.insert(text.clone()) {
+                self.notes.push_doubt(&self.format_place(record.line), text);
+            }
+            return;
+        }
+        if names.iter().any(|name| name.contains('?') && !name.contains('\\')) {
+            self.report_once(
+                record.line,
+                "a name has `?`: the export may have lost a letter; export with -Encoding UTF8".to_owned(),
+            );
+        }
+        self.inventory.get_or_insert(kind, &names, &self.format_place(record.line));
+        if record_kind == kind && !record.is_partial {
+            self.listed_kinds.insert(kind);
+        }
+        if record_kind == ObjectKind::Parameter {
+            return self.merge_private_property(kind, &names, record);
+        }
+        self.merge_properties(record_kind, kind, &names, record);
+        // A transcript can show a disk before and after it becomes a shared volume, or the reverse.
+        if record_kind == ObjectKind::SharedVolume {
+            self.remove_superseded_fact(&names, "group");
+            self.merge_shared_volume(&names, record);
+        } else if record_kind == ObjectKind::Resource
+            && record.get_text("ownergroup").is_some_and(|role| !is_guid(role))
+        {
+            self.remove_superseded_fact(&names, IS_SHARED_VOLUME);
+        }
+        self.add_implied_facts(record_kind, kind, &names, record);
+    }
+}

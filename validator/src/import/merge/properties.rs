@@ -1,0 +1,288 @@
+//! Stores the properties of a record as facts of its object in the inventory.
+
+use super::{FileMerger, TRUNCATION_ADVICE};
+use crate::import::inventory::{
+    COLLECTION_TIME, Fact, FactValue, HAS_ALL_REGISTRY_ENTRIES, HAS_ALL_SERVICES, IS_SHARED_VOLUME,
+    OMITS_DEFAULTS,
+};
+use crate::import::keys;
+use crate::import::record::{
+    ExportRecord, ObjectKind, PropertyValue, RecordProperty, normalize_property_name,
+};
+use crate::import::states::{DOWN_REASON, down_reason};
+
+/// Properties that identify an object or come from PowerShell remoting, and so are not reported as unread.
+const IGNORED_PROPERTIES: [&str; 17] = [
+    "sharedvolumeinfo",
+    "friendlyvolumename",
+    "name",
+    "cluster",
+    "object",
+    "resource",
+    "node",
+    "network",
+    "path",
+    "key",
+    "samaccountname",
+    "contains",
+    "time",
+    "pscomputername",
+    "psshowcomputername",
+    "runspaceid",
+    "objectclass",
+];
+
+impl FileMerger<'_> {
+    /// Stores all properties of a record. A resource's owner node is stored with its role, if known.
+    pub(super) fn merge_properties(
+        &mut self,
+        record_kind: ObjectKind,
+        kind: ObjectKind,
+        names: &[&str],
+        record: &ExportRecord,
+    ) {
+        for property in &record.properties {
+            match (kind, property.normalized_name.as_str(), record.get_text("ownergroup")) {
+                (ObjectKind::Resource, "ownernode", Some(role)) => {
+                    self.merge_property(
+                        ObjectKind::Group,
+                        &[&self.names.resolve_name(ObjectKind::Group, role)],
+                        property,
+                    );
+                }
+                (ObjectKind::Resource, "ownernode", None) => self.merge_owner_node(names, property),
+                (ObjectKind::Resource, "node", None) if record_kind == ObjectKind::SharedVolume => {
+                    self.merge_owner_node(names, property);
+                }
+                _ => self.merge_property(kind, names, property),
+            }
+        }
+    }
+
+    /// Stores the private property of a resource that one row of `Get-ClusterParameter` describes.
+    pub(super) fn merge_private_property(&mut self, kind: ObjectKind, names: &[&str], record: &ExportRecord) {
+        let (name, value) = (
+            record.get_text("name").unwrap_or("?"),
+            record.get("value").cloned().unwrap_or(PropertyValue::Lost),
+        );
+        // A private property can have the same name as a common property, and must not replace it.
+        let column = Some(normalize_property_name(name))
+            .filter(|column| !["state", "type"].contains(&column.as_str()))
+            .unwrap_or_default();
+        self.merge_property(
+            kind,
+            names,
+            &RecordProperty { name: name.to_owned(), normalized_name: column, value, line: record.line },
+        );
+    }
+
+    fn merge_property(
+        &mut self,
+        kind: ObjectKind,
+        names: &[&str],
+        RecordProperty { name, normalized_name: column, value, line }: &RecordProperty,
+    ) {
+        let Some((key, form)) = keys::lookup_property(kind, column) else {
+            let text = format!("`{name}`, which has no key in an estate (here and further down)");
+            let is_nested_list =
+                kind == ObjectKind::Cluster && name.ends_with('s') && ObjectKind::from_name(name).is_some();
+            if !IGNORED_PROPERTIES.contains(&column.as_str())
+                && !is_nested_list
+                && value.to_list() != Some(Vec::new())
+                && self.reported_messages.insert(format!("{kind:?} {name}"))
+            {
+                self.report_skipped(*line, text);
+            }
+            return;
+        };
+        if let (ObjectKind::Node, "State", PropertyValue::Text(state)) = (kind, key, value) {
+            let reason = down_reason(state);
+            self.set_down_reason(names, reason, *line);
+            if reason.is_some() {
+                return self.set_fact(kind, names, key, FactValue::from_text("Down"), *line);
+            }
+        }
+        match keys::parse_property_value(key, form, value, &|kind, text| self.names.resolve_name(kind, text))
+        {
+            Ok(None) => {}
+            Ok(Some(setting)) => {
+                let (referenced_kind, mentioned) = match (form, &setting) {
+                    (keys::ValueSyntax::ObjectName(referenced_kind), FactValue::Text(other)) => {
+                        (referenced_kind, std::slice::from_ref(other))
+                    }
+                    (_, FactValue::List(nodes)) if key.ends_with("-owners") => {
+                        (ObjectKind::Node, nodes.as_slice())
+                    }
+                    _ => (kind, &[][..]),
+                };
+                for other in mentioned {
+                    self.add_referenced_object(referenced_kind, other, *line);
+                }
+                self.set_fact(kind, names, key, setting, *line);
+            }
+            Err(_) if *value == PropertyValue::Lost => {
+                if key == "group" {
+                    self.report_once(*line, format!("a name {TRUNCATION_ADVICE}"));
+                }
+                self.report_skipped(*line, format!("`{name}`, whose value the export has cut or lost"));
+            }
+            Err(_) => {
+                self.report_skipped(*line, format!("`{name}`, whose value is not one that it can have"))
+            }
+        }
+    }
+
+    /// Stores the owner node of a resource that is listed without its role, as every Cluster Shared Volume
+    /// is.
+    fn merge_owner_node(&mut self, names: &[&str], RecordProperty { value, line, .. }: &RecordProperty) {
+        if let PropertyValue::Text(node) = value
+            && !node.is_empty()
+        {
+            let node = self.names.resolve_name(ObjectKind::Node, node);
+            self.add_referenced_object(ObjectKind::Node, &node, *line);
+            self.set_fact(ObjectKind::Resource, names, "OwnerNode", FactValue::Text(node), *line);
+        }
+    }
+
+    pub(super) fn merge_shared_volume(&mut self, names: &[&str], record: &ExportRecord) {
+        self.set_fact(ObjectKind::Resource, names, IS_SHARED_VOLUME, FactValue::Number(1), record.line);
+        self.set_fact(
+            ObjectKind::Resource,
+            names,
+            "type",
+            FactValue::from_text("Physical Disk"),
+            record.line,
+        );
+        let paths = ["sharedvolumeinfo", "friendlyvolumename"]
+            .into_iter()
+            .filter_map(|column| record.get(column)?.to_list());
+        for path in paths.flatten().filter(|path| path.contains(":\\")) {
+            self.inventory.get_or_insert(
+                ObjectKind::Volume,
+                &[names[0], &path],
+                &self.format_place(record.line),
+            );
+        }
+    }
+
+    /// Adds the facts that follow from the record's presence rather than from one of its properties.
+    pub(super) fn add_implied_facts(
+        &mut self,
+        record_kind: ObjectKind,
+        kind: ObjectKind,
+        names: &[&str],
+        record: &ExportRecord,
+    ) {
+        let shows_all = |listed_kind| {
+            record_kind == ObjectKind::Computer && self.export.complete_kinds.contains(&listed_kind)
+        };
+        for (key, holds) in [
+            (OMITS_DEFAULTS, self.export.omits_defaults),
+            (HAS_ALL_SERVICES, shows_all(ObjectKind::Service)),
+            (HAS_ALL_REGISTRY_ENTRIES, shows_all(ObjectKind::RegistryValue)),
+        ] {
+            if holds {
+                self.set_fact(kind, names, key, FactValue::Number(1), record.line);
+            }
+        }
+        if let Some(cluster) = record.cluster_name() {
+            self.set_fact(ObjectKind::Cluster, &[], "name", FactValue::from_text(cluster), record.line);
+        }
+        if let (ObjectKind::Computer, Some(time)) = (record_kind, self.export.time) {
+            let fact =
+                Fact { value: FactValue::Number(time.as_second()), at: self.format_place(record.line) };
+            self.inventory
+                .get_or_insert(kind, names, &fact.at)
+                .facts
+                .entry(COLLECTION_TIME.to_owned())
+                .or_insert(fact);
+        }
+        if let (ObjectKind::Interface, [node, network]) = (kind, names) {
+            self.add_referenced_object(ObjectKind::Node, node, record.line);
+            self.add_referenced_object(ObjectKind::Network, network, record.line);
+        }
+        if let (ObjectKind::Node, Some(networks)) =
+            (kind, record.get("networks").and_then(PropertyValue::to_list))
+        {
+            for network in &networks {
+                self.merge_record(
+                    &ExportRecord::new(ObjectKind::Interface, record.line)
+                        .with_text("Node", names[0])
+                        .with_text("Network", network),
+                );
+            }
+        }
+        if record
+            .get("objectclass")
+            .and_then(PropertyValue::to_list)
+            .is_some_and(|classes| classes.iter().any(|class| class.ends_with("ManagedServiceAccount")))
+        {
+            self.set_fact(kind, names, "kind", FactValue::from_text("managed-service-account"), record.line);
+        }
+    }
+
+    /// Stores why a node is down (Quarantined or Isolated), or removes an earlier reason if there is none
+    /// now.
+    fn set_down_reason(&mut self, names: &[&str], reason: Option<&str>, line: usize) {
+        let has_reason =
+            self.inventory.get(ObjectKind::Node, names).is_some_and(|node| node.has_fact(DOWN_REASON));
+        if self.is_removed(ObjectKind::Node, names) || reason.is_none() && !has_reason {
+            return;
+        }
+        let at = self.format_place(line);
+        let facts = &mut self.inventory.get_or_insert(ObjectKind::Node, names, &at).facts;
+        facts.remove(DOWN_REASON);
+        facts.extend(
+            reason.map(|reason| (DOWN_REASON.to_owned(), Fact { value: FactValue::from_text(reason), at })),
+        );
+    }
+
+    /// Stores one property value of an object. If another file has stated a different value, keeps that and
+    /// reports the conflict.
+    fn set_fact(&mut self, kind: ObjectKind, names: &[&str], key: &str, value: FactValue, line: usize) {
+        if self.is_removed(kind, names) {
+            return;
+        }
+        let at = self.format_place(line);
+        let is_superseded =
+            self.is_superseded(self.inventory.get(kind, names).and_then(|object| object.facts.get(key)));
+        let facts = &mut self.inventory.get_or_insert(kind, names, &at).facts;
+        match facts.get(key) {
+            None => {
+                facts.insert(key.to_owned(), Fact { value, at });
+            }
+            Some(first) if first.value.eq_ignore_case(&value) => {}
+            Some(_) if is_superseded => {
+                facts.insert(key.to_owned(), Fact { value, at });
+            }
+            Some(first) => {
+                let object_name = names.last().map_or("the cluster".to_owned(), |name| format!("`{name}`"));
+                let text = format!(
+                    "`{key}` of {object_name} is {value} here, but {} at {}, which the estate has",
+                    first.value, first.at
+                );
+                if self.reported_messages.insert(text.clone()) {
+                    self.notes.push_doubt(&at, text);
+                }
+            }
+        }
+    }
+
+    /// Removes a fact about a resource if earlier output in the same console transcript stated it.
+    pub(super) fn remove_superseded_fact(&mut self, names: &[&str], key: &str) {
+        if self
+            .inventory
+            .get(ObjectKind::Resource, names)
+            .is_some_and(|resource| self.is_superseded(resource.facts.get(key)))
+        {
+            self.inventory.get_or_insert(ObjectKind::Resource, names, "").facts.remove(key);
+        }
+    }
+
+    /// Whether a fact comes from earlier in the same console transcript, so that the current record replaces
+    /// it.
+    fn is_superseded(&self, fact: Option<&Fact>) -> bool {
+        let file = fact.and_then(|fact| fact.at.rsplit_once(':')).map(|(file, _)| file);
+        self.is_transcript && file == Some(&self.export.name)
+    }
+}
