@@ -75,6 +75,6 @@ impl EndState {
     /// Adds an outage to the resource's total outage time.
     fn add_outage(&mut self, resource: &str, length_ms: Option<u64>) {
         let known = self.outages.entry(resource.to_owned()).or_insert(Some(0));
-        *known = known.zip(length_ms).map(|(known, more)| known + more);
+        *known = known.zip(length_ms).map(|(known, more)| known.saturating_add(more));
     }
 }

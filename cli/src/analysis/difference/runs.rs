@@ -1,7 +1,7 @@
 //! Compares two sets of stored runs, read from the JSON output of `run` or `what-if`. Runs are paired by
 //! title or by file name.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::time::Millis;
@@ -31,6 +31,8 @@ struct StoredRun {
     outages: Vec<StoredOutage>,
     #[serde(default)]
     data_loss: Vec<StoredFailover>,
+    #[serde(default)]
+    alternatives: BTreeSet<String>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -139,6 +141,7 @@ fn to_end_state(run: StoredRun) -> EndState {
     let mut end = EndState {
         file: run.path.rsplit(['/', '\\']).next().map(str::to_owned),
         resources: resources.collect(),
+        alternatives: run.alternatives,
         ..EndState::default()
     };
     let mut asked: BTreeMap<String, u64> = BTreeMap::new();

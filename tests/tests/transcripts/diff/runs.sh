@@ -72,3 +72,22 @@ callboard what-if shipped:m2w node-power-off N1 --diff --format lines
 #> t=12600 group="Cluster Group" node=N2 action=online rule=wsfc:W-GRP-01
 #> t=12600 resource=App node=N2 action=online rule=wsfc:W-RES-02
 #> t=12600 group=G node=N2 action=online rule=wsfc:W-GRP-01
+
+## Outages in a stored run that add up to more than a number can hold count as the longest time
+cat > o.json <<'END'
+{"schema": "what-if/1", "run": {"title": "Long", "clients": [],
+ "final": {"resources": {"App": {"state": "Online", "node": "N1"}}},
+ "outages": [{"object": "App", "from_ms": 0, "to_ms": 18446744073709551615}, {"object": "App", "from_ms": 0, "to_ms": 5}]}}
+END
+sed 's/"to_ms": 5/"to_ms": 0/' o.json > longest.json
+"$PROGRAM" diff o.json longest.json --format json | grep -o '"same": *[0-9]*' | tr -d ' '
+#> "same":1
+
+## A resource that a stored run calls an alternative is neither better nor worse
+cat > a.json <<'END'
+{"schema": "what-if/1", "run": {"title": "Move", "clients": [], "outages": [], "alternatives": ["West"],
+ "final": {"resources": {"West": {"state": "Online", "node": "N1"}}}}}
+END
+sed 's/Online/Offline/' a.json > b.json
+callboard diff a.json b.json | awk '$2 ~ /West/ { print $1, $2 }'
+#> differs "West"
