@@ -41,10 +41,33 @@ impl<'a> StoredSubject<'a> {
         match (text, text.strip_prefix(ANY_OF_PREFIX)) {
             (QUORUM_KEYWORD, _) => StoredSubject::Quorum,
             (NODES_KEYWORD, _) => StoredSubject::Nodes,
-            (_, Some(names)) => StoredSubject::Any(names.split(" or ").collect()),
-            _ => StoredSubject::All(text.split(" and ").collect()),
+            (_, Some(names)) => StoredSubject::Any(split_stored_names(names, " or ")),
+            _ => StoredSubject::All(split_stored_names(text, " and ")),
         }
     }
+}
+
+/// Puts a name in quotes if [`StoredSubject::parse`] could mistake it for a list or a keyword.
+fn stored_name(name: &str) -> String {
+    let is_ambiguous = [QUORUM_KEYWORD, NODES_KEYWORD, ANY_OF_PREFIX.trim_end()].contains(&name)
+        || name.starts_with(ANY_OF_PREFIX)
+        || name.starts_with('"')
+        || name.split(' ').any(|word| matches!(word, "and" | "or"));
+    if is_ambiguous { format!("\"{}\"", name.replace('"', "'")) } else { name.to_owned() }
+}
+
+/// Splits a list of names that [`stored_name`] wrote, and removes their quotes.
+fn split_stored_names<'a>(mut text: &'a str, separator: &str) -> Vec<&'a str> {
+    let mut names = Vec::new();
+    while !text.is_empty() {
+        let (name, rest) = match text.strip_prefix('"').and_then(|quoted| quoted.split_once('"')) {
+            Some((name, rest)) => (name, rest.strip_prefix(separator).unwrap_or(rest)),
+            None => text.split_once(separator).unwrap_or((text, "")),
+        };
+        names.push(name);
+        text = rest;
+    }
+    names
 }
 
 /// Resolves role and resource names, `quorum` or `nodes`. No names means every role except the core group.
@@ -66,7 +89,8 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
             .map(|name| resolve_name(estate, name))
             .collect::<Result<_, _>>()?,
     };
-    let (named, resources): (Vec<String>, Vec<Vec<ResourceId>>) = parts.into_iter().unzip();
+    let (named, resources): (Vec<String>, Vec<Vec<ResourceId>>) =
+        parts.into_iter().map(|(name, resources)| (stored_name(&name), resources)).unzip();
     let (separator, kind) = if any { (" or ", ANY_OF_PREFIX) } else { (" and ", "") };
     let text = match named.len() {
         0 => NODES_KEYWORD.to_owned(),

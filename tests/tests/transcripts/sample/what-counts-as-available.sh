@@ -225,3 +225,24 @@ callboard sample estate.toml --run 0 --of nodes | head -4
 #>
 #> CAUSE  OUTAGE
 #> "N2"   2 h 1 min
+
+## A name that looks like a list or a keyword stays one name
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Sales and HR' }, { name = 'Red or Blue' }, { name = 'nodes' }]
+resource = [
+  { name = 'A', type = 'Generic Application', group = 'Sales and HR' },
+  { name = 'B', type = 'Generic Application', group = 'Red or Blue' },
+  { name = 'C', type = 'Generic Application', group = 'nodes' },
+]
+[rates]
+failure = [{ do = 'fail', target = 'A', mttf = { fixed = '200d' } }]
+END
+subject() { callboard sample estate.toml --runs 1 "$@" | sed -n '1s/.* a year \(.*\): .*/\1/p'; }
+subject --of 'Sales and HR'
+#> for "Sales and HR"
+subject --of 'Red or Blue,A' --any
+#> for "Red or Blue" and "A" at once
+subject
+#> for "Sales and HR", "Red or Blue" or "nodes"
