@@ -107,11 +107,14 @@ impl Tally {
         self.looked_well += u128::from(run.looked_well);
         self.steps += u128::from(run.steps);
         self.add_outages(&run.outages);
+        self.grow_work(run.work.len());
         self.work.iter_mut().zip(&run.work).for_each(|(work, run)| work.add_run(run));
     }
 
     pub(super) fn add_outages(&mut self, outages: &[(Millis, Option<u32>)]) {
-        let no_failure = self.causes.len() - 1;
+        let failures =
+            outages.iter().filter_map(|(_, cause)| *cause).max().map_or(0, |last| last as usize + 1);
+        let no_failure = self.grow_causes(failures);
         for (length, cause) in outages {
             self.outages.add(*length);
             let (count, total_length) =
@@ -119,6 +122,21 @@ impl Tally {
             *count += 1;
             *total_length += u128::from(length.0);
         }
+    }
+
+    /// Makes room for at least this many failures, because [`Tally::default`] has none. Returns the index
+    /// for outages without a failure, which stays the last.
+    fn grow_causes(&mut self, failures: usize) -> usize {
+        if self.causes.len() <= failures {
+            let without_failure = self.causes.pop().unwrap_or_default();
+            self.causes.resize(failures, (0, 0));
+            self.causes.push(without_failure);
+        }
+        self.causes.len() - 1
+    }
+
+    fn grow_work(&mut self, packages: usize) {
+        self.work.resize(self.work.len().max(packages), WorkTally::default());
     }
 
     /// Adds the totals of other runs of the same estate.
@@ -129,10 +147,16 @@ impl Tally {
         self.looked_well += other.looked_well;
         self.outages.merge(&other.outages);
         self.steps += other.steps;
-        for ((count, total_length), (more, longer)) in self.causes.iter_mut().zip(&other.causes) {
-            *count += more;
-            *total_length += longer;
+        if let Some((without_failure, by_failure)) = other.causes.split_last() {
+            let no_failure = self.grow_causes(by_failure.len());
+            for (cause, (count, length)) in
+                by_failure.iter().enumerate().chain([(no_failure, without_failure)])
+            {
+                self.causes[cause].0 += count;
+                self.causes[cause].1 += length;
+            }
         }
+        self.grow_work(other.work.len());
         self.work.iter_mut().zip(&other.work).for_each(|(work, more)| work.merge(more));
     }
 }
@@ -146,3 +170,22 @@ pub use self::RunTally as LifeTally;
 #[deprecated(note = "renamed: `PackageCounts`")]
 #[doc(hidden)]
 pub use self::PackageCounts as LifeWork;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn default_tally_keeps_the_causes_and_packages_of_what_is_added() {
+        let mut tally = Tally::default();
+        tally.add(&RunTally { outages: vec![(Millis(5), None)], ..RunTally::default() });
+        let work = vec![PackageCounts { started: 3, ..PackageCounts::default() }];
+        tally.add(&RunTally { outages: vec![(Millis(7), Some(1))], work, ..RunTally::default() });
+        assert_eq!(tally.causes, [(0, 0), (1, 7), (1, 5)]);
+        assert_eq!(tally.work[0].started, 3);
+
+        let mut merged = Tally::default();
+        merged.merge(&tally);
+        assert_eq!((&merged.causes, &merged.work), (&tally.causes, &tally.work));
+    }
+}
