@@ -122,13 +122,26 @@ fn capture_registry_values(cx: &mut StepContext<'_>, checkpoint: CheckpointId, n
 pub(crate) fn add_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     let resource = cx.estate.checkpoints[checkpoint].resource;
     let owner = cx.world.owner_of(cx.estate, resource);
+    if is_cluster_down(cx) {
+        return record_refusal(cx, Verb::CheckpointAdd, checkpoint, None, Reason::ClusterIsDown);
+    }
     if cx.world.checkpoints[checkpoint].is_some() {
-        let what = RecordKind::Refused { verb: Verb::CheckpointAdd, object: Object::Checkpoint(checkpoint) };
-        return cx.record(Some(owner), what, Reason::KeyAlreadyRegistered);
+        return record_refusal(
+            cx,
+            Verb::CheckpointAdd,
+            checkpoint,
+            Some(owner),
+            Reason::KeyAlreadyRegistered,
+        );
     }
     if cx.estate.checkpoints[checkpoint].key.starts_with('\\') {
-        let what = RecordKind::Refused { verb: Verb::CheckpointAdd, object: Object::Checkpoint(checkpoint) };
-        return cx.record(Some(owner), what, Reason::KeyBeginsWithBackslash);
+        return record_refusal(
+            cx,
+            Verb::CheckpointAdd,
+            checkpoint,
+            Some(owner),
+            Reason::KeyBeginsWithBackslash,
+        );
     }
     cx.note_assumption(Assumption::CheckpointInitialCopy);
     capture_registry_values(cx, checkpoint, owner);
@@ -138,6 +151,9 @@ pub(crate) fn add_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId)
 /// Removes a registry checkpoint. The nodes keep their current values.
 pub(crate) fn remove_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     let owner = cx.world.owner_of(cx.estate, cx.estate.checkpoints[checkpoint].resource);
+    if is_cluster_down(cx) {
+        return record_refusal(cx, Verb::CheckpointRemove, checkpoint, None, Reason::ClusterIsDown);
+    }
     match cx.world.checkpoints[checkpoint].take() {
         Some(_) => {
             cx.record(
@@ -146,10 +162,20 @@ pub(crate) fn remove_checkpoint(cx: &mut StepContext<'_>, checkpoint: Checkpoint
                 Reason::Deregistered,
             );
         }
-        None => {
-            let what =
-                RecordKind::Refused { verb: Verb::CheckpointRemove, object: Object::Checkpoint(checkpoint) };
-            cx.record(Some(owner), what, Reason::KeyNotRegistered);
-        }
+        None => record_refusal(cx, Verb::CheckpointRemove, checkpoint, Some(owner), Reason::KeyNotRegistered),
     }
+}
+
+fn is_cluster_down(cx: &StepContext<'_>) -> bool {
+    cx.world.view.intersection(cx.world.alive()).is_empty()
+}
+
+fn record_refusal(
+    cx: &mut StepContext<'_>,
+    verb: Verb,
+    checkpoint: CheckpointId,
+    node: Option<NodeId>,
+    reason: Reason,
+) {
+    cx.record(node, RecordKind::Refused { verb, object: Object::Checkpoint(checkpoint) }, reason);
 }

@@ -247,3 +247,9 @@ callboard what-if shipped:n3 offline A then set A property=persistent-state valu
 #> t=3000 group=A node=N1 action=property-set to="persistent-state = 1"
 #> t=71900 group=A node=N1 action=online-attempted rule=wsfc:W-GRP-04
 #> t=81900 group=A node=N1 action=online rule=wsfc:W-GRP-01
+
+## A registry checkpoint can be neither added nor removed while the cluster is down
+callboard what-if shipped:k2d node-power-off N2 --then node-power-off N1 --then checkpoint-add SSIS 'key=SOFTWARE\X' --then checkpoint-remove SSIS 'key=SOFTWARE\X' --show timeline > answer.txt
+sed -n 's/^ *[0-9.]* s .*\(checkpoint-[a-z]*\) .*refused: /\1: /p' answer.txt
+#> checkpoint-add: the cluster is down
+#> checkpoint-remove: the cluster is down
