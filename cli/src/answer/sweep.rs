@@ -2,8 +2,11 @@
 
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::Action;
-use callboard_sim::promise;
+use callboard_sim::sweep::counter_example::CounterExample;
+use callboard_sim::world::choices::Stated;
+use callboard_sim::{promise, run};
 
 use callboard_validator::written;
 
@@ -65,9 +68,14 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
         single_faults.rows.iter().map(|row| table_row(estate, row, all_roles)).collect(),
         MAX_ROWS,
     );
-    if let Some(worst) = single_faults.first_needing_repair() {
-        let command = what_if_command(sweep, worst);
-        answer.to_do.push(format!("Start with the first fault that needs a person: {command}"));
+    let promise_command = first_broken_promise_command(sweep);
+    if let Some(command) = &promise_command {
+        answer.to_do.push(format!("Start with the first broken promise: {command}"));
+    }
+    let repair_command = single_faults.first_needing_repair().map(|worst| what_if_command(sweep, worst));
+    if let Some(command) = repair_command.filter(|command| Some(command) != promise_command.as_ref()) {
+        let verb = if promise_command.is_some() { "Then look at" } else { "Start with" };
+        answer.to_do.push(format!("{verb} the first fault that needs a person: {command}"));
     }
     answer.assumed = sweep.found.knobs.iter().map(|one| wording::format_assumption(estate, one)).collect();
     answer.basis = wording::simulation_disclaimer(&sweep.path);
@@ -76,12 +84,42 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
 
 /// Returns the `callboard what-if` command line that simulates one fault of a sweep.
 pub(crate) fn what_if_command(sweep: &SweepResult, fault: &Action) -> String {
+    format!("callboard what-if {} {}", quote_argument(&sweep.path), fault_arguments(sweep, fault))
+}
+
+/// Returns the `callboard what-if` command line that shows the first broken promise. There is none if the
+/// promise is broken without a fault, or only by random choices that `what-if` does not make.
+fn first_broken_promise_command(sweep: &SweepResult) -> Option<String> {
+    let (broken, example) = (sweep.found.broken.first()?, sweep.examples.first()?);
+    let estate = &sweep.vocabulary.estate;
+    let promise = &estate.promises[broken.breach.promise];
+    let start = &sweep.found.starts[usize::from(broken.path.start)].world;
+    if example.scenario.script.is_empty() || !promise::holds(estate, start, promise) {
+        return None;
+    }
+    let typical =
+        CounterExample { run: run::run(&example.scenario, &mut Stated::new(&[])), ..example.clone() };
+    let steps = example.scenario.script.iter().enumerate().map(|(index, step)| {
+        let arguments = fault_arguments(sweep, &step.action);
+        if index == 0 && step.at == SimTime::START {
+            arguments
+        } else {
+            format!("{arguments} --at {}", step.at)
+        }
+    });
+    let steps = steps.collect::<Vec<_>>().join(" --then ");
+    typical
+        .is_confirmed(promise)
+        .then(|| format!("callboard what-if {} {steps}", quote_argument(&sweep.path)))
+}
+
+fn fault_arguments(sweep: &SweepResult, fault: &Action) -> String {
     let word = |(key, value): (&str, String)| {
         quote_argument(&if ["do", "target"].contains(&key) { value } else { format!("{key}={value}") })
     };
     let words: Vec<String> =
         written::fault_step_keys(&sweep.vocabulary.estate, fault).into_iter().map(word).collect();
-    format!("callboard what-if {} {}", quote_argument(&sweep.path), words.join(" "))
+    words.join(" ")
 }
 
 fn headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'_>) -> String {

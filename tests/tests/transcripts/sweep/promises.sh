@@ -169,3 +169,22 @@ estate 459 > estate.toml
 callboard sweep estate.toml --only disks --faults 2
 #> callboard: `estate.toml` has 60129 possible faults, and the limit is 60000: choose some with --only
 #> [exit 2]
+
+## The advice begins with the fault that breaks a promise, although another fault needs a person
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Files' }, { name = 'Web' }]
+resource = [
+  { name = 'Disk F', type = 'Physical Disk', group = 'Files' },
+  { name = 'Site', type = 'Generic Application', group = 'Web', online-time = '50s' },
+]
+promise = [{ group = 'Web', is = 'Online', within = '10s', after = 'any-one-fault' }]
+END
+callboard sweep estate.toml --only disks,resources | grep what-if
+#> To do: Start with the first broken promise: callboard what-if estate.toml fail Site
+#>        Then look at the first fault that needs a person: callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
+# No fault is to blame for a promise that is broken from the start.
+sed -i "s/is = 'Online'/is = 'Offline'/" estate.toml
+callboard sweep estate.toml --only disks,resources | grep what-if
+#> To do: Start with the first fault that needs a person: callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
