@@ -360,3 +360,12 @@ node = [{ name = 'N1', file = [{ path = 'C:\Store\a.xml', from = 'a.xml' }] }]
 END
 callboard plan current.toml new.toml | grep SSIS021
 #> The plan brings the error SSIS021: `C:\Store\a.xml` is not a configuration file of the SSIS service.
+
+## A step that breaks a chain of calls gets a warning that names the client
+take scenarios/estates/double-hop/listener-with-two-accounts.toml
+# Step 7 fails over to N2, whose account does not have the listener's SPN.
+callboard plan listener-with-two-accounts.toml --change patch | grep 'is refused'
+#> Warning: After step 7, Anna is refused what it can do today.
+sed 's/svc-sql2/svc-sql1/' listener-with-two-accounts.toml > one-account.toml
+callboard plan one-account.toml --change patch --format json | awk '/"client-refused"/ { n++ } END { print n + 0 }'
+#> 0
