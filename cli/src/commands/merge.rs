@@ -34,6 +34,19 @@ pub struct Args {
     view: DetailOptions,
 }
 
+/// A shard with its totals, and the name of the file that it was read from.
+struct LoadedShard {
+    file: String,
+    shard: ShardV1,
+    tally: Tally,
+}
+
+impl LoadedShard {
+    fn error(&self, why: String) -> Error {
+        Error::Unreadable { name: self.file.clone(), why }
+    }
+}
+
 /// Runs `callboard merge`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut shards = Vec::new();
@@ -41,14 +54,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         let name = inputs::resolve_file(path, io)?;
         shards.extend(read_shards(&name, io)?);
     }
-    let Some((first, _)) = shards.first() else {
+    let Some(first) = shards.first() else {
         return Err(Error::NothingFound { name: name_of(&args.shards[0]), what: "shard" });
     };
-    let study = first.study.clone();
-    let unreadable = |why: String| Error::Unreadable { name: name_of(&args.shards[0]), why };
+    let study = first.shard.study.clone();
     let confidence =
-        study.confidence().ok_or_else(|| unreadable("its confidence level is not supported".to_owned()))?;
-    let (tally, complete) = sum_shards(&shards).map_err(unreadable)?;
+        study.confidence().ok_or_else(|| first.error("its confidence level is not supported".to_owned()))?;
+    let (tally, complete) = sum_shards(&shards)?;
     let Some(sample) = SampleV1::of(&study, confidence, &tally, complete) else {
         return Err(Error::NothingLived { name: study.path });
     };
@@ -63,7 +75,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 /// Reads all shards in a file. They may be JSON lines or pretty-printed JSON values.
-fn read_shards(name: &str, io: &Io<'_>) -> Result<Vec<(ShardV1, Tally)>, Error> {
+fn read_shards(name: &str, io: &Io<'_>) -> Result<Vec<LoadedShard>, Error> {
     let unreadable = |why: String| Error::Unreadable { name: name.to_owned(), why };
     let text = input::stream_utf8(io.files.as_ref(), name, Origin::Typed)
         .map_err(|why| unreadable(why.to_string()))?;
@@ -87,7 +99,7 @@ fn read_shards(name: &str, io: &Io<'_>) -> Result<Vec<(ShardV1, Tally)>, Error> 
         let tally = shard
             .tally()
             .ok_or_else(|| unreadable(format!("entry {number}: its figures contradict each other")))?;
-        shards.push((shard, tally));
+        shards.push(LoadedShard { file: name.to_owned(), shard, tally });
     }
     if text.limit() == 0 {
         Err(unreadable(ReadError::TooLarge(FileFormat::Json).to_string()))
@@ -110,26 +122,27 @@ fn skip_separators(text: &mut impl BufRead) -> std::io::Result<bool> {
 
 /// Adds up the shards. Returns the totals and whether they are complete, or an error if the shards do not
 /// belong together.
-fn sum_shards(shards: &[(ShardV1, Tally)]) -> Result<(Tally, bool), String> {
-    let (first, _) = &shards[0];
+fn sum_shards(shards: &[LoadedShard]) -> Result<(Tally, bool), Error> {
+    let first = &shards[0].shard;
     let mut tally = Tally::empty(first.study.failures.len(), first.study.packages.len());
     let mut seen = BTreeSet::new();
-    for (shard, part) in shards {
+    for part in shards {
+        let shard = &part.shard;
         let [number, shard_count] = shard.shard;
         // The path of the estate may differ between computers, so it is not compared.
         let study = SampleParametersV1 { path: first.study.path.clone(), ..shard.study.clone() };
         if study != first.study || shard_count != first.shard[1] {
-            return Err(format!(
+            return Err(part.error(format!(
                 "shard {number}/{shard_count} belongs to a different sample than shard {}/{}",
                 first.shard[0], first.shard[1]
-            ));
+            )));
         }
         if !seen.insert(number) {
-            return Err(format!("shard {number}/{shard_count} is there twice"));
+            return Err(part.error(format!("shard {number}/{shard_count} is there twice")));
         }
-        tally.merge(part);
+        tally.merge(&part.tally);
     }
-    let is_complete = shards.iter().all(|(shard, _)| shard.complete) && seen.len() as u64 == first.shard[1];
+    let is_complete = shards.iter().all(|part| part.shard.complete) && seen.len() as u64 == first.shard[1];
     let is_complete = is_complete && tally.lives == first.study.runs;
     Ok((tally, is_complete))
 }

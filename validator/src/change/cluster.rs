@@ -346,6 +346,17 @@ impl LiveCluster {
         self.copy_annotations_from(other)
     }
 
+    /// Applies a change of several steps to a copy, so that a refusal leaves the cluster as it was.
+    pub(super) fn change_atomically(
+        &mut self,
+        change: impl FnOnce(&mut LiveCluster) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
+        let mut changed = self.clone();
+        change(&mut changed)?;
+        *self = changed;
+        Ok(())
+    }
+
     /// Makes an edited snapshot the current configuration, or fails if it is invalid.
     pub(super) fn commit(&mut self, next: Description) -> Result<(), Refusal> {
         let estate = build_model(&next)?;

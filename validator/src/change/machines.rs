@@ -134,8 +134,9 @@ impl LiveCluster {
             (Some(at), false) => drop(next.checkpoints.remove(at)),
             (None, false) => return Err(Reason::KeyNotRegistered.into()),
         }
+        self.commit(next)?;
         self.stalled_checkpoints.retain(|(unwatched, _)| !same_name(unwatched, key));
-        self.commit(next)
+        Ok(())
     }
 
     pub(super) fn set_registry_value(
@@ -171,13 +172,15 @@ impl LiveCluster {
                 && self.simulation.world().owner_of(estate, candidate.resource) == id
         });
         let ended: Vec<_> = ended.map(|(checkpoint, _)| self.checkpoint_watch_id(checkpoint)).collect();
-        self.stalled_checkpoints.extend(ended);
         let mut next = self.snapshot();
         next.registry_mut(node).retain_keys(&|other| !is_at_or_below(other, key));
         if let Some((parent, _)) = key.rsplit_once('\\') {
             next.registry_mut(node).create_key(parent);
         }
-        self.commit_registry(next, node, key)
+        self.change_atomically(|cluster| {
+            cluster.stalled_checkpoints.extend(ended);
+            cluster.commit_registry(next, node, key)
+        })
     }
 
     fn checkpoint_watch_id(&self, checkpoint: CheckpointId) -> (String, SimTime) {

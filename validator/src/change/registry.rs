@@ -21,6 +21,8 @@ impl RegistryData {
     pub const STRING: u32 = 1;
     /// The registry type `REG_EXPAND_SZ`, a string with environment variables.
     pub const EXPAND_STRING: u32 = 2;
+    /// The registry type `REG_BINARY`, raw bytes.
+    const BINARY: u32 = 3;
     /// The registry type `REG_DWORD`, a 32-bit number.
     pub const DWORD: u32 = 4;
     /// The registry type `REG_MULTI_SZ`, a list of strings.
@@ -46,6 +48,8 @@ impl RegistryData {
             ExportedData::ExpandSz(_) => Self::EXPAND_STRING,
             ExportedData::Dword(_) => Self::DWORD,
             ExportedData::MultiSz(_) => Self::MULTI_STRING,
+            // A DWORD that does not have four bytes is no number, and its digits must not be read as decimal.
+            ExportedData::Binary { kind: Self::DWORD, .. } => Self::BINARY,
             ExportedData::Binary { kind, .. } => *kind,
         };
         Some(RegistryData { kind, text: data_as_text(data)? })
@@ -176,5 +180,20 @@ impl Registry {
             }
         }
         text
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_dword_of_the_wrong_length_keeps_its_bytes() {
+        let written = |data: ExportedData| RegistryData::from_exported(&data).unwrap().to_reg_syntax();
+        let binary = |kind, bytes: &[u8]| ExportedData::Binary { kind, bytes: bytes.to_vec() };
+        assert_eq!(written(binary(4, &[0x01, 0x02])), "hex(3):01,02");
+        assert_eq!(written(binary(4, &[0x12, 0x34])), "hex(3):12,34");
+        assert_eq!(written(binary(11, &[0x01, 0x02])), "hex(b):01,02");
+        assert_eq!(written(ExportedData::Dword(102)), "dword:00000066");
     }
 }

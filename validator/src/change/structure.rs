@@ -27,7 +27,7 @@ impl LiveCluster {
             return if *to == Value::None { Ok(()) } else { self.add_node(name) };
         };
         let action = match to {
-            Value::None => return self.evict_node(name),
+            Value::None => return self.change_atomically(|cluster| cluster.evict_node(name)),
             _ if *to == Value::DOWN => Action::NodeStop { node, how: StopKind::ClusterService },
             _ if !self.simulation.world().is_alive(node) => {
                 Action::NodeStart { node, how: StartKind::Normal }
@@ -122,7 +122,12 @@ impl LiveCluster {
         match (exists, self.spare.object(kind, name)) {
             (true, None) => next.add_empty_object(kind, name),
             (true, Some(spare)) => next.insert(kind, spare.clone()),
-            (false, _) => Arc::make_mut(&mut self.spare).insert(kind, next.remove(kind, name)),
+            (false, _) => {
+                let removed = next.remove(kind, name);
+                self.commit(next)?;
+                Arc::make_mut(&mut self.spare).insert(kind, removed);
+                return Ok(());
+            }
         }
         self.commit(next)
     }
@@ -155,12 +160,12 @@ impl LiveCluster {
                 self.move_resource(resource, role)
             }
             (Ok(_), Value::Resource { .. }) => Err(Refusal(format!("the resource {name} already exists"))),
-            (resource, _) => {
-                self.run_action_until_stable(&Action::OfflineResource(resource?))?;
-                let mut next = self.snapshot();
-                Arc::make_mut(&mut self.spare).insert(Kind::Resource, remove_resource(&mut next, name));
-                self.commit(next)
-            }
+            (resource, _) => self.change_atomically(|cluster| {
+                cluster.run_action_until_stable(&Action::OfflineResource(resource?))?;
+                let mut next = cluster.snapshot();
+                Arc::make_mut(&mut cluster.spare).insert(Kind::Resource, remove_resource(&mut next, name));
+                cluster.commit(next)
+            }),
         }
     }
 
@@ -314,4 +319,24 @@ fn remove_resource(next: &mut Description, name: &str) -> ClusterObject {
     let mut removed = next.remove(Kind::Resource, name);
     removed.metadata.was_removed = true;
     removed
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::source::files::MemoryFiles;
+
+    #[test]
+    fn a_refused_eviction_changes_nothing() {
+        let estate = "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]\n";
+        let files = MemoryFiles([("a.toml".to_owned(), estate.as_bytes().to_vec())].into());
+        let description = Description::read(&files, "a.toml").unwrap();
+        let mut cluster = LiveCluster::new(description, Description::default()).unwrap();
+        // An invalid value makes the last step fail, after the node was stopped.
+        Arc::make_mut(&mut cluster.description).set_value("N1", Key::NodeWeight, json!("heavy"));
+        let node = Setting::Node("N3".to_owned());
+        assert!(cluster.write(&node, &Value::None).is_err());
+        assert!(!cluster.spare().has(Kind::Node, "N3"));
+        assert_eq!(cluster.read(&node), Value::UP);
+    }
 }

@@ -186,3 +186,78 @@ impl Files for UnpackedFile<'_> {
         Ok(OpenFile { bytes: Box::new(self.0), size: Some(self.0.len() as u64) })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write;
+
+    use zip::write::SimpleFileOptions;
+    use zip::{CompressionMethod, ZipWriter};
+
+    use super::*;
+
+    fn archive_of(entries: &[(String, Vec<u8>)]) -> Vec<u8> {
+        let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
+        let options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
+        for (name, bytes) in entries {
+            writer.start_file(name.as_str(), options).unwrap();
+            writer.write_all(bytes).unwrap();
+        }
+        writer.finish().unwrap().into_inner()
+    }
+
+    fn small_archive() -> Vec<u8> {
+        archive_of(&[("a.txt".to_owned(), b"abc".to_vec())])
+    }
+
+    fn visit(files: &dyn Files) -> Result<(), String> {
+        visit_entries(files, "a.zip", Origin::Typed, &mut |_, _| {})
+    }
+
+    /// A small archive that claims to have the given size.
+    struct ClaimedSize(u64);
+
+    impl Files for ClaimedSize {
+        fn read(&self, _: &str) -> Result<Vec<u8>, String> {
+            Ok(small_archive())
+        }
+
+        fn open(&self, _: &str, _: Origin) -> Result<OpenFile<'_>, String> {
+            Ok(OpenFile { bytes: Box::new(Cursor::new(small_archive())), size: Some(self.0) })
+        }
+    }
+
+    #[test]
+    fn an_archive_may_have_one_gib() {
+        assert_eq!(visit(&ClaimedSize(1 << 30)), Ok(()));
+        let why = visit(&ClaimedSize((1 << 30) + 1)).unwrap_err();
+        assert!(why.starts_with("the ZIP archive is larger than 1024 MiB;"), "{why}");
+    }
+
+    #[test]
+    fn an_archive_may_have_20000_files_with_the_nested_ones() {
+        let with_pictures = |count: usize| {
+            let mut entries: Vec<_> =
+                (0..count).map(|number| (format!("{number}.png"), Vec::new())).collect();
+            entries.push(("inner.zip".to_owned(), small_archive()));
+            visit(&UnpackedFile(&archive_of(&entries)))
+        };
+        // The inner archive and its file count as two more.
+        assert_eq!(with_pictures(19_998), Ok(()));
+        let why = with_pictures(19_999).unwrap_err();
+        assert!(why.starts_with("the ZIP archive has more than 20000 files;"), "{why}");
+    }
+
+    #[test]
+    fn an_archive_may_unpack_to_four_gib_with_the_enclosing_ones() {
+        let after = |unpacked_size: u64| {
+            let mut walker =
+                ArchiveWalker { visitor: &mut |_, _| {}, entry_count: 0, unpacked_size, visited_count: 0 };
+            let result = walker.visit_archive("a.zip", &small_archive(), 2);
+            (matches!(result, Err(ArchiveError::OverLimit(_))), walker.visited_count)
+        };
+        // The archive declares three bytes.
+        assert_eq!(after((4 << 30) - 3), (false, 1));
+        assert_eq!(after((4 << 30) - 2), (true, 0));
+    }
+}

@@ -1,6 +1,6 @@
 //! Adds the information from cluster logs: measured times, and a scenario for each recorded failover.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::resource::ResourceKind;
@@ -16,7 +16,7 @@ use crate::check;
 use crate::finding::Severity;
 use crate::source::files::MemoryFiles;
 use crate::syntax::to_toml_string;
-use crate::words::names::same_name;
+use crate::words::names::{folded, same_name};
 
 /// The tolerance for comparing a simulated time with a recorded one: one second or 20 %, as in
 /// `docs/observed.md`.
@@ -56,15 +56,16 @@ pub(super) fn add_scenarios(
     notes: &mut Notes,
 ) -> BTreeSet<String> {
     let estate = history.moves.first().and_then(|_| check::estate(files, ESTATE).estate);
-    let mut names = BTreeSet::new();
+    let mut scenarios_by_stem = BTreeMap::<String, BTreeMap<_, String>>::new();
     for role_move in &history.moves {
         let role: String = role_move.role.chars().filter(|c| c.is_alphanumeric()).take(40).collect();
-        let name =
-            format!("failover-{}-{role}.toml", role_move.time.strftime("%Y%m%d-%H%M%S")).to_lowercase();
+        let stem = format!("failover-{}-{role}", role_move.time.strftime("%Y%m%d-%H%M%S")).to_lowercase();
+        let name = format!("{stem}.toml");
         match estate.as_ref().and_then(|estate| build_move_scenario(role_move, estate, &name, files)) {
             Some(text) => {
-                files.0.insert(name.clone(), text.into_bytes());
-                names.insert(name);
+                // Several logs can record the same move, which needs only one scenario.
+                let identity = [&role_move.role, &role_move.from, &role_move.to].map(|name| folded(name));
+                scenarios_by_stem.entry(stem).or_default().insert(identity, text);
             }
             None => notes.push_skipped(
                 &format!("{}:{}", role_move.file, role_move.line),
@@ -73,6 +74,15 @@ pub(super) fn add_scenarios(
                     role_move.role, role_move.to
                 ),
             ),
+        }
+    }
+    let mut names = BTreeSet::new();
+    for (stem, scenarios) in scenarios_by_stem {
+        for (index, text) in scenarios.into_values().enumerate() {
+            // The role's part of a stem has no hyphen, so a numbered name can't be that of another move.
+            let name = if index == 0 { format!("{stem}.toml") } else { format!("{stem}-{}.toml", index + 1) };
+            files.0.insert(name.clone(), text.into_bytes());
+            names.insert(name);
         }
     }
     names

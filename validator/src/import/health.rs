@@ -1,11 +1,13 @@
 //! Reports the states that were unhealthy at export time. An estate can't record most of them, so simulations
 //! start healthier.
 
+use std::collections::BTreeSet;
+
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
 use super::record::ObjectKind;
 use super::states::DOWN_REASON;
-use crate::words::names::same_name;
+use crate::words::names::folded;
 
 /// The states that an import checks, as (object kind, its noun in messages, property, healthy values).
 const HEALTHY_STATES: [(ObjectKind, &str, &str, &[&str]); 6] = [
@@ -17,18 +19,28 @@ const HEALTHY_STATES: [(ObjectKind, &str, &str, &[&str]); 6] = [
     (ObjectKind::Group, "role", "State", &["Online", "Offline", "PartialOnline"]),
 ];
 
+/// Returns the folded names of the roles that have a failed resource.
+fn roles_with_failed_resource(inventory: &Inventory) -> BTreeSet<String> {
+    inventory
+        .objects_of_kind(ObjectKind::Resource)
+        .into_iter()
+        .filter(|resource| resource.text_fact("State") == Some("Failed"))
+        .filter_map(|resource| resource.text_fact("group"))
+        .map(folded)
+        .collect()
+}
+
 /// Whether the generated estate records an object's unhealthy state, or a failed resource that explains it.
-fn is_recorded_in_estate(inventory: &Inventory, object: &InventoryObject, key: &str, state: &str) -> bool {
-    let explains = |resource: &&InventoryObject| {
-        resource.text_fact("State") == Some("Failed")
-            && resource.text_fact("group").is_some_and(|role| same_name(role, object.name()))
-    };
+fn is_recorded_in_estate(
+    explained_roles: &BTreeSet<String>,
+    object: &InventoryObject,
+    key: &str,
+    state: &str,
+) -> bool {
     match (object.kind, key, state) {
         (ObjectKind::Node, "State", "Down" | "Paused") => true,
         (ObjectKind::Resource, _, "Failed") => object.has_fact("group") || object.is_shared_volume(),
-        (ObjectKind::Group, _, "Failed") => {
-            inventory.objects_of_kind(ObjectKind::Resource).iter().any(explains)
-        }
+        (ObjectKind::Group, _, "Failed") => explained_roles.contains(&folded(object.name())),
         _ => false,
     }
 }
@@ -36,6 +48,7 @@ fn is_recorded_in_estate(inventory: &Inventory, object: &InventoryObject, key: &
 /// Adds a finding for each unhealthy state, ahead of all other findings.
 pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) {
     let others = std::mem::take(&mut notes.findings);
+    let explained_roles = roles_with_failed_resource(inventory);
     for (kind, noun, key, healthy) in HEALTHY_STATES {
         for object in inventory.objects_of_kind(kind) {
             if let Some(state) = object.text_fact(key).filter(|state| !healthy.contains(state)) {
@@ -46,7 +59,7 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
                     &object.facts[key].at,
                     format!("{noun} `{}` is {state_text}", object.names.join("` in `")),
                 );
-                if reason.is_none() && is_recorded_in_estate(inventory, object, key, state) {
+                if reason.is_none() && is_recorded_in_estate(&explained_roles, object, key, state) {
                     notes.recorded_in_estate.extend(notes.findings.last().cloned());
                 }
             }

@@ -1,5 +1,7 @@
 //! CLU025: a registry key should be in the checkpoint of only one resource.
 
+use std::collections::BTreeMap;
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::{Survey, keys};
@@ -17,10 +19,15 @@ pub(super) static RULE: Rule = Rule {
 };
 
 fn check_shared_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
+    // The first checkpoints of two different resources are enough to find a conflict for any later one.
+    let mut earlier_by_key = BTreeMap::<String, Vec<usize>>::new();
     for (position, second) in survey.checkpoints.iter().enumerate() {
-        let first = survey.checkpoints[..position].iter().find(|first| {
-            first.resource != second.resource && keys::is_same_key(&first.key.value, &second.key.value)
-        });
+        let earlier = earlier_by_key.entry(keys::relative(&second.key.value).to_lowercase()).or_default();
+        let first =
+            earlier.iter().map(|at| &survey.checkpoints[*at]).find(|first| first.resource != second.resource);
+        if earlier.is_empty() || earlier.len() == 1 && first.is_some() {
+            earlier.push(position);
+        }
         let Some((first, (a, b))) =
             first.and_then(|first| Some((first, (first.resource?, second.resource?))))
         else {

@@ -1,5 +1,7 @@
 //! CLU019: a checkpoint key must be relative to HKEY_LOCAL_MACHINE and added only once.
 
+use std::collections::BTreeMap;
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::{Survey, keys};
@@ -17,6 +19,7 @@ pub(super) static RULE: Rule = Rule {
 };
 
 fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
+    let mut first_positions = BTreeMap::new();
     for (position, checkpoint) in survey.checkpoints.iter().enumerate() {
         let Some(resource) = checkpoint.resource else { continue };
         let name = &survey.resources[resource].name.value;
@@ -35,10 +38,11 @@ fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
                 .help(help)
                 .suggest(checkpoint.change_key_edit(&relative_key));
         }
-        let earlier = survey.checkpoints[..position].iter().find(|other| {
-            other.resource == Some(resource) && keys::is_same_key(&other.key.value, &key.value)
-        });
-        if let Some(earlier) = earlier {
+        let first =
+            *first_positions.entry((resource, keys::relative(&key.value).to_lowercase())).or_insert(position);
+        if first != position {
+            let earlier = &survey.checkpoints[first].key;
+            debug_assert!(keys::is_same_key(&earlier.value, &key.value));
             let message = format!(
                 "`{name}` has two checkpoints for `{}`, which Windows rejects (error 183)",
                 key.value
@@ -46,7 +50,7 @@ fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
             findings
                 .report(name, key.place, message)
                 .help("remove one of the two checkpoints")
-                .add_related(earlier.key.place, "the first one");
+                .add_related(earlier.place, "the first one");
         }
     }
 }

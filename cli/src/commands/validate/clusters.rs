@@ -1,12 +1,12 @@
 //! Groups the export files in a folder by cluster: one cluster for the whole folder, or one per subfolder or
 //! file.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use callboard_validator::files::Origin;
 use callboard_validator::import::{self, Imported};
-use callboard_validator::words::names::same_name;
+use callboard_validator::words::names::{folded, same_name};
 
 use crate::cluster_exports;
 use crate::disk::{files_below, path_from_name};
@@ -39,14 +39,38 @@ impl ClusterExports {
             .ok()
             .filter(|one| one.counts[0] > 0 && one.counts[1] > 0 && !one.unknown.contains("node"))
     }
+}
 
-    fn is_same_cluster(&self, other: &ClusterExports) -> bool {
-        let Some((one, another)) = self.complete_import().zip(other.complete_import()) else { return false };
-        match (&one.cluster, &another.cluster) {
+/// The exports of one cluster that were found so far. They are imported together only once, at the end.
+struct ClusterGroup {
+    first: ClusterExports,
+    later_files: ExportFiles,
+    name: Option<String>,
+    /// The folded names of the nodes in all of the exports.
+    nodes: BTreeSet<String>,
+}
+
+impl ClusterGroup {
+    fn new(first: ClusterExports) -> ClusterGroup {
+        let import = first.complete_import();
+        let name = import.and_then(|import| import.cluster.clone());
+        let nodes = import.iter().flat_map(|import| &import.nodes).map(|node| folded(node)).collect();
+        ClusterGroup { first, later_files: Vec::new(), name, nodes }
+    }
+
+    fn is_same_cluster(&self, other: &ClusterGroup) -> bool {
+        match (&self.name, &other.name) {
             (Some(name), Some(other_name)) => same_name(name, other_name),
-            (None, None) if self.path.is_dir() && other.path.is_dir() => false,
-            _ => one.nodes.iter().any(|node| another.nodes.iter().any(|other| same_name(node, other))),
+            (None, None) if self.first.path.is_dir() && other.first.path.is_dir() => false,
+            _ => !self.nodes.is_disjoint(&other.nodes),
         }
+    }
+
+    fn import(self, io: &Io<'_>) -> ClusterExports {
+        if self.later_files.is_empty() {
+            return self.first;
+        }
+        ClusterExports::import_files(&self.first.path, [self.first.files, self.later_files].concat(), io)
     }
 }
 
@@ -83,8 +107,7 @@ fn group_by_cluster(
             .map(|first| folder.join(first));
         entries.entry(entry.unwrap_or(path)).or_default().push(file);
     }
-    let (mut clusters, mut rest, mut rest_has_export) =
-        (Vec::<ClusterExports>::new(), ExportFiles::new(), false);
+    let (mut groups, mut rest, mut rest_has_export) = (Vec::new(), ExportFiles::new(), false);
     for (entry, files) in entries {
         let has_export = files.iter().any(|(is_export, _)| *is_export);
         let plain: ExportFiles = files.iter().map(|(_, file)| file.clone()).collect();
@@ -97,14 +120,17 @@ fn group_by_cluster(
             _ => Vec::new(),
         };
         if has_estate(&entry) || found.len() > 1 || found.iter().any(|one| one.complete_import().is_some()) {
-            found.into_iter().for_each(|one| add_or_merge_cluster(&mut clusters, one, io));
+            found.into_iter().for_each(|one| add_or_merge_cluster(&mut groups, one));
         } else {
             rest_has_export |= has_export;
             rest.extend(plain);
         }
     }
+    if groups.len() <= 1 && !has_estate(folder) {
+        return vec![ClusterExports::import_files(folder, all, io)];
+    }
+    let mut clusters: Vec<_> = groups.into_iter().map(|group| group.import(io)).collect();
     match clusters.len() {
-        0 | 1 if !has_estate(folder) => return vec![ClusterExports::import_files(folder, all, io)],
         1 if rest_has_export && clusters[0].path.is_file() => {
             rest.append(&mut clusters.remove(0).files);
             clusters.push(ClusterExports::import_files(folder, rest, io));
@@ -115,15 +141,14 @@ fn group_by_cluster(
     clusters
 }
 
-fn add_or_merge_cluster(clusters: &mut Vec<ClusterExports>, new: ClusterExports, io: &Io<'_>) {
-    match clusters.iter_mut().find(|known| known.is_same_cluster(&new)) {
+fn add_or_merge_cluster(groups: &mut Vec<ClusterGroup>, exports: ClusterExports) {
+    let new = ClusterGroup::new(exports);
+    match groups.iter_mut().find(|known| known.is_same_cluster(&new)) {
         Some(known) => {
-            *known = ClusterExports::import_files(
-                &known.path,
-                [std::mem::take(&mut known.files), new.files].concat(),
-                io,
-            );
+            known.name = known.name.take().or(new.name);
+            known.nodes.extend(new.nodes);
+            known.later_files.extend(new.first.files);
         }
-        None => clusters.push(new),
+        None => groups.push(new),
     }
 }

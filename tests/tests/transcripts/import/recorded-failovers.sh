@@ -150,3 +150,27 @@ grep object imported/failover-*.toml
 callboard run imported/failover-*.toml | grep -e ^FAIL -e exit
 #> FAIL  Nightly loads of the warehouse for Europe and Africa goes from N1 to N2 as on 2026-03-14 09:15: 1 of 1 expectation not met
 #> [exit 1]
+
+## Roles with similar names that move in the same second get a scenario each, and a move in two logs gets one
+cat > cluster.csv <<'END'
+Name,Id,State,BuildNumber
+N1,1,Up,17763
+N2,2,Up,17763
+
+Name,State,OwnerGroup,OwnerNode,ResourceType
+One,Online,SQL-A,N2,Generic Application
+Two,Online,SQLA,N2,Generic Application
+END
+sed 's|^|00000e1c.00001a40::2026/03/14-|' > N2_cluster.log <<'END'
+09:15:00.000 INFO  [RCM] move of group SQLA from N1(1) to N2(2) of type MoveType::Manual is about to succeed
+09:15:00.500 INFO  [RCM] move of group SQL-A from N1(1) to N2(2) of type MoveType::Manual is about to succeed
+09:15:01.000 INFO  [RCM] TransitionToState(One) Offline-->OnlineCallIssued.
+09:15:01.000 INFO  [RCM] TransitionToState(Two) Offline-->OnlineCallIssued.
+09:15:03.000 INFO  [RCM] TransitionToState(One) OnlinePending-->Online.
+09:15:03.000 INFO  [RCM] TransitionToState(Two) OnlinePending-->Online.
+END
+cp N2_cluster.log copy.log
+callboard import cluster.csv N2_cluster.log copy.log > /dev/null
+grep -H ^target imported/failover-*.toml | LC_ALL=C sort
+#> imported/failover-20260314-091500-sqla-2.toml:target = "SQLA"
+#> imported/failover-20260314-091500-sqla.toml:target = "SQL-A"

@@ -74,10 +74,11 @@ END
 callboard sample estate.toml --runs 3 --shard 0/3 > part0.json
 callboard sample estate.toml --runs 3 --shard 2/3 --seed 7 > part2.json
 callboard merge part0.json part2.json
-#> callboard: cannot read `part0.json`: shard 2/3 belongs to a different sample than shard 0/3
+#> callboard: cannot read `part2.json`: shard 2/3 belongs to a different sample than shard 0/3
 #> [exit 2]
-callboard merge part0.json part0.json
-#> callboard: cannot read `part0.json`: shard 0/3 is there twice
+cp part0.json copy.json
+callboard merge part0.json copy.json
+#> callboard: cannot read `copy.json`: shard 0/3 is there twice
 #> [exit 2]
 { cat part0.json; echo 'slurmstepd: job cancelled'; } > log.json
 callboard merge log.json

@@ -309,3 +309,23 @@ END
 #>         fix      move the witness to a third site
 #> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
 #>         fix      move the witness to a separate site
+
+## Each repeated checkpoint is reported, also after another resource has taken the key
+cat > k.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'G' }]
+resource = [{ name = 'A', type = 'Generic Application', group = 'G' }, { name = 'B', type = 'Generic Application', group = 'G' }]
+checkpoint = [
+    { resource = 'A', key = 'SOFTWARE\One' },
+    { resource = 'A', key = 'software\one' },
+    { resource = 'B', key = 'SOFTWARE\ONE' },
+    { resource = 'A', key = 'Software\One' },
+    { resource = 'B', key = 'SOFTWARE\Two' },
+]
+END
+callboard validate k.toml | grep -o 'CLU0\(19\|25\) *k.toml:[0-9]*'
+#> CLU019   k.toml:7
+#> CLU019   k.toml:9
+#> CLU025   k.toml:8
+#> CLU025   k.toml:9

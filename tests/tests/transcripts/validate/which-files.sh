@@ -40,3 +40,18 @@ write_over scenario.bak "estate = 'e.toml'"
 write_over damaged.toml "[node"
 #> callboard: cannot write `damaged.toml`: it describes a cluster, and a result never replaces that: name another file
 #> [exit 2]
+
+## Several exports of one cluster are checked together, under the name of the first
+export_of() {
+    printf '%s\n' Name,Id,State,BuildNumber "$1,1,Up,17763" "$2,2,Up,17763" '' \
+        Name,State,OwnerGroup,OwnerNode,ResourceType "$3,Online,$3 Role,$1,Generic Application"
+}
+mkdir x
+export_of N1 N2 A > x/a.csv
+export_of M1 M2 B > x/b.csv
+export_of N1 N2 C > x/c.csv
+export_of N1 N2 D > x/d.csv
+callboard validate x | grep -o '`[B-D]` (x/[a-d].csv'
+#> `C` (x/a.csv
+#> `D` (x/a.csv
+#> `B` (x/b.csv

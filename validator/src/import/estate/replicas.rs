@@ -1,6 +1,6 @@
 //! Writes availability groups: the keys of their resources, and their `[[replica]]` tables.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode};
 
@@ -50,6 +50,12 @@ pub(super) fn resolve_availability_groups<'a>(
 ) -> Vec<ResolvedAvailabilityGroup<'a>> {
     let replica_objects = inventory.objects_of_kind(ObjectKind::Replica);
     let groups = replica_objects.chunk_by(|a, b| same_name(a.parent_name(), b.parent_name()));
+    let mut resources_by_role = BTreeMap::new();
+    for resource in inventory.objects_of_kind(ObjectKind::Resource) {
+        if let Some(role) = resource.text_fact("group").filter(|_| is_availability_group(resource)) {
+            resources_by_role.entry(folded(role)).or_insert(resource);
+        }
+    }
     let resolved = groups.filter_map(|replica_objects| {
         let name = replica_objects[0].parent_name();
         let finding = |why: String| {
@@ -58,24 +64,23 @@ pub(super) fn resolve_availability_groups<'a>(
                 format!("the replicas of `{name}` are not imported: {why}"),
             );
         };
-        resolve_group(inventory, name, replica_objects).map_err(finding).ok()
+        resolve_group(inventory, &resources_by_role, name, replica_objects).map_err(finding).ok()
     });
     resolved.collect()
 }
 
+fn is_availability_group(resource: &InventoryObject) -> bool {
+    resource.has_fact("group") && resource_type_of(resource) == Some(ResourceType::AvailabilityGroup)
+}
+
 fn resolve_group<'a>(
     inventory: &'a Inventory,
+    resources_by_role: &BTreeMap<String, &'a InventoryObject>,
     name: &str,
     replica_objects: &[&'a InventoryObject],
 ) -> Result<ResolvedAvailabilityGroup<'a>, String> {
-    let is_group = |candidate: &&InventoryObject| {
-        candidate.has_fact("group") && resource_type_of(candidate) == Some(ResourceType::AvailabilityGroup)
-    };
-    let find_by_role = || {
-        let mut groups = inventory.objects_of_kind(ObjectKind::Resource).into_iter().filter(is_group);
-        groups.find(|candidate| candidate.text_fact("group").is_some_and(|role| same_name(role, name)))
-    };
-    let resource = inventory.get(ObjectKind::Resource, &[name]).filter(is_group).or_else(find_by_role).ok_or(
+    let by_name = inventory.get(ObjectKind::Resource, &[name]).filter(|found| is_availability_group(found));
+    let resource = by_name.or_else(|| resources_by_role.get(&folded(name)).copied()).ok_or(
         "the cluster has no availability group of that name; import them together with the output of Get-ClusterResource",
     )?;
     let mut replicas = replica_objects
