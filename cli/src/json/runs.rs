@@ -87,6 +87,10 @@ pub struct RunV1<'a> {
     /// The availability groups that fail over or wait for a failover, with the data that each can lose.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub data_loss: Vec<DataLossV1>,
+    /// The resources that can be offline without harm because another replaces them, such as one IP address
+    /// per subnet.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub alternatives: Vec<String>,
 }
 
 /// An expectation of a scenario, with its result.
@@ -275,8 +279,11 @@ impl<'a> RunV1<'a> {
     /// Fills in the fields that describe the simulation: trace, outages and final state.
     pub fn with_simulation(self, scenario: &'a Scenario, run: &Run) -> Self {
         let estate = &scenario.estate;
+        let last_estate = scenario.estate_version(run.last.estate);
+        let alternatives = last_estate.resources.pairs().filter(|(id, _)| last_estate.is_alternative(*id));
         RunV1 {
-            last: StatusV1::of(scenario.estate_version(run.last.estate), &run.last),
+            last: StatusV1::of(last_estate, &run.last),
+            alternatives: alternatives.map(|(_, resource)| resource.name.clone()).collect(),
             clients: run.trace.iter().filter_map(|record| client_request_to_json(estate, record)).collect(),
             data_loss: worst_failovers(run)
                 .iter()

@@ -57,7 +57,17 @@ fn print_titles(heading: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> i
     if !entries.is_empty() {
         writeln!(layout.out, "{heading}")?;
     }
-    entries.iter().try_for_each(|entry| writeln!(layout.out, "{} · {}", entry.id, entry.title))
+    entries.iter().try_for_each(|entry| writeln!(layout.out, "{}", format_title(entry, "")))
+}
+
+/// Formats an entry's title after its code or name. A source id such as `ssis:D-01` is left out.
+fn format_title(entry: &Entry, query: &str) -> String {
+    let heading = choose_heading(entry, query);
+    if citations::for_source_id(&heading).is_some() {
+        entry.title.to_owned()
+    } else {
+        format!("{heading} · {}", entry.title)
+    }
 }
 
 fn print_entries(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
@@ -88,19 +98,14 @@ pub(crate) fn print_messages_in_log(
     layout: &mut Layout<'_>,
 ) -> io::Result<()> {
     let Some((best, others)) = entries.split_first() else { return Ok(()) };
-    writeln!(
-        layout.out,
-        "\nKnown messages in these lines:\n\n{} · {}",
-        choose_heading(best, log),
-        best.title
-    )?;
+    writeln!(layout.out, "\nKnown messages in these lines:\n\n{}", format_title(best, log))?;
     print_labeled("cause", [best.cause.to_owned()], layout)?;
     print_labeled("fix", [best.fix.to_owned()], layout)?;
     print_titles("\nAlso:", others, layout)
 }
 
 fn print_entry(query: &str, entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
-    writeln!(layout.out, "{} · {}\n", choose_heading(entry, query), entry.title)?;
+    writeln!(layout.out, "{}\n", format_title(entry, query))?;
     print_cause_and_fix(entry, layout)?;
     print_labeled(
         "message",

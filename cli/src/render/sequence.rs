@@ -57,13 +57,7 @@ fn message_recipient(step: &StepV1) -> &str {
 fn format_arrow_label(step: &StepV1) -> String {
     let target = if message_recipient(step) == step.to { String::new() } else { format!(" for {}", step.to) };
     let end = step.error.as_ref().map(|error| format!(" - {error}")).unwrap_or_default();
-    format!(
-        "{}{target}, {} as {}{end} ({})",
-        step.exchange,
-        step.protocol,
-        step.acting_as,
-        step.rules.join(", ")
-    )
+    format!("{}{target}, {} as {}{end}", step.exchange, step.protocol, step.acting_as)
 }
 
 /// Escapes the characters that would end a Mermaid statement or start markup.

@@ -158,6 +158,9 @@ impl Refusal {
 
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.error == ErrorCode::NotEstablished && self.ntstatus.is_none() {
+            return f.write_str(self.why);
+        }
         write!(f, "{}", self.error)?;
         if let Some(status) = self.ntstatus {
             write!(f, " with {}", status.name())?;

@@ -531,7 +531,7 @@ fn answer_text(answer: &Answer, path: Option<&CredentialPath>) -> String {
         RequestAction::Save => "saves to",
     };
     let kdc = match path {
-        Some(path) if answer.anonymous => format!("; KDC: {}", words::describe_kdc_result(path)),
+        Some(path) if answer.anonymous => format!("; {}", words::summarize_kdc_result(path)),
         _ => String::new(),
     };
     format!("{action} {}: {}{kdc}", target_text(answer), answer.human_readable())

@@ -32,6 +32,14 @@ pub fn describe_kdc_result(path: &CredentialPath) -> String {
     }
 }
 
+/// Describes the KDC's answer for a timeline: without the name of the protocol step, and without source ids.
+pub(crate) fn summarize_kdc_result(path: &CredentialPath) -> String {
+    match path.played.failed().and_then(|step| step.refusal()) {
+        Some(refusal) => format!("delegation fails ({refusal})"),
+        None => format!("KDC: {}", describe_hop_result(&path.played)),
+    }
+}
+
 /// Describes in one sentence how a simulated hop ended.
 fn describe_hop_result(trace: &HopTrace) -> String {
     if let Some(step) = trace.failed() {

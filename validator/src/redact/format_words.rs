@@ -30,7 +30,7 @@ const UNITS: [&str; 10] = ["", "%", "B", "KB", "MB", "GB", "bps", "Kbps", "Mbps"
 struct Allowlist {
     keys: HashSet<String>,
     numeric_keys: HashSet<String>,
-    /// The allowed keywords, normalized with [`keywords::letters`].
+    /// The allowed keywords, normalized with [`keywords::normalized_letters`].
     allowed_keywords: HashSet<String>,
 }
 

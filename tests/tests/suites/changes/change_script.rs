@@ -111,7 +111,8 @@ fn slow_the_script_refuses_previews_stops_and_says_why() {
 }
 
 #[test]
-fn nodes_are_patched_in_turns_with_a_person() {
+#[ignore = "slow: in .ci/run"]
+fn slow_nodes_are_patched_in_turns_with_a_person() {
     holds(
         &Change::of("k2", "", "").handed_over("--change patch --since 2020-01-01T00:00Z"),
         "
@@ -276,7 +277,8 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
 }
 
 #[test]
-fn the_powershell_backend_asks_passes_switches_on_and_believes_only_the_result() {
+#[ignore = "slow: in .ci/run"]
+fn slow_the_powershell_backend_asks_passes_switches_on_and_believes_only_the_result() {
     let change = clustering_ssis().handed_over("");
     let Some(session) = session(&change) else { return };
     let apply = |powershell: &std::ffi::OsStr, switches: &str, code, says: &str| {

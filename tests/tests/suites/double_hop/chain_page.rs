@@ -5,7 +5,7 @@
 use callboard_sim::model::service_type::SERVICE_TYPES;
 use callboard_tests::chains::chains;
 use callboard_tests::{callboard, workspace};
-use callboard_validator::document::keys::{TableKind, ValueSyntax};
+use callboard_validator::document::keys::{TableKind, ValueType};
 use serde_json::Value;
 
 fn page() -> String {
@@ -39,7 +39,7 @@ fn each_key_has_a_row_and_an_example_and_each_kind_a_row() {
     for key in tables
         .into_iter()
         .flat_map(TableKind::keys)
-        .filter(|key| !matches!(key.row().value_type, ValueSyntax::Table(_)))
+        .filter(|key| !matches!(key.row().value_type, ValueType::Table(_)))
     {
         assert!(page.contains(&format!("| `{key}` |")), "{key}");
         assert!(examples(&page).any(|example| example.contains(&format!("{key} = "))), "{key}");

@@ -86,6 +86,19 @@ fn the_fixes_in_a_report_name_no_id() {
 }
 
 #[test]
+fn diagrams_lessons_and_message_titles_name_no_id() {
+    for command in [
+        "hop shipped:k2d --client C1 --target msdb --as-stated --format mermaid",
+        "lesson double-hop --answers",
+        "explain 18456",
+        "explain ssis:D-01",
+    ] {
+        let said = callboard(&command.split(' ').collect::<Vec<_>>());
+        assert_eq!((said.code, ids_in(&said.out)), (0, vec![]), "{command}");
+    }
+}
+
+#[test]
 fn ids_are_shown_only_on_request() {
     for command in ["explain SSIS018", "explain 1135", "hop shipped:k2d"] {
         let words: Vec<&str> = command.split(' ').collect();

@@ -109,7 +109,7 @@ fn with_real_output(page: &str) -> (String, usize) {
 #[test]
 fn every_command_prints_what_its_page_shows() {
     let (mut differences, mut total) = (String::new(), 0);
-    for name in all_pages().into_iter().chain(["README.md".to_owned()]) {
+    for name in all_pages().into_iter().chain(["README.md", "scenarios/README.md"].map(str::to_owned)) {
         let page = read(&name);
         let (fresh, commands) = with_real_output(&page);
         total += commands;

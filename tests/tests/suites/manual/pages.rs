@@ -8,13 +8,17 @@ use callboard_tests::workspace;
 
 const MAX_PAGE_BYTES: usize = 25_000;
 const INDEX: &str = "docs/format.md";
-const OUTSIDE_DOCS: [&str; 6] = [
+const OUTSIDE_DOCS: [&str; 10] = [
     "README.md",
     "ARCHITECTURE.md",
     "CHANGELOG.md",
     "CONTRIBUTING.md",
     "benches/README.md",
+    "cli/messages/README.md",
     "scenarios/README.md",
+    "tests/kdc-lab/README.md",
+    "tests/tests/powershell/README.md",
+    "tests/tests/sheets/README.md",
 ];
 
 /// Lists the targets of a page's links and images, except those with a scheme.

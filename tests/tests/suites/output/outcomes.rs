@@ -110,7 +110,8 @@ impl Answers {
 }
 
 #[test]
-fn questions_about_drawn_clusters_end_as_their_golden() {
+#[ignore = "slow: in .ci/run"]
+fn slow_questions_about_drawn_clusters_end_as_their_golden() {
     let mut answers = Answers::default();
     for seed in 0..1_200 {
         let made = made(&drawn::bytes(seed, 400));
@@ -186,7 +187,8 @@ fn as_question(name: &str) -> Option<(String, Overlay, Vec<String>)> {
 }
 
 #[test]
-fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
+#[ignore = "slow: in .ci/run"]
+fn slow_questions_about_shipped_scenarios_are_answered_as_their_golden() {
     let mut answers = Answers::default();
     for name in shipped_scenarios() {
         let group = short_name(&name).to_owned();
@@ -243,7 +245,8 @@ fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
 }
 
 #[test]
-fn questions_about_wrong_estates_are_answered_as_their_golden() {
+#[ignore = "slow: in .ci/run"]
+fn slow_questions_about_wrong_estates_are_answered_as_their_golden() {
     let mut answers = Answers::default();
     for rule in RULES.iter().filter(|rule| !rule.code.starts_with("SYN")) {
         let group = rule.code;
@@ -270,7 +273,8 @@ fn questions_about_wrong_estates_are_answered_as_their_golden() {
 }
 
 #[test]
-fn plans_are_handed_over_as_their_golden() {
+#[ignore = "slow: in .ci/run"]
+fn slow_plans_are_handed_over_as_their_golden() {
     let mut answers = Answers::default();
     let untidy = |seed| made(&drawn::bytes(seed, 400)).estate();
     let changes = everyday()
@@ -345,7 +349,8 @@ fn wrong_estates_are_redacted_as_their_golden() {
 }
 
 #[test]
-fn drawn_requests_are_served_as_their_golden() {
+#[ignore = "slow: in .ci/run"]
+fn slow_drawn_requests_are_served_as_their_golden() {
     const NODES: &str = "N1,N2,N9";
     const ROLES: &str = "SQLG,ISG,Cluster Group,New";
     const RESOURCES: &str = "SSIS,SQL Server,Disk P,IS IP,ISV1,Witness,New";

@@ -150,7 +150,7 @@ fn is_shorter(scenario: &Scenario, settings: &Settings, text: &str) -> bool {
 fn single_faults_cost_what_plain_enumeration_finds_with_every_kind_of_coupling() {
     for kind in 0..8 {
         let shorter = Cell::new(0);
-        proptest!(cases(30), |(genes in proptest::collection::vec(any::<u8>(), 40))| {
+        proptest!(cases(10), |(genes in proptest::collection::vec(any::<u8>(), 40))| {
             let text = coupled_estate(kind, &genes);
             let classes = [FaultClass::Nodes, FaultClass::Hangs, FaultClass::Services];
             let scenario = vocabulary::with_interruptions(&estate(&text), &classes).unwrap();

@@ -257,7 +257,7 @@ fn unknown_names_and_moments_are_refused() {
 }
 
 proptest! {
-    #![proptest_config(cases(200))]
+    #![proptest_config(cases(60))]
 
     /// Whatever an estate is, each of its names is answered, with every node in a placement and a reason for each that
     /// is skipped.

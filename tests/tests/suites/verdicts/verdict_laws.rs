@@ -4,6 +4,7 @@
 
 use std::fmt::Write;
 
+use callboard_tests::fresh::read;
 use callboard_tests::{Overlay, callboard_on};
 use proptest::prelude::*;
 use serde_json::Value;
@@ -172,6 +173,53 @@ fn has_reason(answer: &Value, kinds: &[&str]) -> bool {
 }
 
 const HARMS: [&str; 3] = ["role-offline", "wrong-configuration", "order-failed"];
+
+/// SSIS leaves N2 for one of three nodes at random, and has no checkpoint that would correct its registry.
+#[test]
+fn a_wrong_configuration_is_found_on_whichever_node_has_it() {
+    const ESTATE: &str = "scenarios/estates/four.toml";
+    let two = read("scenarios/estates/k2d.toml");
+    let between = |from: &str, to: &str| &two[two.find(from).unwrap()..two.find(to).unwrap()];
+    let first = between("[[node]]\nname = \"N1\"", "[[node]]\nname = \"N2\"");
+    let default_file = r"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml";
+    let key = r"HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile";
+    let registry = format!("Windows Registry Editor Version 5.00\n\n[{key}]\n@=\"{default_file}\"\n");
+    for wrong in [None, Some(1), Some(3), Some(4)] {
+        let node = |id| {
+            let file = if wrong == Some(id) { "wrong.reg" } else { "k2d/n2.reg" };
+            first
+                .replace("\"N1\"", &format!("\"N{id}\""))
+                .replace("node-id = 1", &format!("node-id = {id}"))
+                .replace("k2d/n1.reg", file)
+        };
+        let estate = two
+            .replace(first, &[1, 3, 4].map(node).concat())
+            .replace(between("[[checkpoint]]", "[[client]]"), "")
+            .replace("2012 R2", "2019")
+            .replace("kb3153887 = \"missing\"", "");
+        let files = [(ESTATE, estate), ("scenarios/estates/wrong.reg", registry.clone())];
+        let files = Overlay(files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into());
+        let said = callboard_on(files, &["what-if", ESTATE, "lose", "N2", "--format", "json"]);
+        let result: Value = serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{}", said.err));
+        assert_eq!(verdict(&result["answer"]).starts_with("yes"), wrong.is_none(), "{wrong:?}: {}", said.out);
+    }
+}
+
+#[test]
+fn an_assumption_counts_in_every_spelling_that_is_accepted() {
+    let outage = |assumption: &str| {
+        let estate = format!(
+            "windows-server = '2012 R2'\nnode = [{{ name = 'N1' }}, {{ name = 'N2' }}, {{ name = 'N3' }}]\n\
+             group = [{{ name = 'A', owner-node = 'N2' }}]\n\
+             resource = [{{ name = 'D', type = 'Physical Disk', group = 'A' }}]\n[assumptions]\n{assumption}"
+        );
+        what_if(&estate, &["lose", "N2"])["roles"][0]["offline_ms"].as_u64().unwrap()
+    };
+    // The update raises the threshold from 5 missed heartbeats to 10, one second apart.
+    for spelling in ["kb3153887 = 'missing'", "kb3153887 = 'Missing'", "KB3153887 = 'MISSING'"] {
+        assert_eq!(outage("") - outage(spelling), 5_000, "{spelling}");
+    }
+}
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]

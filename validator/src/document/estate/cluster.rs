@@ -59,8 +59,8 @@ pub struct ClusterDocument {
     /// and 4 (stop the machine), 5 (break into a debugger, simulated as 1), 6 (dump and end the process). 4
     /// and 5 need 2012, and 6 needs 2019. Default 3; 2019 and later 6.
     pub hang_recovery_action: Field<u32>,
-    /// RequestReplyTimeout, 2012 and later, 5 to 1440 min: a node that does not answer cluster database
-    /// updates for this long is removed. Default 60.
+    /// RequestReplyTimeout, 5 to 1440 min: a node that does not answer cluster database updates for this
+    /// long is removed. Default 60.
     pub request_reply_timeout: Field<Quantity>,
     /// ResiliencyLevel, 2016 and later: 1 isolates only a node that still runs but is disconnected, 2 every
     /// node that loses membership. Only virtual machines stay on an isolated node. Default 2.
