@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use callboard_sim::canonical::canonical;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
-use callboard_sim::record::{Detail, StepOutput};
+use callboard_sim::record::{StepOutput, TraceDetailLevel};
 use callboard_sim::step::step_into;
 use callboard_sim::sweep::exhaustive::Exhaustive;
 use callboard_sim::sweep::path::starts;
@@ -206,7 +206,8 @@ impl Model for Losses {
     }
 
     fn next_state(&self, last: &State, action: Next) -> Option<State> {
-        let mut course = SweepRun::new(&self.scenario, last.world.clone(), Exhaustive::given(true, &[]));
+        let mut course =
+            SweepRun::new(&self.scenario, last.world.clone(), Exhaustive::with_prefix(true, &[]));
         match (action, last.strikes) {
             (Next::Loss(line), strikes) => {
                 course.inject(line, strikes).ok()?;
@@ -288,7 +289,8 @@ impl Model for Steps {
 
     fn next_state(&self, last: &Between, action: Next) -> Option<Between> {
         let losses = &self.losses;
-        let mut course = SweepRun::new(&losses.scenario, last.world.clone(), Exhaustive::given(true, &[]));
+        let mut course =
+            SweepRun::new(&losses.scenario, last.world.clone(), Exhaustive::with_prefix(true, &[]));
         match (action, last.strikes) {
             (Next::Loss(line), Some(strikes)) => {
                 course.inject(line, strikes).ok()?;
@@ -303,7 +305,7 @@ impl Model for Steps {
                 Some(self.stepped(&course))
             }
             (Next::Moment, _) => {
-                let mut told = StepOutput::with_detail(Detail::Nothing);
+                let mut told = StepOutput::with_detail(TraceDetailLevel::Nothing);
                 step_into(&losses.scenario, &mut course.world, &mut course.choices, &mut told);
                 Some(self.stepped(&course))
             }

@@ -13,7 +13,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::record::{Detail, StepOutput};
+use callboard_sim::record::{StepOutput, TraceDetailLevel};
 use callboard_sim::step::{simulate_line_at, step_into};
 use callboard_sim::sweep::vocabulary;
 use callboard_sim::world::World;
@@ -74,7 +74,7 @@ fn measure(problem: &Problem, rounds: usize) {
     let horizon = SimTime::START + Millis::minutes(30);
     let losses = vocabulary::scenario(&estate, &[FaultClass::Nodes]).expect("there are few");
     let scenario = Scenario { horizon, ..losses };
-    let mut told = StepOutput::with_detail(Detail::Nothing);
+    let mut told = StepOutput::with_detail(TraceDetailLevel::Nothing);
     let start = settled(&scenario, &mut told);
     assert_moves(problem, &estate, &scenario, &start);
     let nodes = problem.size.nodes;
@@ -125,6 +125,6 @@ fn what_if(scenario: &Scenario, world: &mut World, node: usize, told: &mut StepO
 fn assert_moves(problem: &Problem, estate: &Estate, scenario: &Scenario, start: &World) {
     let node = problem.size.nodes - 1;
     let mut world = start.clone();
-    what_if(scenario, &mut world, node, &mut StepOutput::with_detail(Detail::Nothing));
+    what_if(scenario, &mut world, node, &mut StepOutput::with_detail(TraceDetailLevel::Nothing));
     assert_eq!(estate::moved(estate, &world), estate::moves(estate, node), "{problem}");
 }

@@ -7,7 +7,7 @@ use callboard_validator::check;
 use callboard_validator::files::{Files, MemoryFiles, OpenFile, Origin, SHIPPED, resolve};
 use callboard_validator::import::{self, ESTATE, ImportError, Imported, Options};
 
-use crate::disk::{DiskFiles, files_below, name_of, path_from_name, read_to_end};
+use crate::disk::{DiskFiles, files_below, name_of, path_from_portable_name, read_to_end};
 use crate::error::Error;
 use crate::io::Io;
 use crate::text::phrases::quote_argument;
@@ -16,7 +16,7 @@ use crate::text::printable;
 /// The last path component in the name of an estate that was imported in memory. It distinguishes the estate
 /// from its export, whose line numbers differ.
 const IMPORTED_ESTATE_SUFFIX: &str = "as-imported";
-const MAX_WARNINGS: usize = 5;
+const MAX_PRINTED_IMPORT_WARNINGS: usize = 5;
 
 impl From<ImportError> for Error {
     fn from(error: ImportError) -> Self {
@@ -28,12 +28,12 @@ impl From<ImportError> for Error {
 }
 
 /// Returns the file at a path, or the files below a folder whose extension a cluster export can have.
-pub(crate) fn list_export_candidates(path: &Path) -> Vec<(String, Origin)> {
+pub(crate) fn list_possible_export_files(path: &Path) -> Vec<(String, Origin)> {
     list_files_with_extensions(path, &import::EXPORT_EXTENSIONS)
 }
 
 fn list_files_with_extensions(path: &Path, extensions: &[&str]) -> Vec<(String, Origin)> {
-    let path = path_from_name(&name_of(path));
+    let path = path_from_portable_name(&name_of(path));
     if path.is_dir() {
         files_below(&path, extensions).iter().map(|file| (name_of(file), Origin::Named)).collect()
     } else {
@@ -41,9 +41,9 @@ fn list_files_with_extensions(path: &Path, extensions: &[&str]) -> Vec<(String, 
     }
 }
 
-/// Lists the SSIS configuration files and node registry exports in a folder of exports, which the estate may
-/// not include.
-pub(crate) fn list_supporting_files(path: &Path, io: &Io<'_>) -> Vec<String> {
+/// Lists the SSIS configuration files and node registry exports in a folder of cluster exports. The imported
+/// estate does not always include them.
+pub(crate) fn list_ssis_and_registry_files(path: &Path, io: &Io<'_>) -> Vec<String> {
     let is_artefact = |(name, origin): &(String, Origin)| {
         *origin == Origin::Named
             && !import::is_export(io.files.as_ref(), name, *origin)
@@ -56,7 +56,8 @@ pub(crate) fn list_supporting_files(path: &Path, io: &Io<'_>) -> Vec<String> {
         .collect()
 }
 
-/// Imports a path in memory if it is an export or a folder of exports, and returns its name with the result.
+/// Imports a path in memory if it is a cluster export or a folder of them. Returns the path's name and the
+/// imported estate.
 pub(crate) fn import_if_export(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, Error> {
     let typed = name_of(path);
     // Answers print commands with the estate's name, so that name must be accepted as input too.
@@ -67,12 +68,13 @@ pub(crate) fn import_if_export(path: &Path, io: &mut Io<'_>) -> Result<Option<(S
         .to_owned();
     let is_estate_input = name.starts_with(SHIPPED)
         || name.to_lowercase().ends_with(".toml")
-        || path_from_name(&name).is_dir() && !files_below(&path_from_name(&name), &["toml"]).is_empty();
+        || path_from_portable_name(&name).is_dir()
+            && !files_below(&path_from_portable_name(&name), &["toml"]).is_empty();
     if is_estate_input {
         return Ok(None);
     }
     io.keep_input();
-    let files = list_export_candidates(Path::new(&name));
+    let files = list_possible_export_files(Path::new(&name));
     if !files.iter().any(|(file, origin)| import::is_export(io.files.as_ref(), file, *origin)) {
         return Ok(None);
     }
@@ -85,7 +87,8 @@ pub(crate) fn import_in_memory(files: &[(String, Origin)], io: &Io<'_>) -> Resul
     Ok(import::import(io.files.as_ref(), files, &options, &|_| Ok(None))?)
 }
 
-/// Returns the notes from importing a path; they are empty if it is not an export.
+/// Imports a path in memory and returns the importer's notes, such as its warnings. They are empty if the
+/// path is not an export of a cluster.
 pub(crate) fn read_import_notes(path: &Path, io: &mut Io<'_>) -> Result<import::Notes, Error> {
     Ok(import_if_export(path, io)?.map(|(_, imported)| imported.notes).unwrap_or_default())
 }
@@ -101,21 +104,21 @@ pub(crate) fn is_recognized_export(bytes: &[u8]) -> bool {
 
 /// Imports an export or a folder of exports, and returns the name under which [`Io::files`] serves the
 /// estate.
-pub(crate) fn import_and_mount(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
+pub(crate) fn import_as_virtual_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
     let Some((name, imported)) = import_if_export(path, io)? else { return Ok(None) };
-    let (estate, notes) = mount_imported_estate(&name, imported, io)?;
-    for finding in notes.findings.iter().take(MAX_WARNINGS) {
+    let (estate, notes) = add_estate_to_file_reader(&name, imported, io)?;
+    for finding in notes.findings.iter().take(MAX_PRINTED_IMPORT_WARNINGS) {
         writeln!(io.err, "warning: {}", printable(&format!("{}: {}", finding.place, finding.text)))?;
     }
-    if let more @ 1.. = notes.findings.len().saturating_sub(MAX_WARNINGS) {
+    if let more @ 1.. = notes.findings.len().saturating_sub(MAX_PRINTED_IMPORT_WARNINGS) {
         writeln!(io.err, "warning: {more} more: callboard import {}", printable(&quote_argument(&name)))?;
     }
     Ok(Some(estate))
 }
 
-/// Makes an imported estate readable through [`Io::files`], and returns its name there with the notes of the
-/// import.
-pub(crate) fn mount_imported_estate(
+/// Makes an imported estate readable through [`Io::files`], and returns the file name to read it by, with the
+/// importer's notes.
+pub(crate) fn add_estate_to_file_reader(
     name: &str,
     imported: Imported,
     io: &mut Io<'_>,
@@ -139,14 +142,14 @@ pub(crate) fn mount_imported_estate(
     let files =
         MemoryFiles(imported.files.0.into_iter().map(|(file, bytes)| (mounted_name(file), bytes)).collect());
     let others = std::mem::replace(&mut io.files, Box::new(DiskFiles));
-    io.files = Box::new(ImportOverlayFiles { imported: files, fallback: others });
+    io.files = Box::new(ImportOverlayFiles { imported_files: files, fallback_reader: others });
     Ok((name, imported.notes))
 }
 
 /// A file reader that serves the files of an in-memory import, and all others from a fallback reader.
 struct ImportOverlayFiles<'a> {
-    imported: MemoryFiles,
-    fallback: Box<dyn Files + 'a>,
+    imported_files: MemoryFiles,
+    fallback_reader: Box<dyn Files + 'a>,
 }
 
 impl Files for ImportOverlayFiles<'_> {
@@ -159,6 +162,6 @@ impl Files for ImportOverlayFiles<'_> {
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
-        self.imported.open(name, origin).or_else(|_| self.fallback.open(name, origin))
+        self.imported_files.open(name, origin).or_else(|_| self.fallback_reader.open(name, origin))
     }
 }

@@ -15,15 +15,16 @@ pub(crate) fn repair_dashes(argument: OsString, program: &clap::Command) -> OsSt
     let (written, value) = text.split_at(text.find('=').unwrap_or(text.len()));
     let written = written.replace(TYPOGRAPHIC_DASHES, "-");
     let name = written.trim_start_matches('-');
-    if name.len() == written.len() || name != "help" && !has_option(program, name) {
+    if name.len() == written.len() || name != "help" && !defines_option(program, name) {
         return argument;
     }
     format!("{}{name}{value}", if name.len() == 1 { "-" } else { "--" }).into()
 }
 
-fn has_option(command: &clap::Command, name: &str) -> bool {
+fn defines_option(command: &clap::Command, name: &str) -> bool {
     let is_named = |option: &clap::Arg| {
         option.get_long() == Some(name) || option.get_short().is_some_and(|short| name.chars().eq([short]))
     };
-    command.get_arguments().any(is_named) || command.get_subcommands().any(|inner| has_option(inner, name))
+    command.get_arguments().any(is_named)
+        || command.get_subcommands().any(|inner| defines_option(inner, name))
 }

@@ -35,7 +35,7 @@ pub enum Error {
         /// The problem with each invalid argument.
         said: Vec<InvalidArgument>,
     },
-    /// A folder or estate contains nothing for the command to work on.
+    /// A folder or estate contains no item of the kind that the command works on.
     NothingFound {
         /// The name of the folder or file.
         name: String,
@@ -52,14 +52,15 @@ pub enum Error {
         /// The name of the estate or scenario file.
         name: String,
     },
-    /// An estate lacks something that the command measures.
+    /// An estate lacks the data that a command needs for its measurement, such as failure rates.
     NothingToMeasure {
         /// The name of the estate file.
         name: String,
-        /// A phrase for the missing part, such as "no failure rates".
+        /// A phrase for the data that the estate lacks, such as "no failure rates".
         lacks: &'static str,
     },
-    /// `diff` was given one estate and one run.
+    /// `diff` was given one estate and one simulation run (a scenario or its result), which can't be
+    /// compared.
     NotOfAKind {
         /// The name of the estate file.
         estate: String,
@@ -68,16 +69,16 @@ pub enum Error {
     },
     /// The two inputs of `diff` share nothing that can be compared.
     NothingInCommon {
-        /// The name of the first file.
+        /// The name of the first file given to `diff`.
         a: String,
-        /// The name of the second file.
+        /// The name of the second file given to `diff`.
         b: String,
     },
     /// An input exceeds a limit.
     TooMany {
         /// The name of the file.
         name: String,
-        /// A phrase with the actual count and the limit.
+        /// A phrase that says how many items the input has, and how many are allowed.
         found: String,
         /// Advice on how to get below the limit.
         help: &'static str,
@@ -89,12 +90,12 @@ pub enum Error {
     },
     /// An option has an invalid value, or conflicts with another.
     Usage {
-        /// The name of the option.
+        /// The name of the command-line option that was used wrongly.
         what: &'static str,
         /// Advice on the correct usage.
         help: String,
     },
-    /// `--only` and `--ignore` leave no rule.
+    /// The options `--only` and `--ignore` together exclude every validation rule.
     NothingSelected,
     /// A file cannot be written.
     Unwritable {
@@ -107,12 +108,12 @@ pub enum Error {
     ClosedPipe,
     /// The output cannot be written.
     Output(io::Error),
-    /// A sample was interrupted before its first run ended.
+    /// `callboard sample` was interrupted before its first simulation run ended.
     StoppedEarly {
         /// The name of the estate file.
         name: String,
     },
-    /// Exports contradict each other, or cannot be imported into the target folder.
+    /// The files exported from a cluster contradict each other, or cannot be imported into the target folder.
     NotImported {
         /// The reason why the import failed, with advice.
         why: String,
@@ -253,8 +254,8 @@ impl fmt::Display for Error {
 
 /// Truncates pasted text for use in an error message.
 fn truncate_query(text: &str) -> String {
-    const MAX_CHARS: usize = 60;
-    let start: String = text.chars().take(MAX_CHARS).collect();
+    const MAX_QUERY_CHARS: usize = 60;
+    let start: String = text.chars().take(MAX_QUERY_CHARS).collect();
     let rest = if start.len() < text.len() { "..." } else { "" };
     format!("{}{rest}", printable(&start))
 }

@@ -15,7 +15,8 @@ pub enum Exit {
     NothingMatched,
     /// Exit code 3: a change plan no longer matches the cluster, or is for another cluster.
     Stale,
-    /// Exit code 3010 on Windows and 194 (its low byte) elsewhere: the change script waits for a manual step.
+    /// Exit code 3010 on Windows and 194 (its low byte) elsewhere: the script that applies a change plan
+    /// waits for a manual step.
     YourTurn,
 }
 

@@ -8,14 +8,14 @@ use callboard_validator::source::text::decode;
 
 use crate::cluster_exports;
 use crate::disk::write::{self, InterruptedWrite};
-use crate::disk::{STANDARD_INPUT, files_below, name_of, path_from_name, read_to_end, wildcards};
+use crate::disk::{STANDARD_INPUT, files_below, name_of, path_from_portable_name, read_to_end, wildcards};
 use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, LibraryEntry};
 use crate::text::{count_with_noun, printable};
 
 /// The extensions of the files that are read from a folder.
-const INPUT_EXTENSIONS: [&str; 3] = ["toml", "reg", "xml"];
+const INPUT_FILE_EXTENSIONS: [&str; 3] = ["toml", "reg", "xml"];
 
 /// A resolved command-line path. The file names can be passed to [`Io::files`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,12 +37,12 @@ impl ResolvedPath {
                 .map(|found| ResolvedPath::from_library_entry(found, ""))
                 .map_err(unknown);
         }
-        let path = &path_from_name(&name);
+        let path = &path_from_portable_name(&name);
         if path.is_dir() {
             std::fs::read_dir(path)
                 .map_err(|error| Error::Unreadable { name: name.clone(), why: error.to_string() })?;
             return Ok(ResolvedPath::Folder(
-                files_below(path, &INPUT_EXTENSIONS).iter().map(|path| name_of(path)).collect(),
+                files_below(path, &INPUT_FILE_EXTENSIONS).iter().map(|path| name_of(path)).collect(),
             ));
         }
         if name == STANDARD_INPUT || path.exists() {
@@ -72,10 +72,10 @@ impl ResolvedPath {
         let absolute = std::path::absolute(path).map(|path| name_of(&path)).unwrap_or_default();
         let (folder, path) = library::split_at_library_folder(&typed)
             .or_else(|| library::split_at_library_folder(&absolute))?;
-        Some(ResolvedPath::from_library_entry(library::find_exact(path)?, folder))
+        Some(ResolvedPath::from_library_entry(library::find_by_exact_path(path)?, folder))
     }
 
-    /// Converts library entries to an input, preferring the copies on disk below `folder`.
+    /// Converts a built-in file or folder to a resolved path, preferring the copies on disk below `folder`.
     fn from_library_entry(found: LibraryEntry, folder: &str) -> ResolvedPath {
         let name = |path: String| {
             let on_disk = format!("{folder}/{path}");
@@ -88,7 +88,7 @@ impl ResolvedPath {
         match found {
             LibraryEntry::File(path) => ResolvedPath::File(name(path)),
             LibraryEntry::Folder(paths) => {
-                let read = paths.into_iter().filter(|path| has_extension(path, &INPUT_EXTENSIONS));
+                let read = paths.into_iter().filter(|path| has_extension(path, &INPUT_FILE_EXTENSIONS));
                 ResolvedPath::Folder(read.map(name).collect())
             }
         }
@@ -97,9 +97,9 @@ impl ResolvedPath {
 
 /// A file reader for files found by scanning a folder. It opens each as [`Origin::Named`], so that devices,
 /// pipes and files outside `--confine-to` are refused.
-pub(crate) struct ScannedFiles<'a>(pub(crate) &'a dyn Files);
+pub(crate) struct FolderScanReader<'a>(pub(crate) &'a dyn Files);
 
-impl Files for ScannedFiles<'_> {
+impl Files for FolderScanReader<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         self.0.read_named(name)
     }
@@ -110,14 +110,14 @@ impl Files for ScannedFiles<'_> {
 }
 
 /// Expands the wildcards and comma-separated lists in command-line paths.
-pub(crate) fn expand_paths(paths: &[PathBuf]) -> Vec<PathBuf> {
+pub(crate) fn expand_path_arguments(paths: &[PathBuf]) -> Vec<PathBuf> {
     paths.iter().flat_map(|path| wildcards::expand_argument(path)).collect()
 }
 
 /// Resolves a path to the name of an estate. An export or a folder of exports is imported in memory first.
 pub(crate) fn resolve_estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
     let imported = match wildcards::expand_argument(path).as_slice() {
-        [one] => cluster_exports::import_and_mount(one, io)?,
+        [one] => cluster_exports::import_as_virtual_estate(one, io)?,
         _ => None,
     };
     imported.map_or_else(|| resolve_file(path, io), Ok)
@@ -211,7 +211,7 @@ pub(crate) fn confined_output_path(folder: &Path, name: &str, io: &Io<'_>) -> Re
 }
 
 /// Fails if an output path names a built-in `shipped:` file, which is read-only.
-pub(crate) fn ensure_not_shipped(name: &str) -> Result<(), Error> {
+pub(crate) fn ensure_not_built_in(name: &str) -> Result<(), Error> {
     if !name.starts_with(SHIPPED) {
         return Ok(());
     }

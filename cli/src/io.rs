@@ -30,7 +30,7 @@ pub struct Io<'a> {
     pub interruptible: bool,
     /// Standard input for prompts; `None` unless the session is interactive.
     pub asked: Option<Box<dyn BufRead + 'a>>,
-    /// The release of Windows Server, for exports that don't name it.
+    /// The release of Windows Server to assume when importing cluster exports that don't name one.
     pub windows: Option<WindowsVersion>,
     /// The canonical path of the `--confine-to` folder, outside of which an estate may not refer to files.
     pub confined_to: Option<std::path::PathBuf>,

@@ -170,7 +170,7 @@ pub fn files() -> impl Files {
 
 /// Runs the program with these command-line arguments, the first of which is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
-    let program = commands::overview::with_grouped_help(ignore_value_case(Cli::command()));
+    let program = commands::overview::with_grouped_help(make_values_case_insensitive(Cli::command()));
     let arguments: Vec<OsString> =
         arguments.into_iter().map(|argument| dashes::repair_dashes(argument, &program)).collect();
     let cli = match program.try_get_matches_from(&arguments).and_then(|found| Cli::from_arg_matches(&found)) {
@@ -189,13 +189,13 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
 }
 
 /// Makes the values of all options case-insensitive, in all subcommands.
-fn ignore_value_case(command: clap::Command) -> clap::Command {
+fn make_values_case_insensitive(command: clap::Command) -> clap::Command {
     command
         .mut_args(|option| {
             let has_value = option.get_action().takes_values();
             option.ignore_case(has_value)
         })
-        .mut_subcommands(ignore_value_case)
+        .mut_subcommands(make_values_case_insensitive)
 }
 
 /// Prints clap's message: help and version to standard output, and usage errors to standard error.

@@ -19,7 +19,7 @@ const LIBRARY_FOLDER: &str = "scenarios";
 const LESSONS_FOLDER: &str = "lessons/";
 
 /// Former folder names, each with the current path prefix of the files that it contained.
-const FORMER_FOLDERS: [(&str, &str); 6] = [
+const RENAMED_FOLDERS: [(&str, &str); 6] = [
     ("", "ssis/"),
     ("conformance", "windows-clustering/"),
     ("conformance/estates", "estates/m"),
@@ -54,20 +54,20 @@ impl Files for LibraryOverlayFiles<'_> {
         if name.starts_with(SHIPPED) {
             Library.open(name, origin)
         } else {
-            fall_back_to_former_path(name, self.0.open(name, origin))
+            fall_back_to_renamed_file(name, self.0.open(name, origin))
         }
     }
 }
 
 /// Falls back to the library if a file could not be opened and its name is the former path of a built-in
 /// file.
-fn fall_back_to_former_path<'a>(
+fn fall_back_to_renamed_file<'a>(
     name: &str,
     opened: Result<OpenFile<'a>, String>,
 ) -> Result<OpenFile<'a>, String> {
     opened.or_else(|why| {
         let former =
-            split_at_library_folder(name).map(|(_, path)| resolve_former_path(path)).unwrap_or_default();
+            split_at_library_folder(name).map(|(_, path)| resolve_renamed_path(path)).unwrap_or_default();
         match former.as_slice() {
             [path] => Library.read(&format!("{SHIPPED}{path}")).map(OpenFile::from),
             _ => Err(why),
@@ -93,7 +93,7 @@ fn shipped_bytes(name: &str) -> Option<&'static [u8]> {
     callboard_scenarios::bytes(path).or_else(short)
 }
 
-/// The file or folder that a library name resolves to.
+/// The built-in file or folder that a name such as `shipped:k2d` resolves to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum LibraryEntry {
     /// The path of one built-in file, relative to the library's root.
@@ -111,8 +111,8 @@ pub(crate) fn find_entry(name: &str) -> Result<LibraryEntry, String> {
     }
     let folders = containing_folders(files);
     let entries = folders.iter().chain(files.iter().filter(|_| !name.ends_with('/')));
-    let mut ranked: Vec<(MatchQuality, &String)> =
-        entries.filter_map(|entry| Some((match_quality(entry, &wanted)?, entry))).collect();
+    let mut ranked: Vec<(NameMatchQuality, &String)> =
+        entries.filter_map(|entry| Some((name_match_quality(entry, &wanted)?, entry))).collect();
     ranked.sort();
     ranked.retain({
         let best = ranked.first().map(|(best, _)| *best);
@@ -121,8 +121,8 @@ pub(crate) fn find_entry(name: &str) -> Result<LibraryEntry, String> {
     match ranked.as_slice() {
         [(_, entry)] if entry.ends_with('/') => Ok(LibraryEntry::Folder(files_with_prefix(entry, files))),
         [(_, entry)] => Ok(LibraryEntry::File((*entry).clone())),
-        [] => match resolve_former_path(&wanted) {
-            former if former.is_empty() => Err(suggest_name(&wanted, files, &folders)),
+        [] => match resolve_renamed_path(&wanted) {
+            former if former.is_empty() => Err(suggest_similar_name(&wanted, files, &folders)),
             former => Ok(entry_from_paths(former)),
         },
         several => {
@@ -134,40 +134,40 @@ pub(crate) fn find_entry(name: &str) -> Result<LibraryEntry, String> {
 
 /// How closely a library entry matches a name. The variants are sorted best first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum MatchQuality {
+enum NameMatchQuality {
     ExactFile,
     ExactFolder,
-    FileSuffix,
-    FolderSuffix,
+    EndOfFilePath,
+    EndOfFolderPath,
 }
 
 /// Matches a library entry against a name. A folder entry ends with a slash.
-fn match_quality(entry: &str, wanted: &str) -> Option<MatchQuality> {
+fn name_match_quality(entry: &str, wanted: &str) -> Option<NameMatchQuality> {
     let entry = entry.to_lowercase();
     let is_end = |path: &str| path.strip_suffix(wanted).is_some_and(|before| before.ends_with('/'));
     if let Some(folder) = entry.strip_suffix('/') {
         return match folder == wanted {
-            true => Some(MatchQuality::ExactFolder),
-            false => is_end(folder).then_some(MatchQuality::FolderSuffix),
+            true => Some(NameMatchQuality::ExactFolder),
+            false => is_end(folder).then_some(NameMatchQuality::EndOfFolderPath),
         };
     }
     let short = entry.strip_suffix(".toml").unwrap_or(&entry);
     if entry == wanted || short == wanted {
-        return Some(MatchQuality::ExactFile);
+        return Some(NameMatchQuality::ExactFile);
     }
     let by_short_name = !entry.starts_with(LESSONS_FOLDER) && is_end(short);
-    (is_end(&entry) || by_short_name).then_some(MatchQuality::FileSuffix)
+    (is_end(&entry) || by_short_name).then_some(NameMatchQuality::EndOfFilePath)
 }
 
 /// Returns a built-in file with its relative references rewritten to `shipped:` names, so that the copy works
 /// in any folder. The error suggests valid names.
-pub(crate) fn standalone_copy(name: &str) -> Result<Vec<u8>, String> {
+pub(crate) fn copy_with_shipped_references(name: &str) -> Result<Vec<u8>, String> {
     let path = match find_entry(name)? {
         LibraryEntry::File(path) => path,
         LibraryEntry::Folder(files) => {
             return Err(format!(
                 "it is a folder of {}",
-                join_names(files.iter().map(|path| short_name(path)))
+                join_names(files.iter().map(|path| short_file_name(path)))
             ));
         }
     };
@@ -189,8 +189,9 @@ pub(crate) fn standalone_copy(name: &str) -> Result<Vec<u8>, String> {
     Ok(text.split('\n').map(line).collect::<Vec<_>>().join("\n").into_bytes())
 }
 
-/// Resolves an exact path below `scenarios/`, which may be a former path.
-pub(crate) fn find_exact(path: &str) -> Option<LibraryEntry> {
+/// Finds a built-in file or folder by its exact path below `scenarios/`, or by the path that it had before it
+/// was moved.
+pub(crate) fn find_by_exact_path(path: &str) -> Option<LibraryEntry> {
     let files = shipped_paths();
     if files.iter().any(|file| file == path) {
         return Some(LibraryEntry::File(path.to_owned()));
@@ -198,7 +199,7 @@ pub(crate) fn find_exact(path: &str) -> Option<LibraryEntry> {
     let folder = if path.is_empty() { String::new() } else { format!("{path}/") };
     let found = match files_with_prefix(&folder, files) {
         none if none.is_empty() => {
-            return Some(resolve_former_path(path)).filter(|found| !found.is_empty()).map(entry_from_paths);
+            return Some(resolve_renamed_path(path)).filter(|found| !found.is_empty()).map(entry_from_paths);
         }
         found => found,
     };
@@ -210,18 +211,18 @@ fn entry_from_paths(mut paths: Vec<String>) -> LibraryEntry {
 }
 
 /// Returns the current paths of the files that a former file or folder path referred to.
-fn resolve_former_path(path: &str) -> Vec<String> {
+fn resolve_renamed_path(path: &str) -> Vec<String> {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let within = format!("{path}/");
     let mut found = Vec::new();
-    for (old, current_prefix) in FORMER_FOLDERS {
+    for (old, current_prefix) in RENAMED_FOLDERS {
         if old == path || old.starts_with(&within) {
             found.extend(files_with_prefix(current_prefix, shipped_paths()));
         } else if old == folder {
             found.extend(
                 files_with_prefix(current_prefix, shipped_paths())
                     .into_iter()
-                    .filter(|file| short_name(file) == short_name(name)),
+                    .filter(|file| short_file_name(file) == short_file_name(name)),
             );
         }
     }
@@ -245,9 +246,9 @@ pub(crate) fn split_at_library_folder(name: &str) -> Option<(&str, &str)> {
 /// Returns the paths of all built-in files. The list is cached, because every `shipped:` name is looked up in
 /// it.
 fn shipped_paths() -> &'static [String] {
-    static PATHS: LazyLock<Vec<String>> =
+    static SHIPPED_PATHS: LazyLock<Vec<String>> =
         LazyLock::new(|| callboard_scenarios::files().into_iter().map(|file| file.path).collect());
-    &PATHS
+    &SHIPPED_PATHS
 }
 
 fn files_with_prefix(folder: &str, files: &[String]) -> Vec<String> {
@@ -264,14 +265,16 @@ fn containing_folders(files: &[String]) -> BTreeSet<String> {
     with_outer.collect()
 }
 
-fn suggest_name(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {
-    let names = files.iter().filter(|file| !file.starts_with(LESSONS_FOLDER)).map(|file| short_name(file));
-    let known = names.chain(folders.iter().map(|folder| short_name(folder)));
-    match nearest(short_name(wanted), known) {
+fn suggest_similar_name(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {
+    let names =
+        files.iter().filter(|file| !file.starts_with(LESSONS_FOLDER)).map(|file| short_file_name(file));
+    let known = names.chain(folders.iter().map(|folder| short_file_name(folder)));
+    match nearest(short_file_name(wanted), known) {
         Some(near) => format!("did you mean `{SHIPPED}{near}`?"),
         None => {
             let top = folders.iter().filter(|folder| folder.matches('/').count() == 1);
-            let top: Vec<String> = top.map(|folder| format!("{SHIPPED}{}", short_name(folder))).collect();
+            let top: Vec<String> =
+                top.map(|folder| format!("{SHIPPED}{}", short_file_name(folder))).collect();
             format!("these folders ship with callboard: {}", join_names(top.iter().map(String::as_str)))
         }
     }
@@ -280,12 +283,12 @@ fn suggest_name(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> S
 /// Converts a repository path to the shortest `shipped:` name that resolves to the same file.
 pub(crate) fn shipped_name(name: &str) -> String {
     let path = name.strip_prefix(LIBRARY_FOLDER).map_or(name, |path| path.trim_start_matches('/'));
-    let by_short_name = find_entry(short_name(path)) == Ok(LibraryEntry::File(path.to_owned()));
-    format!("{SHIPPED}{}", if by_short_name { short_name(path) } else { path })
+    let by_short_name = find_entry(short_file_name(path)) == Ok(LibraryEntry::File(path.to_owned()));
+    format!("{SHIPPED}{}", if by_short_name { short_file_name(path) } else { path })
 }
 
 /// Returns the last component of a path, without `.toml`.
-fn short_name(path: &str) -> &str {
+fn short_file_name(path: &str) -> &str {
     let path = path.trim_end_matches('/');
     let name = path.rsplit('/').next().unwrap_or(path);
     name.strip_suffix(".toml").unwrap_or(name)
@@ -293,10 +296,10 @@ fn short_name(path: &str) -> &str {
 
 /// Returns the path and the `sources` list of each built-in scenario and lesson that has one.
 pub fn sources() -> Vec<(String, Vec<String>)> {
-    callboard_scenarios::files().iter().filter_map(cited_sources).collect()
+    callboard_scenarios::files().iter().filter_map(read_cited_source_ids).collect()
 }
 
-fn cited_sources(file: &callboard_scenarios::File) -> Option<(String, Vec<String>)> {
+fn read_cited_source_ids(file: &callboard_scenarios::File) -> Option<(String, Vec<String>)> {
     let text = std::str::from_utf8(file.bytes).ok().filter(|text| text.contains("\nsources = ["))?;
     let (tree, _) = tree::parse(Sources::default().add("", text), text);
     let Some(Tree { node: Node::Array(sources), .. }) = tree.get("sources") else { return None };

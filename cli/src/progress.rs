@@ -7,19 +7,19 @@ use std::time::{Duration, Instant};
 
 use crate::io::Io;
 
-const INITIAL_DELAY: Duration = Duration::from_secs(2);
+const DELAY_BEFORE_FIRST_DRAW: Duration = Duration::from_secs(2);
 const REDRAW_INTERVAL: Duration = Duration::from_millis(250);
-const CLEAR_LINE: &str = "\r\x1b[2K";
+const ANSI_CLEAR_LINE: &str = "\r\x1b[2K";
 
 /// A handle to the progress line, which is cleared on drop.
-pub(crate) struct Progress(Option<(Sender<ProgressCount>, JoinHandle<()>)>);
+pub(crate) struct ProgressLine(Option<(Sender<DoneAndTotal>, JoinHandle<()>)>);
 
 /// The number of finished items, and the total.
-type ProgressCount = (u64, u64);
+type DoneAndTotal = (u64, u64);
 
-impl Progress {
+impl ProgressLine {
     /// Starts the progress line. Does nothing unless standard error is a terminal.
-    pub(crate) fn start(work: &'static str, io: &Io<'_>) -> Progress {
+    pub(crate) fn start(work: &'static str, io: &Io<'_>) -> ProgressLine {
         let (sender, counts) = mpsc::channel();
         let draw = move || {
             let started = Instant::now();
@@ -30,7 +30,7 @@ impl Progress {
                 &mut anstream::AutoStream::always(std::io::stderr()),
             );
         };
-        Progress(
+        ProgressLine(
             io.watched
                 .then(|| thread::Builder::new().spawn(draw).ok())
                 .flatten()
@@ -46,7 +46,7 @@ impl Progress {
     }
 }
 
-impl Drop for Progress {
+impl Drop for ProgressLine {
     fn drop(&mut self) {
         if let Some((sender, thread)) = self.0.take() {
             drop(sender);
@@ -59,11 +59,11 @@ impl Drop for Progress {
 /// the line.
 fn redraw_until_done(
     work: &str,
-    counts: &Receiver<ProgressCount>,
+    counts: &Receiver<DoneAndTotal>,
     elapsed: &dyn Fn() -> Duration,
     terminal: &mut dyn Write,
 ) {
-    let (mut count, mut next) = (String::new(), INITIAL_DELAY);
+    let (mut count, mut next) = (String::new(), DELAY_BEFORE_FIRST_DRAW);
     loop {
         match counts.recv_timeout(REDRAW_INTERVAL) {
             Ok((done, all)) => count = format!("{done} of {all}, "),
@@ -73,11 +73,11 @@ fn redraw_until_done(
         let now = elapsed();
         if now >= next {
             next = now + REDRAW_INTERVAL;
-            let _ = write!(terminal, "{CLEAR_LINE}{work}: {count}{} s", now.as_secs());
+            let _ = write!(terminal, "{ANSI_CLEAR_LINE}{work}: {count}{} s", now.as_secs());
         }
     }
-    if next > INITIAL_DELAY {
-        let _ = write!(terminal, "{CLEAR_LINE}");
+    if next > DELAY_BEFORE_FIRST_DRAW {
+        let _ = write!(terminal, "{ANSI_CLEAR_LINE}");
     }
 }
 

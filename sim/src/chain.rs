@@ -13,24 +13,26 @@ use crate::world::World;
 use crate::world::choices::Choices;
 use crate::world::event::Event;
 
-/// The input of a what-if: script steps, grouped into turns that run one after another.
+/// The input of a what-if simulation: script steps (commands and faults), grouped into batches that run one
+/// after another.
 #[derive(Debug, Clone)]
-pub struct Chain {
-    /// The estate and all script steps. In a turn that waits for the cluster to settle, step times are
-    /// relative to the start of the turn.
+pub struct WhatIfSequence {
+    /// The estate and all script steps. In a batch of steps that waits for the cluster to settle, times are
+    /// relative to the start of the batch.
     pub scenario: Scenario,
     /// The batches of script steps, in execution order.
-    pub turns: Vec<Turn>,
+    pub turns: Vec<ScriptStepBatch>,
     /// The condition under which the simulation stops.
-    pub ends: Ends,
+    pub ends: StopCondition,
 }
 
-impl Chain {
-    /// Returns the script with absolute times, sorted by time, given the start time of each turn.
+impl WhatIfSequence {
+    /// Returns the script with absolute times, sorted by time, given the time at which each batch of steps
+    /// started.
     pub fn script(&self, starts: &[SimTime]) -> Vec<ScriptStep> {
         let mut lines = Vec::new();
         for (turn, start) in self.turns.iter().zip(starts) {
-            let wait = Millis(if turn.start == Start::Settled { start.0 } else { 0 });
+            let wait = Millis(if turn.start == BatchStartTime::Settled { start.0 } else { 0 });
             lines.extend(
                 turn.lines
                     .iter()
@@ -48,39 +50,39 @@ impl Chain {
 
 /// A batch of script steps that start together.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Turn {
+pub struct ScriptStepBatch {
     /// The time or condition at which these script steps start.
-    pub start: Start,
-    /// The indexes of this turn's steps in the script, including the steps that end its faults.
+    pub start: BatchStartTime,
+    /// The indexes of this batch's steps in the script, including the steps that end its temporary faults.
     pub lines: Vec<u16>,
 }
 
-/// The start time of a [`Turn`].
+/// The time or condition at which a batch of script steps starts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Start {
-    /// The turn starts at this fixed time.
+pub enum BatchStartTime {
+    /// The batch of script steps starts at this fixed time.
     At(SimTime),
-    /// The turn starts at the first whole second after all earlier turns have finished and the cluster has
-    /// settled.
+    /// The batch of script steps starts at the first whole second after all earlier batches have finished and
+    /// the cluster has settled.
     Settled,
 }
 
-/// When the simulation of a [`Chain`] stops.
+/// The condition under which a what-if simulation stops.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Ends {
-    /// The simulation stops when the cluster has settled after the last turn, or at the scenario's time
-    /// limit.
+pub enum StopCondition {
+    /// The simulation stops when the cluster has settled after the last script step, or at the scenario's
+    /// time limit.
     AtRest,
     /// The simulation stops at the scenario's time limit, whether or not the cluster has settled.
     AtHorizon,
 }
 
-/// The result of simulating a [`Chain`].
+/// The result of a what-if simulation.
 #[derive(Debug, Clone)]
-pub struct ChainOutcome {
+pub struct WhatIfSequenceOutcome {
     /// The state just before the first script step.
     pub before: World,
-    /// The start time of each turn that the simulation reached.
+    /// The start time of each batch of script steps that the simulation reached.
     pub starts: Vec<SimTime>,
     /// The trace, outages and final state.
     pub run: Run,
@@ -88,71 +90,84 @@ pub struct ChainOutcome {
     pub rest: Quiescence,
 }
 
-/// The error for a turn whose fixed start time passed before the previous turn could start.
+/// The error for a batch of script steps whose fixed start time passed before the previous batch could start.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Overtaken {
-    /// The index of the turn that could not start on time.
+pub struct MissedStartError {
+    /// The index of the batch of script steps that could not start on time.
     pub turn: usize,
-    /// The turn's fixed start time.
+    /// The fixed start time that the batch of script steps missed.
     pub at: SimTime,
 }
 
-/// Simulates the turns of a chain in order.
-pub fn simulate(chain: &Chain, choices: &mut impl Choices) -> Result<ChainOutcome, Overtaken> {
-    simulate_from(InitialState::new(&chain.scenario), chain, choices)
+/// Simulates a what-if, running its batches of script steps in order.
+pub fn simulate(
+    chain: &WhatIfSequence,
+    choices: &mut impl Choices,
+) -> Result<WhatIfSequenceOutcome, MissedStartError> {
+    simulate_from_state(InitialState::new(&chain.scenario), chain, choices)
 }
 
-/// Simulates the turns of a what-if in order, from a precomputed initial state of its estate.
-pub fn simulate_from(
+/// Simulates a what-if like [`simulate`], but from a precomputed initial state of its estate.
+pub fn simulate_from_state(
     initial: InitialState,
-    chain: &Chain,
+    chain: &WhatIfSequence,
     choices: &mut impl Choices,
-) -> Result<ChainOutcome, Overtaken> {
-    let mut world = initial.into_scripted_world(&chain.scenario);
-    let waits =
-        |line: u16| chain.turns.iter().any(|turn| turn.start == Start::Settled && turn.lines.contains(&line));
+) -> Result<WhatIfSequenceOutcome, MissedStartError> {
+    let mut world = initial.into_world_with_script(&chain.scenario);
+    let waits = |line: u16| {
+        chain.turns.iter().any(|turn| turn.start == BatchStartTime::Settled && turn.lines.contains(&line))
+    };
     world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(line) if waits(line)));
     let mut simulation = RunInProgress::new(world, &chain.scenario);
     let (mut before, mut starts) = (None, Vec::new());
     loop {
-        begin_turns(chain, &mut simulation.world, &mut starts)?;
+        start_ready_batches(chain, &mut simulation.world, &mut starts)?;
         if before.is_none() && is_script_step_next(&simulation.world) {
             before = Some(simulation.world.clone());
         }
         let is_over = starts.len() == chain.turns.len() && is_settled(&simulation.world);
-        if (is_over && chain.ends == Ends::AtRest) || !simulation.step(choices) {
+        if (is_over && chain.ends == StopCondition::AtRest) || !simulation.step(choices) {
             break;
         }
     }
     let rest = quiescence::of(&simulation.world);
     let run = simulation.into_run();
-    Ok(ChainOutcome { before: before.unwrap_or_else(|| run.last.clone()), starts, run, rest })
+    Ok(WhatIfSequenceOutcome { before: before.unwrap_or_else(|| run.last.clone()), starts, run, rest })
 }
 
-/// Records the start of each turn whose time is now known, and schedules a turn that was waiting for the
-/// cluster to settle.
-fn begin_turns(chain: &Chain, world: &mut World, starts: &mut Vec<SimTime>) -> Result<(), Overtaken> {
+/// Records the start of each batch of script steps whose time is now known, and schedules a batch that was
+/// waiting for the cluster to settle.
+fn start_ready_batches(
+    chain: &WhatIfSequence,
+    world: &mut World,
+    starts: &mut Vec<SimTime>,
+) -> Result<(), MissedStartError> {
     while let Some(turn) = chain.turns.get(starts.len()) {
         let at = match turn.start {
-            Start::At(at) => at,
-            Start::Settled if is_settled_up_to(chain, world, starts.len()) => {
-                schedule_turn(chain, turn, world)
+            BatchStartTime::At(at) => at,
+            BatchStartTime::Settled if is_settled_before_batch(chain, world, starts.len()) => {
+                schedule_batch(chain, turn, world)
             }
-            Start::Settled => return check_not_overtaken(chain, world, starts.len()),
+            BatchStartTime::Settled => return check_no_missed_start(chain, world, starts.len()),
         };
         if starts.last().is_some_and(|last| *last > at) {
-            return Err(Overtaken { turn: starts.len(), at });
+            return Err(MissedStartError { turn: starts.len(), at });
         }
         starts.push(at);
     }
     Ok(())
 }
 
-/// Fails if a later turn with a fixed time would start before the turn that is still waiting.
-fn check_not_overtaken(chain: &Chain, world: &World, waiting: usize) -> Result<(), Overtaken> {
+/// Fails if a later batch of script steps has a fixed start time that would pass while the batch at index
+/// `waiting` still waits for the cluster to settle.
+fn check_no_missed_start(
+    chain: &WhatIfSequence,
+    world: &World,
+    waiting: usize,
+) -> Result<(), MissedStartError> {
     let stated = chain.turns.iter().enumerate().skip(waiting).find_map(|(turn, later)| match later.start {
-        Start::At(at) => Some(Overtaken { turn, at }),
-        Start::Settled => None,
+        BatchStartTime::At(at) => Some(MissedStartError { turn, at }),
+        BatchStartTime::Settled => None,
     });
     match stated {
         Some(later) if world.queue.next_due().is_none_or(|next| next >= later.at) => Err(later),
@@ -160,9 +175,9 @@ fn check_not_overtaken(chain: &Chain, world: &World, waiting: usize) -> Result<(
     }
 }
 
-/// Schedules the steps of a turn and returns its start time. It picks a time at which no other event is due,
-/// so that the result equals that of a script with these steps in it from the start.
-fn schedule_turn(chain: &Chain, turn: &Turn, world: &mut World) -> SimTime {
+/// Schedules a batch of script steps and returns its start time. It picks a time at which no other event is
+/// due, so that the result equals that of a script with these steps in it from the start.
+fn schedule_batch(chain: &WhatIfSequence, turn: &ScriptStepBatch, world: &mut World) -> SimTime {
     let after = |line: &u16| Millis(chain.scenario.script[usize::from(*line)].at.0);
     let others = world.queue.find(|_| true);
     let is_free = |start: &SimTime| {
@@ -183,8 +198,8 @@ fn is_settled(world: &World) -> bool {
         && !world.queue.has(|event| matches!(event, Event::ScriptStepDue(_)))
 }
 
-/// Whether the cluster has settled and no step of a turn before `turn` is pending.
-fn is_settled_up_to(chain: &Chain, world: &World, turn: usize) -> bool {
+/// Whether the cluster has settled and no script step of a batch before the one at index `turn` is pending.
+fn is_settled_before_batch(chain: &WhatIfSequence, world: &World, turn: usize) -> bool {
     let earlier = |line: u16| chain.turns[..turn].iter().any(|turn| turn.lines.contains(&line));
     quiescence::of(world) < Quiescence::UnderWay
         && !world.queue.has(|event| matches!(event, Event::ScriptStepDue(line) if earlier(line)))
@@ -194,12 +209,42 @@ fn is_script_step_next(world: &World) -> bool {
     matches!(world.queue.peek(), Some((_, Event::ScriptStepDue(_))))
 }
 
-/// Former name of [`ChainOutcome`].
-#[deprecated(note = "renamed: `ChainOutcome`")]
+/// Former name of [`WhatIfSequenceOutcome`].
+#[deprecated(note = "renamed: `WhatIfSequenceOutcome`")]
 #[doc(hidden)]
-pub type Played = ChainOutcome;
+pub type Played = WhatIfSequenceOutcome;
 
 /// Former name of [`simulate`].
 #[deprecated(note = "renamed: `simulate`")]
 #[doc(hidden)]
 pub use self::simulate as play;
+
+/// Former name of [`MissedStartError`].
+#[deprecated(note = "renamed: `MissedStartError`")]
+#[doc(hidden)]
+pub use self::MissedStartError as Overtaken;
+
+/// Former name of [`WhatIfSequenceOutcome`].
+#[deprecated(note = "renamed: `WhatIfSequenceOutcome`")]
+#[doc(hidden)]
+pub use self::WhatIfSequenceOutcome as ChainOutcome;
+
+/// Former name of [`StopCondition`].
+#[deprecated(note = "renamed: `StopCondition`")]
+#[doc(hidden)]
+pub use self::StopCondition as Ends;
+
+/// Former name of [`BatchStartTime`].
+#[deprecated(note = "renamed: `BatchStartTime`")]
+#[doc(hidden)]
+pub use self::BatchStartTime as Start;
+
+/// Former name of [`ScriptStepBatch`].
+#[deprecated(note = "renamed: `ScriptStepBatch`")]
+#[doc(hidden)]
+pub use self::ScriptStepBatch as Turn;
+
+/// Former name of [`WhatIfSequence`].
+#[deprecated(note = "renamed: `WhatIfSequence`")]
+#[doc(hidden)]
+pub use self::WhatIfSequence as Chain;

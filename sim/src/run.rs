@@ -1,14 +1,14 @@
-//! Simulates one scenario by driving [`crate::engine::step::step`], and collects outages and judgements
-//! between steps.
+//! Simulates one scenario by driving [`crate::engine::step::step`]. Between steps, it records outages and
+//! checks the scenario's expectations.
 
 use std::collections::BTreeSet;
 
-use crate::containers::shared::Shared;
+use crate::containers::shared::CowIdVec;
 use crate::engine::step::step_into;
 use crate::history::failovers::FailoverLog;
-pub use crate::history::failovers::{Failover, ListenerChange, MissingFact};
+pub use crate::history::failovers::{Failover, ListenerChange, MissingFailoverInput};
 pub use crate::history::overlaps::Overlap;
-use crate::history::overlaps::OverlapLog;
+use crate::history::overlaps::SplitBrainLog;
 use crate::history::record::{Record, RecordKind, StepOutput};
 use crate::judge::{ExpectationChecker, Judgement};
 use crate::model::assumptions::{Assumption, AssumptionSet};
@@ -16,19 +16,19 @@ use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
-use crate::world::choices::{Choices, Stated};
+use crate::world::choices::{Choices, FixedChoices};
 use crate::world::{GroupWorld, NetworkWorld, NodeWorld, ResourceWorld, RunningService, World};
 
 /// The maximum number of engine steps in one run.
 const STEP_LIMIT: usize = 250_000;
 /// The maximum product of steps and resources in one run. It bounds the work, because each step visits every
 /// resource.
-const RESOURCE_VISIT_LIMIT: usize = 1_000_000_000;
+const MAX_STEPS_TIMES_RESOURCES: usize = 1_000_000_000;
 
 /// The number of steps after which a run with this many resources is aborted. It is far above what any
 /// scenario needs to settle.
 pub fn step_limit(resources: usize) -> usize {
-    (RESOURCE_VISIT_LIMIT / resources.max(1)).min(STEP_LIMIT)
+    (MAX_STEPS_TIMES_RESOURCES / resources.max(1)).min(STEP_LIMIT)
 }
 
 /// The result of simulating a scenario.
@@ -51,7 +51,7 @@ pub struct Run {
     /// The failovers of availability groups in order, followed by those still needed at the end.
     pub failovers: Vec<Failover>,
     /// The DNS registration of each availability group listener at the start and at the end.
-    pub listeners: Vec<ListenerChange>,
+    pub listener_changes: Vec<ListenerChange>,
 }
 
 /// A period in which a resource that had been working was unavailable.
@@ -97,8 +97,8 @@ impl Run {
 }
 
 /// Simulates a scenario up to its time limit and checks its expectations. With
-/// [`Nominal`](crate::choices::Nominal), the scenario's `[[choice]]` entries apply; any other `choices`
-/// overrides them.
+/// [`Nominal`](crate::choices::Nominal), the random outcomes that the scenario fixes in its
+/// `[[choice]]` entries apply; any other `choices` overrides them.
 pub fn run(scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe(scenario, choices, |_| {})
 }
@@ -107,23 +107,23 @@ pub fn run(scenario: &Scenario, choices: &mut impl Choices) -> Run {
 pub fn observe(scenario: &Scenario, choices: &mut impl Choices, on_state: impl FnMut(&World)) -> Run {
     let world = World::new(scenario);
     match choices.is_textbook() {
-        true => observe_from(world, scenario, &mut Stated::new(&scenario.choices), on_state),
-        false => observe_from(world, scenario, choices, on_state),
+        true => run_observed_from_state(world, scenario, &mut FixedChoices::new(&scenario.choices), on_state),
+        false => run_observed_from_state(world, scenario, choices, on_state),
     }
 }
 
-/// Simulates a scenario from the given state, ignoring its `[[choice]]` entries.
+/// Simulates a scenario from the given state, ignoring the random outcomes that its `[[choice]]` entries fix.
 pub fn run_from(start: World, scenario: &Scenario, choices: &mut impl Choices) -> Run {
-    observe_from(start, scenario, choices, |_| {})
+    run_observed_from_state(start, scenario, choices, |_| {})
 }
 
 /// Simulates a scenario including the health checks that find nothing. Tests use it to check that skipping
 /// them changes no result.
 pub fn run_every_poll(scenario: &Scenario, choices: &mut impl Choices) -> Run {
-    observe_from(World::with_every_poll(scenario), scenario, choices, |_| {})
+    run_observed_from_state(World::with_every_poll(scenario), scenario, choices, |_| {})
 }
 
-fn observe_from(
+fn run_observed_from_state(
     world: World,
     scenario: &Scenario,
     choices: &mut impl Choices,
@@ -143,7 +143,7 @@ pub(crate) struct RunInProgress<'a> {
     pub(crate) world: World,
     expectations: ExpectationChecker<'a>,
     outages: OutageTracker,
-    overlaps: OverlapLog,
+    split_brain_log: SplitBrainLog,
     failovers: FailoverLog,
     trace: Vec<Record>,
     output: StepOutput,
@@ -158,7 +158,7 @@ impl<'a> RunInProgress<'a> {
             expectations: ExpectationChecker::new(scenario, &world),
             outages: OutageTracker::new(scenario, &world),
             trace: Vec::new(),
-            overlaps: OverlapLog::default(),
+            split_brain_log: SplitBrainLog::default(),
             failovers: FailoverLog::new(scenario.estate_version(world.estate), &world),
             output: StepOutput::default(),
             assumptions: AssumptionSet::default(),
@@ -178,22 +178,23 @@ impl<'a> RunInProgress<'a> {
         self.assumptions.extend(output.assumptions);
         self.expectations.observe(&self.world, &output.records);
         self.outages.observe(self.scenario, &self.world);
-        self.overlaps.observe(&self.scenario.estate, &self.world);
+        self.split_brain_log.observe(&self.scenario.estate, &self.world);
         self.failovers.observe(self.scenario.estate_version(self.world.estate), &self.world, &output.records);
         self.trace.append(&mut output.records);
         true
     }
 
     pub(crate) fn into_run(self) -> Run {
-        let failovers =
-            self.failovers.completed_and_needed(self.scenario.estate_version(self.world.estate), &self.world);
+        let failovers = self
+            .failovers
+            .completed_and_pending_failovers(self.scenario.estate_version(self.world.estate), &self.world);
         Run {
             judgements: self.expectations.into_judgements(&self.world, &failovers),
             failovers,
-            listeners: self.failovers.into_listeners(),
+            listener_changes: self.failovers.into_listener_changes(),
             outages: self.outages.into_outages(),
             trace: self.trace,
-            overlaps: self.overlaps.into_overlaps(),
+            overlaps: self.split_brain_log.into_periods(),
             assumptions: self.assumptions.iter().collect(),
             last: self.world,
             given_up: self.steps_left == 0,
@@ -201,22 +202,22 @@ impl<'a> RunInProgress<'a> {
     }
 }
 
-/// A snapshot of the state that decides whether resources are serving. It shares memory with the world, so it
-/// is cheap to take.
+/// A snapshot of the state that decides whether clients can use each resource. It shares memory with the
+/// simulation state, so it is cheap to take.
 #[derive(Debug, Clone)]
-pub(crate) struct ServingSnapshot {
+pub(crate) struct AvailabilitySnapshot {
     estate: EstateId,
     links_are_intact: bool,
-    nodes: Shared<NodeId, NodeWorld>,
-    networks: Shared<NetworkId, NetworkWorld>,
-    groups: Shared<GroupId, GroupWorld>,
-    services: Shared<ServiceId, Option<RunningService>>,
-    resources: Shared<ResourceId, ResourceWorld>,
+    nodes: CowIdVec<NodeId, NodeWorld>,
+    networks: CowIdVec<NetworkId, NetworkWorld>,
+    groups: CowIdVec<GroupId, GroupWorld>,
+    services: CowIdVec<ServiceId, Option<RunningService>>,
+    resources: CowIdVec<ResourceId, ResourceWorld>,
 }
 
-impl ServingSnapshot {
-    pub(crate) fn new(world: &World) -> ServingSnapshot {
-        ServingSnapshot {
+impl AvailabilitySnapshot {
+    pub(crate) fn new(world: &World) -> AvailabilitySnapshot {
+        AvailabilitySnapshot {
             estate: world.estate,
             links_are_intact: world.links.is_intact(),
             nodes: world.nodes.clone(),
@@ -238,11 +239,11 @@ impl ServingSnapshot {
     }
 }
 
-/// The resources whose serving status may have changed since the snapshot, in ascending order.
+/// The resources whose availability to clients may have changed since the snapshot, in ascending order.
 pub(crate) fn possibly_changed_resources(
     estate: &Estate,
     world: &World,
-    before: &ServingSnapshot,
+    before: &AvailabilitySnapshot,
 ) -> Vec<ResourceId> {
     let is_same_context = world.estate == before.estate
         && world.links.is_intact() == before.links_are_intact
@@ -275,10 +276,10 @@ pub(crate) fn possibly_changed_resources(
 /// Tracks the outages of all resources during a run.
 struct OutageTracker {
     offline_since: IdVec<ResourceId, Option<SimTime>>,
-    serving: IdVec<ResourceId, bool>,
+    is_available: IdVec<ResourceId, bool>,
     outages: Vec<Outage>,
     /// The simulation state when outages were last checked.
-    last_snapshot: ServingSnapshot,
+    last_snapshot: AvailabilitySnapshot,
 }
 
 impl OutageTracker {
@@ -288,9 +289,9 @@ impl OutageTracker {
         let interrupted = world.resources.iter().map(|_| None).collect();
         OutageTracker {
             offline_since: interrupted,
-            serving,
+            is_available: serving,
             outages: Vec::new(),
-            last_snapshot: ServingSnapshot::new(world),
+            last_snapshot: AvailabilitySnapshot::new(world),
         }
     }
 
@@ -298,12 +299,12 @@ impl OutageTracker {
         let estate = scenario.estate_version(world.estate);
         for resource in possibly_changed_resources(estate, world, &self.last_snapshot) {
             let serves = world.serving(estate, resource);
-            match (self.serving[resource], serves) {
+            match (self.is_available[resource], serves) {
                 (true, false) => self.offline_since[resource] = Some(world.now),
                 (false, true) => self.end_outage(resource, Some(world.now)),
                 _ => {}
             }
-            self.serving[resource] = serves;
+            self.is_available[resource] = serves;
         }
         self.last_snapshot.update(world);
     }

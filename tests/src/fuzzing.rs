@@ -13,7 +13,7 @@ use callboard_validator::files::Files;
 use callboard_validator::files::Origin;
 use callboard_validator::finding::Report;
 use callboard_validator::import::{ESTATE, Options, import};
-use callboard_validator::logs::{Cause, Logs};
+use callboard_validator::logs::{Cause, LogSet};
 use callboard_validator::source::Place;
 
 use crate::{Overlay, workspace};
@@ -177,16 +177,16 @@ fn hold_export(bytes: &[u8]) {
 
 /// For any bytes, each incident points at lines that exist and has no cause twice, and `explain` prints only text.
 fn hold_log(bytes: &[u8]) {
-    let mut logs = Logs::default();
+    let mut logs = LogSet::default();
     let summary = logs.read(&mut &*bytes).expect("memory can be read");
     for incident in logs.diagnose().incidents {
-        let mut records = incident.timeline.iter().chain([&incident.first_observation]);
-        assert!(records.all(|record| (1..=summary.lines).contains(&record.line)), "{incident:?}");
+        let mut records = incident.timeline.iter().chain([&incident.first_cause_observation]);
+        assert!(records.all(|record| (1..=summary.line_count).contains(&record.line)), "{incident:?}");
         assert!(
             !incident.timeline.is_empty() && !incident.consequences.contains(&incident.cause),
             "{incident:?}"
         );
-        assert!(incident.cause != Cause::Unknown || !incident.is_certain, "{incident:?}");
+        assert!(incident.cause != Cause::Unknown || !incident.is_cause_certain, "{incident:?}");
     }
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let files = Box::new(Overlay(BTreeMap::from([("-".to_owned(), bytes.to_vec())])));

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use callboard_sim::chain::{self, Chain, ChainOutcome};
+use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::Choices;
 use callboard_validator::survey::script::asked::RequestedAction;
 use callboard_validator::what_if::question;
@@ -93,7 +93,11 @@ pub fn files_with(estate: &str) -> Overlay {
 }
 
 /// Simulates steps, each written as on the command line, on the text of an estate.
-pub fn what_if(estate: &str, steps: &[impl AsRef<str>], choices: &mut impl Choices) -> (Chain, ChainOutcome) {
+pub fn what_if(
+    estate: &str,
+    steps: &[impl AsRef<str>],
+    choices: &mut impl Choices,
+) -> (WhatIfSequence, WhatIfSequenceOutcome) {
     let words = |step: &str| step.split(' ').map(|word| word.replace('_', " ")).collect();
     let asked: Vec<_> =
         steps.iter().map(|step| RequestedAction { words: words(step.as_ref()), at: None }).collect();

@@ -8,7 +8,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ssis::FolderStore;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::record_text::describe;
-use callboard_sim::world::{LoadedFrom, Votes};
+use callboard_sim::world::{SsisConfigOrigin, Votes};
 use callboard_validator::check::is_scenario_text;
 
 use crate::fresh::read;
@@ -73,9 +73,9 @@ fn values_of_phrase(estate: &Estate, record: &Record) -> Option<String> {
         }
         RecordKind::ConfigurationRead { loaded, .. } => {
             let source = match loaded.source {
-                LoadedFrom::Configured(file) => format!("configured={}", estate.files[file].path),
-                LoadedFrom::DefaultFile(file) => format!("default={}", estate.files[file].path),
-                LoadedFrom::BuiltIn { .. } => "built-in".to_owned(),
+                SsisConfigOrigin::Configured(file) => format!("configured={}", estate.files[file].path),
+                SsisConfigOrigin::DefaultFile(file) => format!("default={}", estate.files[file].path),
+                SsisConfigOrigin::BuiltIn { .. } => "built-in".to_owned(),
             };
             let folders = estate.configuration(loaded.content).folders.iter();
             folders.fold(source, |text, folder| match &folder.store {

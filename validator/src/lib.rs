@@ -7,10 +7,11 @@
 //!
 //! * [`check::check`] validates an estate, a scenario, an SSIS configuration file or a registry export, and
 //!   returns a [`finding::Report`].
-//! * [`check::scenario`] loads a scenario. [`check::Rehearsal::simulate`] runs it, as `callboard run` does.
+//! * [`check::scenario`] loads a scenario. [`check::Rehearsal::simulate`] runs it, as `callboard run`
+//!   does.
 //! * [`check::try_load_scenario`] also loads scenarios whose estate Windows would reject.
 //! * [`import::import`] builds an estate from the exports of a real cluster.
-//! * [`logs::Logs`] finds the incidents in cluster.log, SQL Server's error log and event log exports.
+//! * [`logs::LogSet`] finds the incidents in cluster.log, SQL Server's error log and event log exports.
 //! * [`change::LiveCluster`] is a simulated cluster whose settings are read and written one by one.
 //! * [`keys::Key`] lists each key of an estate with its unit, range, default and name in Windows.
 //! * [`what_if::read`] turns an estate and command-line actions into a chain of steps to simulate.

@@ -9,11 +9,11 @@ use callboard_validator::finding::Severity;
 use callboard_validator::written;
 
 use crate::disk::name_of;
-use crate::disk::write::{PendingWrite, WriteError, read_existing, write_atomically};
+use crate::disk::write::{PendingWrite, WriteError, read_file_to_replace, write_atomically};
 use crate::error::Error;
 
-/// Returns the TOML text of a scenario that reproduces a counter-example. The scenario will be stored at
-/// `path`, and refers to the estate file `estate`.
+/// Returns the TOML text of a scenario that reproduces a counter-example (a fault sequence that breaks an
+/// availability promise). The scenario will be stored at `path`, and refers to the estate file `estate`.
 pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Path) -> String {
     let estate_path = match estate.starts_with(SHIPPED) {
         true => estate.to_owned(),
@@ -27,7 +27,7 @@ pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Pa
         |expected: &[String]| written::render_scenario(&example.scenario, &estate_path, &comments, expected);
     let name = name_of(path);
     let text = render(&[]);
-    let with_example = FilesWithOverlay { files, name: &name, text: &text };
+    let with_example = FilesWithOverlay { base_files: files, overlay_name: &name, overlay_text: &text };
     let (report, _) = check::try_load_scenario(&with_example, &name);
     let errors = report.findings.iter().filter(|finding| finding.severity == Severity::Error);
     let mut codes: Vec<String> = errors.map(|finding| format!("{}:error", finding.code)).collect();
@@ -39,20 +39,24 @@ pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Pa
 /// A file reader that also serves one in-memory file, which is not on disk.
 pub(crate) struct FilesWithOverlay<'a> {
     /// The reader for every file other than the in-memory one.
-    pub(crate) files: &'a dyn Files,
+    pub(crate) base_files: &'a dyn Files,
     /// The name of the in-memory file.
-    pub(crate) name: &'a str,
+    pub(crate) overlay_name: &'a str,
     /// The content of the in-memory file.
-    pub(crate) text: &'a str,
+    pub(crate) overlay_text: &'a str,
 }
 
 impl Files for FilesWithOverlay<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        if name == self.name { Ok(self.text.as_bytes().to_vec()) } else { self.files.read(name) }
+        if name == self.overlay_name {
+            Ok(self.overlay_text.as_bytes().to_vec())
+        } else {
+            self.base_files.read(name)
+        }
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        if name == self.name { self.read(name) } else { self.files.read_named(name) }
+        if name == self.overlay_name { self.read(name) } else { self.base_files.read_named(name) }
     }
 }
 
@@ -77,8 +81,7 @@ fn relative_path(folder: &Path, file: &Path) -> String {
 #[doc(hidden)]
 pub use self::numbered_path as numbered;
 
-/// Returns the path for the counter-example with this index: `path` for the first, then `NAME-2.toml` and so
-/// on.
+/// Returns the path of the scenario file with this index: `path` for the first, then `NAME-2.toml` and so on.
 pub fn numbered_path(path: &Path, number: usize) -> PathBuf {
     if number == 0 {
         return path.to_owned();
@@ -94,20 +97,21 @@ pub fn numbered_path(path: &Path, number: usize) -> PathBuf {
 
 /// Writes `text` to a new file at `path`. An existing file is overwritten only with `force`.
 pub fn save(path: &Path, text: &str, force: bool) -> Result<(), Error> {
-    save_all(&[path.to_owned()], &[text.to_owned()], force)
+    save_all_files(&[path.to_owned()], &[text.to_owned()], force)
 }
 
-/// Writes all files or none. Existing files are overwritten only with `force`.
-pub(crate) fn save_all(paths: &[PathBuf], texts: &[String], force: bool) -> Result<(), Error> {
+/// Writes each text to its path, either all of them or none. Existing files are overwritten only with
+/// `force`.
+pub(crate) fn save_all_files(paths: &[PathBuf], texts: &[String], force: bool) -> Result<(), Error> {
     let mut files = Vec::new();
     for (path, text) in paths.iter().zip(texts) {
-        let existing = if force { read_existing(path, true) } else { Ok(None) };
+        let existing = if force { read_file_to_replace(path, true) } else { Ok(None) };
         let replaces = existing.map_err(|why| WriteError { path: path.clone(), reason: why })?;
         files.push(PendingWrite {
             path: path.clone(),
             bytes: text.clone().into_bytes(),
-            expected_content: replaces,
-            is_user_named: true,
+            expected_old_content: replaces,
+            is_named_by_user: true,
         });
     }
     Ok(write_atomically(&files)?)

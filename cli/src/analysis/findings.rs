@@ -5,15 +5,15 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Finding, Severity};
 
-const MISSING_DISK_DEPENDENCY: &str = "CLU027";
+const MISSING_DISK_DEPENDENCY_RULE: &str = "CLU027";
 const SQL_SERVER_WITHOUT_DISK: &str = "CLU035";
-const REGISTRY_DIFFERS: &str = "CLU029";
+const REGISTRY_DIFFERS_RULE: &str = "CLU029";
 
 /// Returns the findings about a role that fails over successfully in the simulation but may not work on a
 /// real cluster.
 pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|finding| {
-        [MISSING_DISK_DEPENDENCY, REGISTRY_DIFFERS].contains(&finding.code)
+        [MISSING_DISK_DEPENDENCY_RULE, REGISTRY_DIFFERS_RULE].contains(&finding.code)
             && finding.severity > Severity::Info
     })
 }
@@ -22,13 +22,14 @@ pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item =
 ///
 /// That includes the warning about SQL Server without a disk. An estate may keep its databases on a share,
 /// but an instance that loses its last disk loses its system databases.
-pub(crate) fn forbids_change(finding: &Finding) -> bool {
+pub(crate) fn is_blocking_finding(finding: &Finding) -> bool {
     (finding.severity == Severity::Error || finding.code == SQL_SERVER_WITHOUT_DISK)
         && finding.acknowledged.is_none()
 }
 
-/// Returns the roles that have a finding whose harm the simulation cannot show.
-pub(crate) fn suspect_roles(estate: &Estate, findings: &[Finding]) -> Vec<GroupId> {
+/// Returns the roles that a validation finding says may fail on a real cluster, although they work in the
+/// simulation.
+pub(crate) fn roles_with_unsimulated_problems(estate: &Estate, findings: &[Finding]) -> Vec<GroupId> {
     let mut roles: Vec<GroupId> =
         unsimulated_problems(findings).filter_map(|one| role_of_finding(estate, one)).collect();
     roles.sort_unstable();
@@ -58,9 +59,9 @@ pub(crate) fn concerns_roles(estate: &Estate, finding: &Finding, is_about: &dyn 
 #[derive(Default)]
 pub(crate) struct FindingChanges {
     /// The first validation finding about failover that the first estate has and the second one does not.
-    pub(crate) corrected: Option<Finding>,
+    pub(crate) first_corrected_finding: Option<Finding>,
     /// The first validation finding about failover that the second estate has and the first one does not.
-    pub(crate) introduced: Option<Finding>,
+    pub(crate) first_new_finding: Option<Finding>,
     /// The validation errors that only the second of two compared estates has.
     pub(crate) new_errors: Vec<Finding>,
     /// The resources to exclude from the comparison. An instance that does not depend on its disks would
@@ -74,11 +75,13 @@ impl FindingChanges {
             all.iter().any(|other| (other.code, &other.object) == (one.code, &one.object))
         };
         let mut changes = FindingChanges::default();
-        for (first, (these, those)) in [(&mut changes.corrected, (a, b)), (&mut changes.introduced, (b, a))] {
+        for (first, (these, those)) in
+            [(&mut changes.first_corrected_finding, (a, b)), (&mut changes.first_new_finding, (b, a))]
+        {
             for finding in unsimulated_problems(these.1).filter(|one| !is_in(one, those.1)) {
                 first.get_or_insert_with(|| finding.clone());
                 if let Some(role) =
-                    role_of_finding(those.0, finding).filter(|_| finding.code == MISSING_DISK_DEPENDENCY)
+                    role_of_finding(those.0, finding).filter(|_| finding.code == MISSING_DISK_DEPENDENCY_RULE)
                 {
                     let resources = those.0.groups[role].resources.iter();
                     changes
@@ -89,7 +92,7 @@ impl FindingChanges {
         }
         let errors = b.1.iter().filter(|one| one.severity == Severity::Error && !is_in(one, a.1));
         changes.new_errors = errors
-            .filter(|error| Some(error.code) != changes.introduced.as_ref().map(|first| first.code))
+            .filter(|error| Some(error.code) != changes.first_new_finding.as_ref().map(|first| first.code))
             .cloned()
             .collect();
         changes

@@ -1,7 +1,7 @@
 //! Reads and simulates a scenario, and checks the result against the scenario's expectations.
 
+use callboard_sim::choices::FixedChoices;
 use callboard_sim::choices::Seeded;
-use callboard_sim::choices::Stated;
 use callboard_sim::judge::Judgement;
 use callboard_sim::run::{self, Run, RunVerdict};
 use callboard_sim::verdict::Assessment;
@@ -32,7 +32,7 @@ pub struct Outcome {
     pub report: Report,
     /// The scenario's simulated run, or the reason why it was not simulated.
     pub course: SimulationResult,
-    /// The checks of the actual findings against those that the scenario expects.
+    /// The results of checking the actual validation findings against those that the scenario expects.
     pub on_findings: Vec<Judgement>,
 }
 
@@ -176,9 +176,14 @@ impl SimulatedScenario {
     /// Assesses the impact of the run. `seed` must be the one that the run was simulated with.
     pub(crate) fn assess_impact(&self, seed: Option<u64>, findings: &[Finding]) -> Assessment {
         let scenario = &self.rehearsal.scenario;
-        let suspects = super::findings::suspect_roles(&scenario.estate, findings);
+        let suspects = super::findings::roles_with_unsimulated_problems(&scenario.estate, findings);
         match seed {
-            None => Assessment::from_run(scenario, &self.run, &mut Stated::new(&scenario.choices), &suspects),
+            None => Assessment::from_run(
+                scenario,
+                &self.run,
+                &mut FixedChoices::new(&scenario.choices),
+                &suspects,
+            ),
             Some(seed) => Assessment::from_run(scenario, &self.run, &mut Seeded::new(seed), &suspects),
         }
     }

@@ -10,7 +10,7 @@ use callboard_sim::model::scenario::{Action, Scenario, ScriptStep};
 use callboard_sim::sweep::assumptions::{AssumptionSensitivity, Combination, Verdicts, vary};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
-use callboard_sim::verdict::availability::GroupSweep;
+use callboard_sim::verdict::availability::AvailabilityGroupSweep;
 use callboard_sim::verdict::{CallChainSweep, SweepUncertainty};
 use callboard_validator::check;
 use callboard_validator::files::Files;
@@ -21,30 +21,32 @@ use super::counter_example::FilesWithOverlay;
 pub struct SweepResult {
     /// The path of the estate file.
     pub path: String,
-    /// The classes of faults that were tried.
+    /// The classes of faults that the sweep injected.
     pub classes: Vec<FaultClass>,
     /// The maximum length of the sweep's fault sequences, and its other search limits.
     pub settings: Settings,
-    /// A scenario whose script lists every fault that can be injected.
+    /// A scenario whose script lists every fault that the sweep can inject.
     pub vocabulary: Scenario,
     /// The number of faults on unused disk paths that the sweep skipped, because it tests an equivalent
     /// fault.
     pub skipped_path_faults: usize,
-    /// The results that depend on the witness share's site, if the estate does not state it.
+    /// The additional harm if the witness share, whose site the estate does not state, were in a site that is
+    /// lost.
     pub witness_site_risk: WitnessSiteRisk,
-    /// The weak points and broken availability promises that the sweep found.
+    /// The faults that interrupt a role, and the broken availability promises, that the sweep found.
     pub found: Exploration,
     /// The facts that are missing from the estate, and on which the sweep's result depends.
     pub evidence: SweepUncertainty,
     /// The faults after which availability groups stay down.
-    pub availability_groups: GroupSweep,
-    /// The chains of calls that a failover breaks.
+    pub availability_groups: AvailabilityGroupSweep,
+    /// The chains of service calls (such as client, web server, SQL Server) that a failover breaks.
     pub chains: CallChainSweep,
     /// A sequence of faults for each broken availability promise that shows how it breaks.
     pub examples: Vec<CounterExample>,
     /// The TOML text of a scenario file for each counter-example, which reproduces the broken promise.
     pub scenarios: Vec<String>,
-    /// The promises' verdicts under other values of the assumptions; `None` unless `--assumptions` was given.
+    /// Whether the availability promises also hold with other values of the assumptions (values that
+    /// Microsoft does not document); `None` unless `--assumptions` was given.
     pub varied: Option<AssumptionSensitivity>,
 }
 
@@ -116,9 +118,13 @@ pub(crate) fn sweep_with_other_assumptions(
         if stop.load(Ordering::Relaxed) {
             return None;
         }
-        let text = overrides_toml(changed);
-        let files = FilesWithOverlay { files, name: OVERRIDES_FILE, text: &text };
-        let estate = check::check_patched(&files, path, OVERRIDES_FILE).estate?;
+        let text = assumption_overrides_toml(changed);
+        let files = FilesWithOverlay {
+            base_files: files,
+            overlay_name: ASSUMPTION_OVERRIDES_FILE,
+            overlay_text: &text,
+        };
+        let estate = check::check_patched(&files, path, ASSUMPTION_OVERRIDES_FILE).estate?;
         let (fault_scenario, _) = vocabulary::scenario_for_sweep(&estate, classes, settings.faults).ok()?;
         let found = explore(&fault_scenario, settings, stop);
         let knobs = found.knobs.iter().collect();
@@ -127,10 +133,10 @@ pub(crate) fn sweep_with_other_assumptions(
 }
 
 /// The name of the in-memory file that overrides the assumptions.
-const OVERRIDES_FILE: &str = "assumptions of this sweep";
+const ASSUMPTION_OVERRIDES_FILE: &str = "assumptions of this sweep";
 
 /// Formats a combination of assumption values as an `[assumptions]` TOML table.
-fn overrides_toml(changed: &Combination) -> String {
+fn assumption_overrides_toml(changed: &Combination) -> String {
     let lines = changed.iter().map(|(assumption, value)| match value.parse::<u64>() {
         Ok(number) => format!("{} = {number}\n", assumption.name()),
         Err(_) => format!("{} = \"{value}\"\n", assumption.name()),

@@ -20,12 +20,12 @@ const MIN_ROWS_TO_MERGE: usize = 3;
 
 /// The kind of component that a fault affects. The table of a sweep is sorted in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum FaultLayer {
+enum FaultedComponentKind {
     /// Faults of whole nodes and sites.
-    Machines,
+    NodesAndSites,
     /// Faults of networks, the witness, disks, IP addresses and Active Directory.
     Infrastructure,
-    Programs,
+    Software,
 }
 
 /// The effect of a fault on a role. The variants are sorted worst first.
@@ -42,7 +42,7 @@ pub(crate) enum FaultEffect {
 #[derive(Debug, Clone)]
 pub(crate) struct FaultRow<'a> {
     /// The representative fault of a table row, whose description labels the row.
-    pub(crate) fault: &'a Action,
+    pub(crate) representative_fault: &'a Action,
     pub(crate) fault_count: usize,
     pub(crate) effect: FaultEffect,
     /// The longest outage that the faults of a row cause, among those that end without a repair.
@@ -52,9 +52,9 @@ pub(crate) struct FaultRow<'a> {
     /// The most roles that a single fault interrupts; `None` if all faults interrupt the same roles.
     pub(crate) max_roles_per_fault: Option<usize>,
     /// The only interrupted resource, if the role has another database resource that stays online.
-    pub(crate) only_resource: Option<ResourceId>,
+    pub(crate) sole_interrupted_resource: Option<ResourceId>,
     /// Whether only auxiliary services of a database are interrupted, such as its telemetry service.
-    pub(crate) affects_only_helpers: bool,
+    pub(crate) affects_only_auxiliary_services: bool,
 }
 
 /// The effects of all single faults of a sweep, as table rows.
@@ -68,10 +68,10 @@ impl<'a> SingleFaultTable<'a> {
         let mut rows = rows_per_fault(sweep);
         // The loss of a node is the fault that readers expect, so it sorts first and names its row.
         rows.sort_by_key(|row| {
-            let is_loss = matches!(row.fault, Action::NodePowerOff(_) | Action::SiteLoss(_));
+            let is_loss = matches!(row.representative_fault, Action::NodePowerOff(_) | Action::SiteLoss(_));
             (
-                row.affects_only_helpers,
-                fault_layer(row.fault),
+                row.affects_only_auxiliary_services,
+                fault_layer(row.representative_fault),
                 row.effect,
                 Reverse(row.longest_outage),
                 !is_loss,
@@ -79,41 +79,46 @@ impl<'a> SingleFaultTable<'a> {
             )
         });
         let kind = |row: &FaultRow<'_>| {
-            let is_site = matches!(row.fault, Action::SiteLoss(_));
+            let is_site = matches!(row.representative_fault, Action::SiteLoss(_));
             (
-                row.affects_only_helpers,
-                fault_layer(row.fault),
+                row.affects_only_auxiliary_services,
+                fault_layer(row.representative_fault),
                 row.effect,
                 is_site,
                 affects_only_other_nodes(estate, row),
             )
         };
-        let rows =
-            merge_rows(rows, 2, |row| (kind(row), row.longest_outage, row.roles.clone(), row.only_resource));
-        let rows = merge_rows(rows, MIN_ROWS_TO_MERGE, |row| (kind(row), fault_shape(row.fault)));
+        let rows = merge_rows(rows, 2, |row| {
+            (kind(row), row.longest_outage, row.roles.clone(), row.sole_interrupted_resource)
+        });
+        let rows = merge_rows(rows, MIN_ROWS_TO_MERGE, |row| {
+            (kind(row), fault_grouping_key(row.representative_fault))
+        });
         SingleFaultTable { rows }
     }
 
     /// Counts the faults that have this effect on a role.
     pub(crate) fn count_faults(&self, harm: FaultEffect) -> usize {
-        self.role_rows().filter(|row| row.effect == harm).map(|row| row.fault_count).sum()
+        self.non_auxiliary_rows().filter(|row| row.effect == harm).map(|row| row.fault_count).sum()
     }
 
     /// Returns the longest outage of a role that ends without manual action.
     pub(crate) fn longest_outage(&self) -> Option<Millis> {
-        self.role_rows()
+        self.non_auxiliary_rows()
             .filter(|row| row.effect >= FaultEffect::OfflineUntilRetry)
             .map(|row| row.longest_outage)
             .max()
     }
 
     /// Returns the first fault after which a role needs manual action.
-    pub(crate) fn first_needing_repair(&self) -> Option<&'a Action> {
-        self.role_rows().find(|row| row.effect <= FaultEffect::OfflineUntilRepaired).map(|row| row.fault)
+    pub(crate) fn first_fault_needing_repair(&self) -> Option<&'a Action> {
+        self.non_auxiliary_rows()
+            .find(|row| row.effect <= FaultEffect::OfflineUntilRepaired)
+            .map(|row| row.representative_fault)
     }
 
-    fn role_rows(&self) -> impl Iterator<Item = &FaultRow<'a>> {
-        self.rows.iter().filter(|row| !row.affects_only_helpers)
+    fn non_auxiliary_rows(&self) -> impl Iterator<Item = &FaultRow<'a>> {
+        self.rows.iter().filter(|row| !row.affects_only_auxiliary_services)
     }
 }
 
@@ -123,22 +128,25 @@ fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultRow<'_>> {
     let mut rows: BTreeMap<(u16, FaultEffect), FaultRow<'_>> = BTreeMap::new();
     for point in sweep.found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
         let only = Some(point.resource).filter(|one| shares_role_with_database(estate, *one));
-        let is_helper = only
-            .is_some_and(|one| !estate.resources[one].is_database() && estate.intended_config(one).is_none());
+        let is_helper = only.is_some_and(|one| {
+            !estate.resources[one].is_sql_instance_or_availability_group()
+                && estate.intended_config(one).is_none()
+        });
         for (harm, longest) in weak_point_effects(point) {
             let row = rows.entry((point.fault, harm)).or_insert_with(|| FaultRow {
-                fault: &sweep.vocabulary.script[usize::from(point.fault)].action,
+                representative_fault: &sweep.vocabulary.script[usize::from(point.fault)].action,
                 fault_count: point.alike,
                 effect: harm,
                 longest_outage: longest,
                 roles: BTreeSet::new(),
                 max_roles_per_fault: None,
-                only_resource: only,
-                affects_only_helpers: true,
+                sole_interrupted_resource: only,
+                affects_only_auxiliary_services: true,
             });
             row.longest_outage = row.longest_outage.max(longest);
-            row.only_resource = row.only_resource.filter(|one| *one == point.resource);
-            row.affects_only_helpers &= is_helper;
+            row.sole_interrupted_resource =
+                row.sole_interrupted_resource.filter(|one| *one == point.resource);
+            row.affects_only_auxiliary_services &= is_helper;
             row.roles.insert(estate.resources[point.resource].group);
         }
     }
@@ -186,12 +194,13 @@ impl FaultRow<'_> {
         }
         self.fault_count += other.fault_count;
         self.longest_outage = self.longest_outage.max(other.longest_outage);
-        self.only_resource = self.only_resource.filter(|one| Some(*one) == other.only_resource);
+        self.sole_interrupted_resource =
+            self.sole_interrupted_resource.filter(|one| Some(*one) == other.sole_interrupted_resource);
         self.roles.extend(other.roles);
     }
 }
 
-fn fault_layer(fault: &Action) -> FaultLayer {
+fn fault_layer(fault: &Action) -> FaultedComponentKind {
     match (FaultClass::of(fault), fault.target().0) {
         (
             Some(
@@ -202,15 +211,15 @@ fn fault_layer(fault: &Action) -> FaultLayer {
                 | FaultClass::Directory,
             ),
             _,
-        ) => FaultLayer::Infrastructure,
-        (Some(FaultClass::Sites), _) | (_, Object::Node(_)) => FaultLayer::Machines,
-        _ => FaultLayer::Programs,
+        ) => FaultedComponentKind::Infrastructure,
+        (Some(FaultClass::Sites), _) | (_, Object::Node(_)) => FaultedComponentKind::NodesAndSites,
+        _ => FaultedComponentKind::Software,
     }
 }
 
 /// Classifies a fault without naming its target: its verb, whether it is temporary, and whether it involves a
 /// node.
-fn fault_shape(fault: &Action) -> (Verb, bool, bool) {
+fn fault_grouping_key(fault: &Action) -> (Verb, bool, bool) {
     let (target, node) = fault.target();
     (
         fault.verb(),
@@ -221,14 +230,16 @@ fn fault_shape(fault: &Action) -> (Verb, bool, bool) {
 
 fn shares_role_with_database(estate: &Estate, service: ResourceId) -> bool {
     let services = impact::services(estate, estate.resources[service].group);
-    services.iter().any(|other| *other != service && estate.resources[*other].is_database())
+    services
+        .iter()
+        .any(|other| *other != service && estate.resources[*other].is_sql_instance_or_availability_group())
 }
 
 /// Returns true if a short interruption of a node affects only roles on other nodes. That is surprising, so
 /// it gets its own row.
 fn affects_only_other_nodes(estate: &Estate, row: &FaultRow<'_>) -> bool {
     matches!(
-        (row.fault, row.fault.target().0),
+        (row.representative_fault, row.representative_fault.target().0),
         (Action::Interruption { .. }, Object::Node(node))
             if row.roles.iter().all(|role| estate.groups[*role].owner_node != node)
     )

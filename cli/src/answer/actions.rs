@@ -4,7 +4,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::{
-    Action, Fault, Request, RequestAction, ServiceTarget, Settable, StartKind, StopKind,
+    Action, Fault, Request, RequestAction, ServiceTarget, SettingTarget, StartKind, StopKind,
 };
 
 use super::wording::{self, format_nodes};
@@ -78,10 +78,10 @@ pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {
         }
         Action::Set(setting) => {
             let target = match &setting.of {
-                Settable::Cluster => "the cluster".to_owned(),
-                Settable::Node(target) => node(target),
-                Settable::Group(target) => role(target),
-                Settable::Resource(target) => resource(target),
+                SettingTarget::Cluster => "the cluster".to_owned(),
+                SettingTarget::Node(target) => node(target),
+                SettingTarget::Group(target) => role(target),
+                SettingTarget::Resource(target) => resource(target),
             };
             format!("you set {} of {target} to {}", setting.property, display_host(&setting.value))
         }
@@ -110,7 +110,7 @@ pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {
 }
 
 /// Returns the actions, with each fault that is directly followed by its repair merged into one interruption.
-pub(super) fn merge_interruptions(mut steps: &[(SimTime, &Action)]) -> Vec<Action> {
+pub(super) fn merge_faults_with_repairs(mut steps: &[(SimTime, &Action)]) -> Vec<Action> {
     let mut actions = Vec::new();
     while let [(from, first), rest @ ..] = steps {
         steps = rest;
@@ -126,7 +126,7 @@ pub(super) fn merge_interruptions(mut steps: &[(SimTime, &Action)]) -> Vec<Actio
 }
 
 /// Returns a suffix that says whether several nodes lose power at once or in turn. Quorum can depend on that.
-pub(super) fn describe_loss_timing(steps: &[(SimTime, &Action)]) -> &'static str {
+pub(super) fn describe_power_loss_timing(steps: &[(SimTime, &Action)]) -> &'static str {
     let are_losses =
         steps.len() > 1 && steps.iter().all(|(_, action)| matches!(action, Action::NodePowerOff(_)));
     match are_losses {
@@ -138,7 +138,7 @@ pub(super) fn describe_loss_timing(steps: &[(SimTime, &Action)]) -> &'static str
 
 /// Describes consecutive actions. The drain, restart and resume of one node are shortened to "you patch
 /// NODE".
-pub(super) fn describe_sequence(estate: &Estate, mut actions: &[&Action]) -> String {
+pub(super) fn describe_action_sequence(estate: &Estate, mut actions: &[&Action]) -> String {
     const MAX_PHRASES: usize = 4;
     let mut phrases = Vec::new();
     while let [first, rest @ ..] = actions {

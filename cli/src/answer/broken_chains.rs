@@ -5,7 +5,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::CallChainSweep;
 
 use super::actions::describe_action;
-use super::chains::describe_placement;
+use super::chains::describe_owner_nodes;
 use super::wording::simulation_disclaimer;
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
@@ -26,12 +26,12 @@ pub(crate) fn describe_chain_change(estate: &Estate, change: &ChainRegression) -
     let chain = chain_to_json(estate, change);
     format!(
         "with {}, {}",
-        describe_placement(&chain).unwrap_or_default(),
+        describe_owner_nodes(&chain).unwrap_or_default(),
         chain.summary.trim_end_matches('.')
     )
 }
 
-fn breakage_clause(change: &ChainRegression) -> &'static str {
+fn broken_chain_clause(change: &ChainRegression) -> &'static str {
     if change.outcome.verdict.is_broken() { "a chain of calls breaks" } else { "a chain of calls may break" }
 }
 
@@ -47,7 +47,8 @@ pub(super) fn report_chain_changes(
     changes: &[ChainRegression],
 ) -> Vec<String> {
     let Some(first) = changes.first() else { return Vec::new() };
-    let mut clauses = vec![format!("{}: {}", breakage_clause(first), describe_chain_change(estate, first))];
+    let mut clauses =
+        vec![format!("{}: {}", broken_chain_clause(first), describe_chain_change(estate, first))];
     clauses.extend(chain_to_json(estate, first).causes.into_iter().take(1));
     if let others @ [_, ..] = &changes[1..] {
         let paths = join_list(others.iter().map(|change| format_chain_path(change.route.path())), "and");
@@ -64,8 +65,8 @@ pub(super) fn add_chains_to_sweep(
     estate: &Estate,
     sweep: &CallChainSweep,
 ) {
-    for found in sweep.breaks.iter().take(MAX_LISTED_CHAINS) {
-        let condition = match found.faults.as_slice() {
+    for found in sweep.broken_chains.iter().take(MAX_LISTED_CHAINS) {
+        let condition = match found.causing_faults.as_slice() {
             [] if sweep.has_untried_faults => "After a failover".to_owned(),
             [] => "After a move or several faults".to_owned(),
             [only] => format!("If {}", describe_action(estate, only)),
@@ -77,14 +78,14 @@ pub(super) fn add_chains_to_sweep(
         };
         answer.sentences.push(format!(
             "{condition}, {}: {}.",
-            breakage_clause(&found.change),
-            describe_chain_change(estate, &found.change)
+            broken_chain_clause(&found.regression),
+            describe_chain_change(estate, &found.regression)
         ));
     }
-    if let more @ 1.. = sweep.breaks.len().saturating_sub(MAX_LISTED_CHAINS) {
+    if let more @ 1.. = sweep.broken_chains.len().saturating_sub(MAX_LISTED_CHAINS) {
         answer.sentences.push(format!("`callboard hop` shows {}.", count_with_noun(more, "more such case")));
     }
-    answer.to_do.extend((!sweep.breaks.is_empty()).then(|| fix_chain_advice(file)));
+    answer.to_do.extend((!sweep.broken_chains.is_empty()).then(|| fix_chain_advice(file)));
     answer.unknown.extend(sweep.has_untried_placements.then(|| {
         "whether each chain of calls works on every node; there are too many placements to try".to_owned()
     }));
@@ -100,7 +101,7 @@ pub(crate) fn diff_without_cluster(diff: &DiffV1) -> AnswerV1 {
             count_with_noun(diff.compared, "chain")
         ),
     });
-    answer.sentences.extend(super::diff::describe_settings(&diff.settings));
+    answer.sentences.extend(super::diff::describe_changed_settings(&diff.settings));
     answer.basis = simulation_disclaimer("both files");
     answer
 }

@@ -12,7 +12,7 @@ use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name,
 
 const MAX_ROWS: usize = 10;
 const MAX_CAUSES: usize = 3;
-const MAX_ALTERNATIVES: usize = 2;
+const MAX_ALTERNATIVE_FIXES: usize = 2;
 
 /// Returns the chains of service calls, sorted with the worst result first. If a change to the domain is
 /// simulated, only the chains that it alters are returned.
@@ -122,15 +122,15 @@ fn describe_domain_change(change: &str, chains: &[ChainV1]) -> String {
 /// Returns the sentence with a chain's result, preceded by the owner nodes if the result occurs only after a
 /// failover.
 pub(crate) fn chain_summary(chain: &ChainV1) -> String {
-    match describe_placement(chain).filter(|_| chain.after_failover) {
+    match describe_owner_nodes(chain).filter(|_| chain.after_failover) {
         Some(placement) => format!("With {placement}, {}", chain.summary),
         None => chain.summary.clone(),
     }
 }
 
-/// Describes the owner nodes of a chain's roles, such as `"Sales" on N2`; `None` if the chain has no
-/// placement.
-pub(crate) fn describe_placement(chain: &ChainV1) -> Option<String> {
+/// Describes the owner nodes of the roles in a chain of service calls, such as `"Sales" on N2`; `None` if the
+/// chain's result names no owner nodes.
+pub(crate) fn describe_owner_nodes(chain: &ChainV1) -> Option<String> {
     let owners = chain.placement.as_ref()?.iter();
     Some(join_list(
         owners.map(|(role, node)| format!("{} on {}", quoted_name(role), display_host(node))),
@@ -157,13 +157,15 @@ fn fix_advice(chain: &ChainV1) -> Vec<String> {
     }
     let Some((first, others)) = chain.fixes.split_first() else { return Vec::new() };
     let mut lines = describe_fix(chain, first);
-    lines.extend(others.iter().take(MAX_ALTERNATIVES).map(|fix| describe_alternative_fix(chain, first, fix)));
+    lines.extend(
+        others.iter().take(MAX_ALTERNATIVE_FIXES).map(|fix| describe_alternative_fix(chain, first, fix)),
+    );
     lines
 }
 
 /// Returns the advice that points to the list of fixes printed below the answer; `None` if the worst chain
 /// has no fix.
-pub(crate) fn see_fixes_advice(chains: &[ChainV1]) -> Option<String> {
+pub(crate) fn pointer_to_fix_list(chains: &[ChainV1]) -> Option<String> {
     let worst = *rank_worst_first(chains).first().filter(|worst| !worst.fixes.is_empty())?;
     Some(format!("Apply Fix 1 for {}, below.", format_chain_path(worst.path.iter().map(String::as_str))))
 }
@@ -180,7 +182,7 @@ fn describe_alternative_fix(chain: &ChainV1, first: &ChainFixV1, fix: &ChainFixV
         if fix.weakens_security { " (weakens security)" } else { "" }
     );
     let steps = fix.steps[if replaces_last { shared } else { 0 }..].iter().map(|step| step.change.clone());
-    let arrival = (fix.arrives_as != first.arrives_as).then(|| describe_fixed_identity(chain, fix));
+    let arrival = (fix.arrives_as != first.arrives_as).then(|| describe_identity_after_fix(chain, fix));
     let breaks = fix.cautions.last().filter(|_| !fix.breaks.is_empty()).cloned();
     for sentence in steps.chain(arrival).chain(breaks) {
         line.extend([" ", &sentence]);
@@ -196,13 +198,13 @@ pub(crate) fn describe_fix(chain: &ChainV1, fix: &ChainFixV1) -> Vec<String> {
         .afterwards
         .iter()
         .cloned()
-        .chain([describe_fixed_identity(chain, fix)])
+        .chain([describe_identity_after_fix(chain, fix)])
         .collect::<Vec<_>>()
         .join(" ");
     steps.cloned().chain([closing]).chain(fix.cautions.iter().cloned()).collect()
 }
 
-fn describe_fixed_identity(chain: &ChainV1, fix: &ChainFixV1) -> String {
+fn describe_identity_after_fix(chain: &ChainV1, fix: &ChainFixV1) -> String {
     let account = match fix.verdict == ChainVerdict::AsStoredLogin.name() {
         true => "the stored login".to_owned(),
         false => truncate_identifier(fix.arrives_as.as_deref().unwrap_or_default()),
@@ -256,7 +258,7 @@ fn chain_table(ranked: &[&ChainV1]) -> TableV1 {
                 .and_then(|hop| hop.arrives_as.as_deref())
                 .map_or_else(|| "unknown".to_owned(), short_account_name),
         };
-        let roles = has_roles.then(|| describe_placement(chain).unwrap_or_else(|| "-".to_owned()));
+        let roles = has_roles.then(|| describe_owner_nodes(chain).unwrap_or_else(|| "-".to_owned()));
         [format_chain_path(chain.path.iter().map(String::as_str))]
             .into_iter()
             .chain(roles)

@@ -1,7 +1,7 @@
 //! The answer of `compare`: the advantages of each placement of SSIS.
 
 use callboard_sim::model::time::Millis;
-use callboard_sim::trade_off::Measured;
+use callboard_sim::trade_off::TradeOffMeasurements;
 
 use super::wording::{format_access_verdict, simulation_disclaimer};
 use crate::json::answer::{AnswerV1, TableV1};
@@ -9,8 +9,8 @@ use crate::json::comparison::table::Column;
 use crate::json::comparison::{CellV1, ColumnsV1, ComparisonV1, ValueV1};
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
-/// The heading of each row of the `compare` table, and the phrase for the SSIS placement that does best in
-/// it. The last row is not in the JSON result.
+/// The heading of each row of the `compare` table, and the phrase for the way of hosting SSIS that does best
+/// in that row. The last row is not in the JSON result.
 const COMPARISON_ROWS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
@@ -107,7 +107,7 @@ fn ranked_cell(cell: &CellV1) -> RankedCell {
     if cell.assumed && cell.unit != "ms" { (text + " (assumed)", None) } else { (text, rank) }
 }
 
-fn sql_outage_cell(measured: &Measured) -> RankedCell {
+fn sql_outage_cell(measured: &TradeOffMeasurements) -> RankedCell {
     let moves = measured.moves.iter().flatten().filter(|one| one.refused.is_none());
     moves
         .map(|assessed_move| assessed_move.sql_down)

@@ -5,7 +5,7 @@ use callboard_sim::model::time::Millis;
 use super::availability::data_loss;
 use super::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
 use crate::analysis::difference::comparison::UnmatchedItemKind;
-use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparisonSummary, ObjectResult};
+use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingV1};
 use crate::text::count_with_noun;
@@ -18,7 +18,7 @@ pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV
     let compared =
         count_with_noun(diff.compared, if diff.kind == "estates" { "simulated case" } else { "run" });
     let (a, b) = (&diff.a, &diff.b);
-    let mut answer = AnswerV1::new(match (summary.better_cases, summary.worse_cases) {
+    let mut answer = AnswerV1::new(match (summary.better_case_count, summary.worse_case_count) {
         (0, 0) if diff.differences.is_empty() && !diff.settings.is_empty() => {
             format!("{b} has other settings than {a}, and the same results in {compared}.")
         }
@@ -42,7 +42,8 @@ pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV
             count_with_noun(diff.incomplete.len(), "fault")
         ));
     }
-    for (file, only) in [a, b].into_iter().zip(&summary.unmatched).filter(|(_, only)| !only.is_empty()) {
+    for (file, only) in [a, b].into_iter().zip(&summary.unmatched_items).filter(|(_, only)| !only.is_empty())
+    {
         let (faults, named): (Vec<_>, Vec<_>) =
             only.iter().partition(|(item, _)| *item == UnmatchedItemKind::Fault);
         let named = named
@@ -56,13 +57,13 @@ pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV
             )
         ));
     }
-    answer.sentences.extend(describe_settings(&diff.settings));
+    answer.sentences.extend(describe_changed_settings(&diff.settings));
     answer.table = TableV1::of(
         &["", "WHAT", "BEFORE", "AFTER", "WHEN"],
         summary.rows.iter().map(table_row).collect(),
         MAX_ROWS,
     );
-    if summary.worse_cases > 0 {
+    if summary.worse_case_count > 0 {
         answer.to_do.push("Check the rows marked worse before you make this change.".to_owned());
     }
     answer.basis = simulation_disclaimer("both files");
@@ -70,7 +71,7 @@ pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV
 }
 
 /// Returns a heading with the number of changed settings, followed by the first few of them.
-pub(super) fn describe_settings(changed: &[SettingV1]) -> Vec<String> {
+pub(super) fn describe_changed_settings(changed: &[SettingV1]) -> Vec<String> {
     let count = changed.len();
     let heading = match count {
         0 => return Vec::new(),
@@ -81,13 +82,18 @@ pub(super) fn describe_settings(changed: &[SettingV1]) -> Vec<String> {
         ),
         _ => format!("{count} settings differ (--show settings), such as:"),
     };
-    let lines =
-        changed.iter().take(MAX_SETTINGS).map(|setting| format!("- {}", describe_setting(setting, 60)));
+    let lines = changed
+        .iter()
+        .take(MAX_SETTINGS)
+        .map(|setting| format!("- {}", describe_changed_setting(setting, 60)));
     std::iter::once(heading).chain(lines).collect()
 }
 
 /// Formats a changed setting on one line, with names and values truncated to `max_chars` characters.
-pub(crate) fn describe_setting(SettingV1 { object, key, a, b }: &SettingV1, max_chars: usize) -> String {
+pub(crate) fn describe_changed_setting(
+    SettingV1 { object, key, a, b }: &SettingV1,
+    max_chars: usize,
+) -> String {
     let object = truncate_chars(object, max_chars);
     let value = |value: &Option<String>| truncate_chars(value.as_deref().unwrap_or("not stated"), max_chars);
     match key {
@@ -103,16 +109,26 @@ fn table_row(row: &ChangeRow) -> Vec<String> {
         ChangeDirection::Better => "better",
         ChangeDirection::Neither => "differs",
     };
-    let [a, b] = row.results.each_ref().map(|condition| match condition {
-        ObjectResult::State(text) => spell_out_states(text),
-        ObjectResult::WrongConfiguration => "wrong configuration".to_owned(),
-        ObjectResult::Outage(None) => "stays offline".to_owned(),
-        ObjectResult::Outage(Some(Millis::ZERO)) => "no outage".to_owned(),
-        ObjectResult::Outage(Some(length)) => format!("offline {}", display_duration(*length)),
-        ObjectResult::Data(loss) => data_loss::data_loss_label(*loss),
-        ObjectResult::Access(verdict) => format_access_verdict(verdict),
+    let [a, b] = row.compared_values.each_ref().map(|condition| match condition {
+        ComparedValue::ResourceState(text) => spell_out_states(text),
+        ComparedValue::WrongConfiguration => "wrong configuration".to_owned(),
+        ComparedValue::OutageTime(None) => "stays offline".to_owned(),
+        ComparedValue::OutageTime(Some(Millis::ZERO)) => "no outage".to_owned(),
+        ComparedValue::OutageTime(Some(length)) => format!("offline {}", display_duration(*length)),
+        ComparedValue::DataLoss(loss) => data_loss::data_loss_label(*loss),
+        ComparedValue::ClientVerdict(verdict) => format_access_verdict(verdict),
     });
-    let a = if matches!(row.results[0], ObjectResult::Access(_)) { format!("access: {a}") } else { a };
+    let a = if matches!(row.compared_values[0], ComparedValue::ClientVerdict(_)) {
+        format!("access: {a}")
+    } else {
+        a
+    };
     let more = if row.case_count > 1 { format!(", and {} more", row.case_count - 1) } else { String::new() };
-    vec![direction.to_owned(), quoted_name(&row.object), a, b, truncate_chars(&row.main_case, 60) + &more]
+    vec![
+        direction.to_owned(),
+        quoted_name(&row.object_name),
+        a,
+        b,
+        truncate_chars(&row.most_significant_case, 60) + &more,
+    ]
 }

@@ -6,7 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::ssis;
-use callboard_sim::verdict::{UnreadSetting, lacks_quorum, unread_facts};
+use callboard_sim::verdict::{UnknownSetting, lacks_quorum, list_unknown_settings};
 use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 
@@ -30,17 +30,17 @@ pub(crate) fn describe_existing_problems(estate: &Estate, start: &World) -> Vec<
 /// Adds the estate's validation errors, its missing facts, and the services that do not work in its initial
 /// state.
 pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
-    add_problems_and_facts(answer, path, estate, report, &unread_facts(estate));
+    add_problems_and_missing_facts(answer, path, estate, report, &list_unknown_settings(estate));
 }
 
 /// Adds an estate's validation errors, the missing facts in `unread`, and the services that do not work in
 /// its initial state.
-pub(crate) fn add_problems_and_facts(
+pub(crate) fn add_problems_and_missing_facts(
     answer: &mut AnswerV1,
     path: &str,
     estate: &Estate,
     report: &Report,
-    unread: &[UnreadSetting],
+    unread: &[UnknownSetting],
 ) {
     if lacks_quorum(estate) {
         answer.sentences.insert(0, NO_QUORUM_MESSAGE.to_owned());
@@ -67,7 +67,7 @@ pub(crate) fn add_errors_of_estate(answer: &mut AnswerV1, path: &str, estate: &E
 
 /// Returns the estate's existing problems as sentences without file paths, for results that are merged on
 /// another computer.
-pub(crate) fn estate_caveats(estate: &Estate, report: &Report) -> Vec<String> {
+pub(crate) fn existing_problems_without_paths(estate: &Estate, report: &Report) -> Vec<String> {
     const MAX_UNKNOWN_FACTS: usize = 3;
     let mut answer = AnswerV1::default();
     add_problems_of_estate(&mut answer, "", estate, report);

@@ -6,8 +6,8 @@ use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::{
-    Assessment, CommandFailureCause, Effects, SettingInfluence, Takeover, UnreadSetting,
-    unread_settings_for_state,
+    Assessment, CommandFailureCause, RoleTakeover, RunEffects, SettingInfluence, UnknownSetting,
+    unknown_settings_for_state,
 };
 
 use super::wording::{self, simulation_disclaimer, spell_out_states};
@@ -26,9 +26,9 @@ pub(crate) fn placement_answer(
     estate: &Estate,
     role: GroupId,
     result: &mut PlacementV1,
-    takeover: &Takeover,
+    takeover: &RoleTakeover,
 ) -> AnswerV1 {
-    for (candidate, effects) in &takeover.candidates {
+    for (candidate, effects) in &takeover.effects_by_candidate_node {
         let candidate_name = &estate.cluster.nodes[*candidate].name;
         if let Some(node) =
             result.nodes.iter_mut().find(|node| node.node == *candidate_name && node.place.is_some())
@@ -48,15 +48,18 @@ pub(crate) fn placement_answer(
         }
         (Some(node), _) => format!("goes to {}", display_host(&node.node)),
     };
-    let caveat = takeover.result.as_ref().filter(|_| chosen.is_some()).and_then(|(assessment, owner)| {
-        let role_effects = assessment.effects.for_role(estate, role);
-        let ends = role_effects
-            .failed_starts
-            .first()
-            .map(|_| format!("; it ends on {}", wording::format_node(estate, *owner)));
-        let harm = describe_first_problem(estate, &role_effects).map(|harm| harm + &ends.unwrap_or_default());
-        describe_uncertainty(estate, assessment, Some(role)).or(harm)
-    });
+    let caveat = takeover.assessment_and_new_owner.as_ref().filter(|_| chosen.is_some()).and_then(
+        |(assessment, owner)| {
+            let role_effects = assessment.effects.for_role(estate, role);
+            let ends = role_effects
+                .failed_starts
+                .first()
+                .map(|_| format!("; it ends on {}", wording::format_node(estate, *owner)));
+            let harm =
+                describe_first_problem(estate, &role_effects).map(|harm| harm + &ends.unwrap_or_default());
+            describe_uncertainty(estate, assessment, Some(role)).or(harm)
+        },
+    );
     let destination =
         caveat.map_or_else(|| destination.clone(), |caveat| format!("{destination}, but {caveat}"));
     let mut answer = AnswerV1::new(format!(
@@ -73,7 +76,7 @@ pub(crate) fn placement_answer(
         ]
     };
     answer.table = TableV1::of(&["NODE", "CHOICE", "WHY"], result.nodes.iter().map(row).collect(), MAX_ROWS);
-    if let Some((assessment, _)) = &takeover.result {
+    if let Some((assessment, _)) = &takeover.assessment_and_new_owner {
         unknown::list_missing_facts(
             &mut answer,
             estate,
@@ -85,9 +88,9 @@ pub(crate) fn placement_answer(
 }
 
 /// Describes the first problem among the effects on one role, as a clause; `None` if there is none.
-fn describe_first_problem(estate: &Estate, role_effects: &Effects) -> Option<String> {
+fn describe_first_problem(estate: &Estate, role_effects: &RunEffects) -> Option<String> {
     let failure = role_effects.failed_commands.iter().find_map(|order| match &order.cause {
-        Some(CommandFailureCause::Failure(failure)) => Some(failure),
+        Some(CommandFailureCause::ResourceFailed(failure)) => Some(failure),
         _ => None,
     });
     let failure = failure
@@ -98,35 +101,36 @@ fn describe_first_problem(estate: &Estate, role_effects: &Effects) -> Option<Str
     })
 }
 
-/// Returns the missing facts on which the outcome for a role, or for the whole cluster, depends.
+/// Returns the facts that are missing from the estate, and on which the outcome for a role or for the whole
+/// cluster depends.
 fn relevant_missing_facts(
     estate: &Estate,
     assessment: &Assessment,
     role: Option<GroupId>,
-) -> Vec<UnreadSetting> {
-    let matters = |one: &UnreadSetting| {
-        one.fact.role(estate).is_none_or(|of| Some(of) == role || estate.groups[of].core)
+) -> Vec<UnknownSetting> {
+    let matters = |one: &UnknownSetting| {
+        one.object_and_key.role(estate).is_none_or(|of| Some(of) == role || estate.groups[of].core)
     };
-    assessment.unread_settings.iter().copied().filter(matters).collect()
+    assessment.unknown_settings.iter().copied().filter(matters).collect()
 }
 
 /// Describes, as a clause, the random choice or the missing facts on which the outcome for a role or the
 /// cluster depends.
 fn describe_uncertainty(estate: &Estate, assessment: &Assessment, role: Option<GroupId>) -> Option<String> {
-    let chance = assessment.deciding_choice.as_ref().filter(|chance| {
+    let chance = assessment.deciding_random_choice.as_ref().filter(|chance| {
         chance.choice_point == ChoicePoint::TieBreakerVote
-            || role.is_some_and(|role| chance.roles.contains(&role))
+            || role.is_some_and(|role| chance.affected_roles.contains(&role))
     });
     chance.map(|chance| uncertainty::describe_random_choice(estate, chance)).or_else(|| {
         let unread = relevant_missing_facts(estate, assessment, role)
             .into_iter()
-            .filter(|one| one.influence == SettingInfluence::Verdict);
-        unknown::summarize_missing_facts(estate, unread.map(|missing| missing.fact))
+            .filter(|one| one.influence == SettingInfluence::DecidesVerdict);
+        unknown::summarize_missing_facts(estate, unread.map(|missing| missing.object_and_key))
             .map(|facts| format!("that depends on {facts}"))
     })
 }
 
-pub(crate) fn states_answer(
+pub(crate) fn explain_state_answer(
     path: &str,
     (estate, subjects): (&Estate, &[Subject]),
     result: &StatesV1,
@@ -144,14 +148,15 @@ pub(crate) fn states_answer(
             Subject::Group(role) => Some(role),
             Subject::Resource(one) => Some(estate.resources[one].group),
         };
-        let mut unread = unread_settings_for_state(estate, *subject);
-        let doubt = unknown::summarize_missing_facts(estate, unread.iter().map(|missing| missing.fact))
-            .map(|facts| format!("that depends on {facts}"))
-            .or_else(|| describe_uncertainty(estate, assessment, role));
+        let mut unread = unknown_settings_for_state(estate, *subject);
+        let doubt =
+            unknown::summarize_missing_facts(estate, unread.iter().map(|missing| missing.object_and_key))
+                .map(|facts| format!("that depends on {facts}"))
+                .or_else(|| describe_uncertainty(estate, assessment, role));
         unread.extend(
             relevant_missing_facts(estate, assessment, role)
                 .iter()
-                .filter(|one| one.influence == SettingInfluence::Verdict),
+                .filter(|one| one.influence == SettingInfluence::DecidesVerdict),
         );
         unknown::list_missing_facts(&mut answer, estate, &unread);
         let kind = if state.kind == "group" { "role" } else { state.kind };

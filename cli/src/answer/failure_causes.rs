@@ -41,10 +41,10 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         (CommandFailure::DrainFailed(one), _) => {
             format!("the drain fails: role {} can't move", format_role(estate, one))
         }
-        (CommandFailure::NotOnlineOn(one, on), _) => {
+        (CommandFailure::NotOnlineOnTarget(one, on), _) => {
             format!("role {} does not come online on {}", format_role(estate, one), format_node(estate, on))
         }
-        (CommandFailure::DoesNotStay(one, on), _) => {
+        (CommandFailure::RoleLeavesTarget(one, on), _) => {
             format!("role {} does not stay on {}", format_role(estate, one), format_node(estate, on))
         }
         (CommandFailure::RoleNotOnline(one), _) => {
@@ -53,12 +53,12 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         (CommandFailure::ResourceNotOnline(one), _) => {
             format!("{} does not come online", format_resource(estate, one))
         }
-        (CommandFailure::DoesNotJoin(one), _) => {
+        (CommandFailure::NodeDoesNotJoin(one), _) => {
             format!("{} does not join the cluster", format_node(estate, one))
         }
     };
     let Some(cause) = &order.cause else { return (what, None) };
-    if let CommandFailureCause::Replicas(refusal) = cause {
+    if let CommandFailureCause::ReplicaState(refusal) = cause {
         return recovery::explain_failed_action(estate, order.failure, refusal, &what);
     }
     let group = match order.failure {
@@ -69,7 +69,7 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
     };
     let to_do = match (cause, order.failure) {
         (CommandFailureCause::NotAPossibleOwner(..), _)
-        | (CommandFailureCause::Recorded(Reason::NoEligibleNode | Reason::TargetNotEligible), _)
+        | (CommandFailureCause::RecordedInTrace(Reason::NoEligibleNode | Reason::TargetNotEligible), _)
             if group.is_some() =>
         {
             group.map(|group| recovery::sql_failover_advice(estate, group))
@@ -78,10 +78,10 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
             "Choose another node, or prepare {} and make it a possible owner.",
             format_node(estate, *to)
         )),
-        (CommandFailureCause::CandidatesPaused(paused), _) => {
+        (CommandFailureCause::CandidateNodesPaused(paused), _) => {
             Some(format!("First resume {}: a paused node takes no roles.", format_nodes(estate, *paused)))
         }
-        (CommandFailureCause::AntiAffinity, CommandFailure::DrainFailed(one)) => Some(format!(
+        (CommandFailureCause::BlockedByAntiAffinity, CommandFailure::DrainFailed(one)) => Some(format!(
             "Plan for the downtime of {}, or set ClusterEnforcedAntiAffinity to 0 first.",
             format_role(estate, one)
         )),
@@ -89,7 +89,7 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
             "Make sure that {} can move to another node, or plan for its downtime.",
             format_role(estate, one)
         )),
-        (CommandFailureCause::Failure(failed), CommandFailure::DoesNotStay(..)) => Some(format!(
+        (CommandFailureCause::ResourceFailed(failed), CommandFailure::RoleLeavesTarget(..)) => Some(format!(
             "Remove what makes {} fail on {}: a real failover would fail there too.",
             format_resource(estate, failed.resource),
             format_node(estate, failed.node)
@@ -101,25 +101,25 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
 
 fn describe_action_failure(estate: &Estate, cause: &CommandFailureCause) -> String {
     match cause {
-        CommandFailureCause::Recorded(reason) => reason.to_string(),
+        CommandFailureCause::RecordedInTrace(reason) => reason.to_string(),
         CommandFailureCause::NotAPossibleOwner(to, barred) => format!(
             "{} is not a possible owner of {}",
             format_node(estate, *to),
             join_list(barred.iter().map(|resource_id| format_resource(estate, *resource_id)), "and")
         ),
-        CommandFailureCause::CandidatesPaused(paused) => {
+        CommandFailureCause::CandidateNodesPaused(paused) => {
             format!(
                 "{} {} paused",
                 format_nodes(estate, *paused),
                 singular_or_plural(paused.len() as usize, "is", "are")
             )
         }
-        CommandFailureCause::AntiAffinity => {
+        CommandFailureCause::BlockedByAntiAffinity => {
             "enforced anti-affinity keeps it apart from a role on each other node".to_owned()
         }
-        CommandFailureCause::Failure(failed) => describe_resource_failure(estate, failed),
-        CommandFailureCause::Replicas(_) => "no replica can take the role".to_owned(),
-        CommandFailureCause::State(because) => because.text.clone(),
+        CommandFailureCause::ResourceFailed(failed) => describe_resource_failure(estate, failed),
+        CommandFailureCause::ReplicaState(_) => "no replica can take the role".to_owned(),
+        CommandFailureCause::DerivedFromFinalState(because) => because.text.clone(),
     }
 }
 
@@ -139,9 +139,9 @@ pub(super) fn explain_offline_role(
                 .to_owned(),
         ),
         OfflineCause::NoPossibleOwner(owners) => explain_no_possible_owner(estate, id, &name, *owners),
-        OfflineCause::CandidatesPaused(paused) => explain_paused_candidates(estate, &name, *paused),
-        OfflineCause::AntiAffinity => explain_anti_affinity(estate, &name, lost_nodes),
-        OfflineCause::Hung(hung) => {
+        OfflineCause::CandidateNodesPaused(paused) => explain_paused_candidates(estate, &name, *paused),
+        OfflineCause::BlockedByAntiAffinity => explain_anti_affinity(estate, &name, lost_nodes),
+        OfflineCause::ResourceHung(hung) => {
             let hung = format_resource(estate, *hung);
             (
                 format!("the cluster shows {hung} as Online and does not notice that it hangs"),
@@ -158,7 +158,7 @@ pub(super) fn explain_offline_role(
                 format_nodes(estate, lost_nodes)
             ),
         ),
-        OfflineCause::FailoverThreshold { failure: failed, limit, period } => (
+        OfflineCause::FailoverThresholdReached { failure: failed, limit, period } => (
             format!(
                 "{}, and {name} does not fail over because it has reached its failover threshold ({limit} \
                  in {})",
@@ -167,28 +167,35 @@ pub(super) fn explain_offline_role(
             ),
             format!("Bring {name} online. For a failover drill, raise its FailoverThreshold first."),
         ),
-        OfflineCause::AvailabilityGroup(outage) => {
+        OfflineCause::AvailabilityGroupDown(outage) => {
             (recovery::describe_outage_cause(estate, outage), recovery::recovery_advice(estate, outage))
         }
-        OfflineCause::Failed { failure: failed, .. } if failed.reason == Reason::InstanceDoesNotRun => (
-            describe_resource_failure(estate, failed),
-            format!("Start SQL Server on {}, then bring {name} online.", format_node(estate, failed.node)),
-        ),
-        OfflineCause::Failed { failure: failed, resources } => (
+        OfflineCause::ResourcesFailed { failure: failed, .. }
+            if failed.reason == Reason::InstanceDoesNotRun =>
+        {
+            (
+                describe_resource_failure(estate, failed),
+                format!(
+                    "Start SQL Server on {}, then bring {name} online.",
+                    format_node(estate, failed.node)
+                ),
+            )
+        }
+        OfflineCause::ResourcesFailed { failure: failed, resources } => (
             describe_resource_failure(estate, failed),
             format!(
                 "Remove what makes {} fail, then bring {name} online.",
                 join_list(resources.iter().map(|resource_id| format_resource(estate, *resource_id)), "and")
             ),
         ),
-        OfflineCause::StoppedBySetting(one, property) => (
+        OfflineCause::StoppedByPropertyChange(one, property) => (
             format!(
                 "a change of `{property}` stops {}, on whichever node you make it",
                 format_resource(estate, *one)
             ),
             format!("Plan an outage, and bring {name} online afterwards."),
         ),
-        OfflineCause::State(because) => {
+        OfflineCause::DerivedFromFinalState(because) => {
             let why = because.as_ref().map_or("nothing starts it", |because| &because.text);
             let or_node = if lost_nodes.is_empty() {
                 String::new()

@@ -38,10 +38,10 @@ pub(crate) fn sorted_findings(reports: &[Report]) -> Vec<(String, &Finding, &Rep
 
 /// A finding that is shown in the text output.
 pub(crate) struct ListedFinding<'a> {
-    pub(crate) place: String,
+    pub(crate) file_location: String,
     pub(crate) finding: &'a Finding,
     /// A summary of the other findings of the same rule, which the text output omits.
-    pub(crate) omitted_summary: Option<String>,
+    pub(crate) omitted_findings_summary: Option<String>,
 }
 
 /// Selects the findings for the text output. If a rule has many, only those of the first object per distinct
@@ -84,9 +84,9 @@ pub(crate) fn listed_findings(reports: &[Report]) -> Vec<ListedFinding<'_>> {
     listed
         .into_iter()
         .map(|(at, more)| ListedFinding {
-            place: findings[at].0.clone(),
+            file_location: findings[at].0.clone(),
             finding: findings[at].1,
-            omitted_summary: more,
+            omitted_findings_summary: more,
         })
         .collect()
 }

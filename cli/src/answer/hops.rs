@@ -15,9 +15,9 @@ const MAX_LISTED_ITEMS: usize = 3;
 
 /// The results of one client's access to one package store: first with the roles on their stated nodes, then
 /// on other nodes.
-type ClientStoreResults<'a> = &'a [HopV1];
+type PackageStoreAccessResults<'a> = &'a [HopV1];
 
-pub(crate) fn store_access_answer(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
+pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
     if !estate.services.iter().any(|service| matches!(service.kind, ServiceKind::Ssis { .. })) {
         let mut answer =
             AnswerV1::new("The estate has no SSIS service, so there is no hop to show.".to_owned());
@@ -25,7 +25,7 @@ pub(crate) fn store_access_answer(path: &str, estate: &Estate, result: &HopsV1) 
         answer.basis = simulation_disclaimer(path);
         return answer;
     }
-    let pairs: Vec<ClientStoreResults<'_>> =
+    let pairs: Vec<PackageStoreAccessResults<'_>> =
         result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target)).collect();
     // The nodes stand in as clients, for somebody who logs on there. The estate's own clients matter more.
     let is_node = |hop: &HopV1| estate.cluster.nodes.iter().any(|node| node.name == hop.client);
@@ -33,7 +33,7 @@ pub(crate) fn store_access_answer(path: &str, estate: &Estate, result: &HopsV1) 
     let who = |hop: &HopV1| {
         format!("{} {}", if is_node(hop) { "a user on" } else { "client" }, display_host(&hop.client))
     };
-    let asked: Vec<ClientStoreResults<'_>> =
+    let asked: Vec<PackageStoreAccessResults<'_>> =
         pairs.iter().copied().filter(|pair| only_nodes || !is_node(&pair[0])).collect();
     let mut blocked: Vec<(bool, &HopV1)> = asked
         .iter()
@@ -106,8 +106,9 @@ fn add_unknown_settings(answer: &mut AnswerV1, estate: &Estate, result: &HopsV1)
 }
 
 /// Builds a table with one row per client and one column per package store.
-fn access_table(pairs: &[ClientStoreResults<'_>], is_node: impl Fn(&HopV1) -> bool) -> TableV1 {
-    let rows: Vec<&[ClientStoreResults<'_>]> = pairs.chunk_by(|a, b| a[0].client == b[0].client).collect();
+fn access_table(pairs: &[PackageStoreAccessResults<'_>], is_node: impl Fn(&HopV1) -> bool) -> TableV1 {
+    let rows: Vec<&[PackageStoreAccessResults<'_>]> =
+        pairs.chunk_by(|a, b| a[0].client == b[0].client).collect();
     let from = |hop: &HopV1| {
         if is_node(hop) {
             format!("node {}", display_host(&hop.client))
@@ -115,7 +116,7 @@ fn access_table(pairs: &[ClientStoreResults<'_>], is_node: impl Fn(&HopV1) -> bo
             format!("client {} on {}", display_host(&hop.client), display_host(&hop.computer))
         }
     };
-    let row = |row: &&[ClientStoreResults<'_>]| {
+    let row = |row: &&[PackageStoreAccessResults<'_>]| {
         [from(&row[0][0])].into_iter().chain(row.iter().map(|pair| access_cell(pair))).collect()
     };
     let mut table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MAX_ROWS);
@@ -150,7 +151,7 @@ pub(crate) fn denial_reason(hop: &HopV1) -> &str {
     if hop.verdict == "allowed" { "Kerberos refuses it" } else { describe_refusal(hop.verdict) }
 }
 
-fn access_cell(pair: ClientStoreResults<'_>) -> String {
+fn access_cell(pair: PackageStoreAccessResults<'_>) -> String {
     match (is_access_allowed(&pair[0]), pair[0].verdict) {
         (true, _) if !pair.iter().all(is_access_allowed) => "yes, until a failover".to_owned(),
         (false, "allowed") => "expect no (Kerberos)".to_owned(),

@@ -13,8 +13,8 @@ use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
 use callboard_sim::run::Run;
 use callboard_sim::ssis;
-use callboard_sim::verdict::availability::GroupCause;
-use callboard_sim::verdict::{Assessment, ClusterStop, Effects, MissingEvidence, OfflineCause};
+use callboard_sim::verdict::availability::GroupOutageCause;
+use callboard_sim::verdict::{Assessment, ClusterStop, MissingEvidence, OfflineCause, RunEffects};
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
@@ -31,15 +31,15 @@ use crate::text::phrases::{
 const MAX_ROWS: usize = 10;
 /// Maximum number of outage causes, failed actions, client requests or overloads that an answer lists, per
 /// kind.
-const MAX_LISTED_PER_KIND: usize = 2;
+const MAX_EFFECTS_PER_KIND: usize = 2;
 
 /// A simulated run with its scenario, impact assessment and validation findings.
 pub(super) struct AssessedRun<'a> {
     pub(super) path: &'a str,
     pub(super) scenario: &'a Scenario,
     /// The injected faults and actions, each with its start time.
-    pub(super) steps: Vec<(SimTime, &'a Action)>,
-    pub(super) before: &'a World,
+    pub(super) injected_actions: Vec<(SimTime, &'a Action)>,
+    pub(super) initial_state: &'a World,
     pub(super) run: &'a Run,
     pub(super) assessment: &'a Assessment,
     pub(super) findings: &'a [Finding],
@@ -51,14 +51,14 @@ impl AssessedRun<'_> {
     }
 
     pub(super) fn lost_nodes(&self) -> NodeSet {
-        self.before.working_members().difference(self.run.last.working_members())
+        self.initial_state.working_members().difference(self.run.last.working_members())
     }
 
     /// Returns the lost nodes if all steps are simultaneous node losses in a cluster with replicas, where
     /// timing changes the result.
     fn simultaneous_node_losses(&self) -> Option<NodeSet> {
-        let lost = self.steps.iter().map(|(at, action)| match action {
-            Action::NodePowerOff(node) if *at == self.steps[0].0 => Some(*node),
+        let lost = self.injected_actions.iter().map(|(at, action)| match action {
+            Action::NodePowerOff(node) if *at == self.injected_actions[0].0 => Some(*node),
             _ => None,
         });
         lost.collect::<Option<NodeSet>>()
@@ -67,7 +67,7 @@ impl AssessedRun<'_> {
 
     /// Returns true if a step after the first brings a role or resource online manually.
     pub(super) fn has_manual_recovery(&self) -> bool {
-        self.steps
+        self.injected_actions
             .iter()
             .skip(1)
             .any(|(_, action)| matches!(action, Action::OnlineGroup(_) | Action::OnlineResource(_)))
@@ -77,15 +77,15 @@ impl AssessedRun<'_> {
         let (estate, assessment) = (self.estate(), self.assessment);
         let run = &assessment.effects;
         let mut builder = AnswerBuilder {
-            assessed: self,
+            assessed_run: self,
             run_effects: run,
-            roles: &run.interrupted_roles,
+            role_impacts: &run.interrupted_roles,
             answer: AnswerV1::new(String::new()),
             effect_clauses: Vec::new(),
         };
         // The order is worst first, because the first effect becomes part of the headline.
         builder.add_temporary_cluster_stop();
-        let lead = uncertainty::opening_caveat(estate, assessment);
+        let lead = uncertainty::multiple_outcomes_caveat(estate, assessment);
         let before_effects = builder.effect_clauses.len() + usize::from(lead.is_some());
         builder.effect_clauses.extend(lead);
         uncertainty::add_random_outcomes(&mut builder.answer, estate, assessment);
@@ -99,30 +99,30 @@ impl AssessedRun<'_> {
             &mut builder.answer,
             self.path,
             estate,
-            &run.changed_call_chains,
+            &run.regressed_call_chains,
         ));
-        builder.effect_clauses.extend(uncertainty::add_missing_evidence(self, &mut builder.answer));
+        builder.effect_clauses.extend(uncertainty::add_undetermined_results(self, &mut builder.answer));
         builder.add_interruptions();
         if builder.effect_clauses.len() == before_effects
             && run.cluster_stop.is_none()
-            && run.requests.is_empty()
+            && run.client_request_answers.is_empty()
         {
             builder.effect_clauses.push("no role is interrupted".to_owned());
         }
         builder.add_no_data_loss();
         builder.add_offline_cluster_name();
-        builder.add_failed_attempts();
+        builder.add_failed_resource_starts();
         builder.add_overloads();
         builder.add_client_requests();
-        builder.add_risks();
+        builder.add_further_failure_risks();
         builder.add_rolling_upgrade();
         membership::add_split_brain_note(self, &mut builder.answer);
         membership::add_unsimulated_health_checks(self, &mut builder.answer);
-        builder.add_new_addresses();
+        builder.add_address_change_warning();
         notes::add_failover_side_effects(&mut builder.answer, estate, run);
         builder.add_failbacks();
         builder.add_promises_and_packages();
-        builder.add_table();
+        builder.add_role_table();
         uncertainty::add_missing_facts(&mut builder.answer, estate, assessment);
         builder.add_assumptions();
         builder.finish()
@@ -131,9 +131,9 @@ impl AssessedRun<'_> {
 
 /// An answer about one simulated run, under construction.
 struct AnswerBuilder<'a> {
-    assessed: &'a AssessedRun<'a>,
-    run_effects: &'a Effects,
-    roles: &'a [RoleImpact],
+    assessed_run: &'a AssessedRun<'a>,
+    run_effects: &'a RunEffects,
+    role_impacts: &'a [RoleImpact],
     answer: AnswerV1,
     /// The consequences of the run as clauses, worst first. They become the first sentences of the answer.
     effect_clauses: Vec<String>,
@@ -142,7 +142,7 @@ struct AnswerBuilder<'a> {
 impl AnswerBuilder<'_> {
     /// Names a role. If only some of its resources are interrupted, names those too.
     fn role_label(&self, hit: &RoleImpact) -> String {
-        let estate = self.assessed.estate();
+        let estate = self.assessed_run.estate();
         let role = format_role(estate, hit.role);
         if hit.is_whole {
             role
@@ -164,9 +164,9 @@ impl AnswerBuilder<'_> {
             [one] if !one.is_whole => (names, one.resources.len()),
             [RoleImpact { role, resources, .. }]
                 if !resources.iter().any(|resource_id| {
-                    self.assessed.estate().resources[*resource_id]
+                    self.assessed_run.estate().resources[*resource_id]
                         .name
-                        .contains(&self.assessed.estate().groups[*role].name)
+                        .contains(&self.assessed_run.estate().groups[*role].name)
                 }) =>
             {
                 (
@@ -175,7 +175,7 @@ impl AnswerBuilder<'_> {
                         join_list(
                             resources
                                 .iter()
-                                .map(|resource_id| format_resource(self.assessed.estate(), *resource_id)),
+                                .map(|resource_id| format_resource(self.assessed_run.estate(), *resource_id)),
                             "and"
                         )
                     ),
@@ -192,17 +192,17 @@ impl AnswerBuilder<'_> {
     /// Returns the time at which the cluster's own retry restores a role that is offline at the end of the
     /// run.
     fn recovery_time(&self, hit: &RoleImpact) -> Option<Millis> {
-        let lost = self.run_effects.lost_roles.iter().find(|lost| lost.impact.role == hit.role)?;
+        let lost = self.run_effects.roles_left_offline.iter().find(|lost| lost.impact.role == hit.role)?;
         lost.recovers_at.map(|at| Millis(at.0))
     }
 
     fn owner_name(&self, hit: &RoleImpact) -> String {
-        format_node(self.assessed.estate(), self.assessed.run.last.groups[hit.role].owner)
+        format_node(self.assessed_run.estate(), self.assessed_run.run.last.groups[hit.role].owner)
     }
 
     fn add_temporary_cluster_stop(&mut self) {
-        let Some(ClusterStop::Until(at)) = self.run_effects.cluster_stop else { return };
-        let assessment = self.assessed.assessment;
+        let Some(ClusterStop::DownUntil(at)) = self.run_effects.cluster_stop else { return };
+        let assessment = self.assessed_run.assessment;
         let is_certain = !assessment.effects.aftermath.by_coin_toss && !assessment.is_harm_uncertain;
         self.effect_clauses.push(format!(
             "the whole cluster {} for lack of quorum, and runs again {} after the start",
@@ -214,15 +214,15 @@ impl AnswerBuilder<'_> {
     fn add_offline_roles(&mut self) {
         let lost = |is_back: bool| -> Vec<&RoleImpact> {
             self.run_effects
-                .lost_roles
+                .roles_left_offline
                 .iter()
                 .filter(|lost| lost.recovers_at.is_some() == is_back)
                 .map(|lost| &lost.impact)
                 .collect()
         };
         let (later, permanent) = (lost(true), lost(false));
-        let stops = self.run_effects.cluster_stop == Some(ClusterStop::Lasting);
-        if self.assessed.run.given_up {
+        let stops = self.run_effects.cluster_stop == Some(ClusterStop::StillDownAtEnd);
+        if self.assessed_run.run.given_up {
             self.effect_clauses.push("the cluster keeps changing state and never becomes stable".to_owned());
         }
         if !permanent.is_empty() {
@@ -244,8 +244,8 @@ impl AnswerBuilder<'_> {
                 display_duration(latest)
             ));
         }
-        let (estate, lost_nodes) = (self.assessed.estate(), self.assessed.lost_nodes());
-        for lost in self.run_effects.lost_roles.iter().take(MAX_LISTED_PER_KIND) {
+        let (estate, lost_nodes) = (self.assessed_run.estate(), self.assessed_run.lost_nodes());
+        for lost in self.run_effects.roles_left_offline.iter().take(MAX_EFFECTS_PER_KIND) {
             let Some(cause) = &lost.cause else { continue };
             let (why, to_do) =
                 failure_causes::explain_offline_role(estate, lost.impact.role, cause, lost_nodes);
@@ -253,8 +253,8 @@ impl AnswerBuilder<'_> {
             // The advice for an availability group already mentions the lost quorum.
             let is_reported = matches!(
                 cause,
-                OfflineCause::AvailabilityGroup(outage)
-                    if outage.cause == GroupCause::NoQuorum
+                OfflineCause::AvailabilityGroupDown(outage)
+                    if outage.cause == GroupOutageCause::NoQuorum
             );
             if !is_reported && self.effect_clauses.last() != Some(&reason) {
                 self.effect_clauses.push(reason);
@@ -264,7 +264,7 @@ impl AnswerBuilder<'_> {
     }
 
     fn add_wrong_configurations(&mut self) {
-        let estate = self.assessed.estate();
+        let estate = self.assessed_run.estate();
         for (service, (on, effective)) in &self.run_effects.aftermath.wrong_starts {
             self.effect_clauses
                 .push(wording::describe_misconfigured_start(estate, *service, *on, *effective));
@@ -273,10 +273,12 @@ impl AnswerBuilder<'_> {
             self.answer.to_do.push(format!(
                 "Correct the configuration first; the cluster will show no error. Start with: callboard \
                  validate {}",
-                quote_argument(self.assessed.path)
+                quote_argument(self.assessed_run.path)
             ));
         }
-        let is_stale = |service| ssis::stale(estate, &self.assessed.run.last, service) == Some(true);
+        let is_stale = |service| {
+            ssis::is_loaded_config_stale(estate, &self.assessed_run.run.last, service) == Some(true)
+        };
         for intended in estate.intended.iter().filter(|ssis_service| is_stale(ssis_service.resource)) {
             self.answer.sentences.push(format!(
                 "{} would load a different configuration at its next restart.",
@@ -290,17 +292,17 @@ impl AnswerBuilder<'_> {
             .run_effects
             .failed_commands
             .iter()
-            .map(|order| failure_causes::explain_failed_action(self.assessed.estate(), order))
+            .map(|order| failure_causes::explain_failed_action(self.assessed_run.estate(), order))
             .collect();
         orders.dedup();
-        for (clause, to_do) in orders.into_iter().take(MAX_LISTED_PER_KIND) {
+        for (clause, to_do) in orders.into_iter().take(MAX_EFFECTS_PER_KIND) {
             self.effect_clauses.push(clause);
             self.answer.to_do.extend(to_do);
         }
     }
 
-    fn describe_reply(&self, reply: &ClientAnswer) -> String {
-        let estate = self.assessed.estate();
+    fn describe_client_verdict(&self, reply: &ClientAnswer) -> String {
+        let estate = self.assessed_run.estate();
         let (client, request) = (
             display_host(&estate.clients[reply.client].name),
             actions::describe_request(estate, reply.request),
@@ -318,9 +320,11 @@ impl AnswerBuilder<'_> {
 
     /// Reports the clients that lose access although every resource is online.
     fn add_lost_access(&mut self) {
-        if !self.run_effects.lost_access.is_empty() {
-            let clients =
-                join_list(self.run_effects.lost_access.iter().map(|reply| self.describe_reply(reply)), "and");
+        if !self.run_effects.new_client_refusals.is_empty() {
+            let clients = join_list(
+                self.run_effects.new_client_refusals.iter().map(|reply| self.describe_client_verdict(reply)),
+                "and",
+            );
             self.effect_clauses.push(format!("afterwards {clients}"));
             self.answer
                 .to_do
@@ -329,11 +333,12 @@ impl AnswerBuilder<'_> {
     }
 
     fn add_interruptions(&mut self) {
-        let recovered: Vec<&RoleImpact> = self.roles.iter().filter(|hit| hit.offline.is_some()).collect();
+        let recovered: Vec<&RoleImpact> =
+            self.role_impacts.iter().filter(|hit| hit.offline.is_some()).collect();
         let Some(longest) = recovered.first().and_then(|hit| hit.offline).map(display_duration) else {
             return;
         };
-        let other = if recovered.len() < self.roles.len() { " other" } else { "" };
+        let other = if recovered.len() < self.role_impacts.len() { " other" } else { "" };
         let mut effect = match (recovered.as_slice(), self.sentence_subject(&recovered)) {
             ([one], (subject, count)) => format!(
                 "{subject} {} offline for {longest} and then {} on {}",
@@ -344,13 +349,15 @@ impl AnswerBuilder<'_> {
             _ => format!(
                 "{}{other} roles are offline for up to {longest} and come back{}",
                 recovered.len(),
-                if self.assessed.has_manual_recovery() { "" } else { " by themselves" }
+                if self.assessed_run.has_manual_recovery() { "" } else { " by themselves" }
             ),
         };
-        let estate = self.assessed.estate();
-        let hit: BTreeSet<_> = self.roles.iter().map(|hit| hit.role).collect();
+        let estate = self.assessed_run.estate();
+        let hit: BTreeSet<_> = self.role_impacts.iter().map(|hit| hit.role).collect();
         let runs = |group: &_| {
-            impact::services(estate, *group).iter().any(|one| self.assessed.run.last.serving(estate, *one))
+            impact::services(estate, *group)
+                .iter()
+                .any(|one| self.assessed_run.run.last.serving(estate, *one))
         };
         match estate.groups.ids().filter(|group| !hit.contains(group)).filter(runs).collect::<Vec<_>>()[..] {
             [] => {}
@@ -361,10 +368,14 @@ impl AnswerBuilder<'_> {
     }
 
     fn add_no_data_loss(&mut self) {
-        let Some(kept) = data_loss::no_loss_sentence(self.assessed.estate(), self.run_effects) else {
+        let Some(kept) = data_loss::no_loss_sentence(self.assessed_run.estate(), self.run_effects) else {
             return;
         };
-        match self.effect_clauses.last_mut().filter(|_| self.run_effects.availability.upgrade.is_some()) {
+        match self
+            .effect_clauses
+            .last_mut()
+            .filter(|_| self.run_effects.availability_group_effects.rolling_upgrade.is_some())
+        {
             Some(last) => *last += &format!(". {kept}"),
             None => self.effect_clauses.push(kept),
         }
@@ -374,23 +385,23 @@ impl AnswerBuilder<'_> {
     fn add_rolling_upgrade(&mut self) {
         if let Some(upgrade) = self
             .run_effects
-            .availability
-            .upgrade
+            .availability_group_effects
+            .rolling_upgrade
             .as_ref()
             .filter(|_| self.run_effects.failed_commands.is_empty())
         {
-            upgrade::add_upgrade_steps(&mut self.answer, self.assessed.estate(), upgrade);
+            upgrade::add_upgrade_steps(&mut self.answer, self.assessed_run.estate(), upgrade);
         }
     }
 
     fn add_offline_cluster_name(&mut self) {
         let Some(cluster_name) =
-            self.run_effects.offline_cluster_name.map(|one| format_resource(self.assessed.estate(), one))
+            self.run_effects.offline_cluster_name.map(|one| format_resource(self.assessed_run.estate(), one))
         else {
             return;
         };
         let clause = format!("the cluster can't be reached by its name: {cluster_name} is offline");
-        match self.effect_clauses.last_mut().filter(|_| self.roles.is_empty()) {
+        match self.effect_clauses.last_mut().filter(|_| self.role_impacts.is_empty()) {
             Some(last) => *last += &format!(", but {clause}"),
             None => self.effect_clauses.push(clause),
         }
@@ -399,20 +410,20 @@ impl AnswerBuilder<'_> {
             .push(format!("Connect to a node to manage the cluster, and bring {cluster_name} online."));
     }
 
-    fn add_failed_attempts(&mut self) {
+    fn add_failed_resource_starts(&mut self) {
         // If an action failed, its sentence already reports the same failure.
         let attempts =
             self.run_effects.failed_starts.iter().filter(|_| self.run_effects.failed_commands.is_empty());
-        for failure in attempts.take(MAX_LISTED_PER_KIND) {
+        for failure in attempts.take(MAX_EFFECTS_PER_KIND) {
             self.answer.sentences.push(format!(
                 "On the way, {}.",
-                failure_causes::describe_resource_failure(self.assessed.estate(), failure)
+                failure_causes::describe_resource_failure(self.assessed_run.estate(), failure)
             ));
         }
     }
 
     fn add_overloads(&mut self) {
-        let estate = self.assessed.estate();
+        let estate = self.assessed_run.estate();
         let load = |overload: &Overload| {
             format!(
                 "{} {} {} {}, and its capacity is {}",
@@ -428,9 +439,9 @@ impl AnswerBuilder<'_> {
         };
         let certain =
             self.run_effects.aftermath.overloads.iter().map(|(_, overload)| (overload, "is overloaded"));
-        let possible = self.assessed.assessment.possible_overloads.iter().take(1);
+        let possible = self.assessed_run.assessment.possible_overloads.iter().take(1);
         let possible = possible.map(|overload| (overload, "is overloaded if Windows picks it at random"));
-        for (overload, is) in certain.chain(possible).take(MAX_LISTED_PER_KIND) {
+        for (overload, is) in certain.chain(possible).take(MAX_EFFECTS_PER_KIND) {
             self.answer.sentences.push(format!(
                 "{} {is}: {}.",
                 format_node(estate, overload.node),
@@ -442,20 +453,20 @@ impl AnswerBuilder<'_> {
     fn add_client_requests(&mut self) {
         let clauses: Vec<String> = self
             .run_effects
-            .requests
+            .client_request_answers
             .iter()
-            .take(MAX_LISTED_PER_KIND)
-            .map(|reply| self.describe_reply(reply))
+            .take(MAX_EFFECTS_PER_KIND)
+            .map(|reply| self.describe_client_verdict(reply))
             .collect();
         self.effect_clauses.extend(clauses);
     }
 
-    fn add_risks(&mut self) {
-        let (estate, found) = (self.assessed.estate(), &self.run_effects.aftermath.risks);
+    fn add_further_failure_risks(&mut self) {
+        let (estate, found) = (self.assessed_run.estate(), &self.run_effects.aftermath.risks);
         let needs_repair = |(_, action): &(_, &Action)| {
             !matches!(FaultClass::of(action), None | Some(FaultClass::Resources | FaultClass::Services))
         };
-        let until = if self.assessed.steps.iter().any(needs_repair) {
+        let until = if self.assessed_run.injected_actions.iter().any(needs_repair) {
             "Until that is repaired"
         } else {
             "Afterwards"
@@ -463,15 +474,19 @@ impl AnswerBuilder<'_> {
         self.answer.risks = found.iter().map(|risk| risks::risk_to_json(estate, risk)).collect();
         // Risks go after the sentence about the unlucky random outcome, which belongs with the effects.
         let at = 1 + usize::from(
-            self.assessed.assessment.deciding_choice.as_ref().is_some_and(|one| one.worse_effects.is_some()),
+            self.assessed_run
+                .assessment
+                .deciding_random_choice
+                .as_ref()
+                .is_some_and(|one| one.harmful_outcome_effects.is_some()),
         );
         let at = at.min(self.answer.sentences.len());
         let upgrade_risks = self
             .run_effects
-            .availability
-            .upgrade
+            .availability_group_effects
+            .rolling_upgrade
             .as_ref()
-            .map(|one| upgrade::unreported_risks(estate, one, found));
+            .map(|one| upgrade::risks_beyond_manual_failover(estate, one, found));
         self.answer
             .sentences
             .splice(at..at, risks::describe_risks(estate, upgrade_risks.as_ref().unwrap_or(found), until));
@@ -480,27 +495,32 @@ impl AnswerBuilder<'_> {
     /// Warns that clients may be slow to find a network name whose address changed.
     ///
     /// Source: Microsoft, "Configure a listener for an Always On availability group".
-    fn add_new_addresses(&mut self) {
+    fn add_address_change_warning(&mut self) {
         let is_listener = |name: &_| {
             self.run_effects
-                .availability
+                .availability_group_effects
                 .changed_listeners
                 .iter()
-                .any(|listener| listener.last.listener.resource == *name)
+                .any(|listener| listener.latest_registration.listener.resource == *name)
         };
-        let moved: Vec<_> =
-            self.run_effects.readdressed_names.iter().copied().filter(|name| !is_listener(name)).collect();
+        let moved: Vec<_> = self
+            .run_effects
+            .names_with_new_address
+            .iter()
+            .copied()
+            .filter(|name| !is_listener(name))
+            .collect();
         let is_unregistered = self
             .run_effects
             .missing_evidence
             .iter()
-            .any(|missing| matches!(missing, MissingEvidence::Registration(_)));
+            .any(|missing| matches!(missing, MissingEvidence::AddressNotRegisteredInDns(_)));
         if !moved.is_empty() && !is_unregistered {
             self.answer.sentences.push(format!(
                 "{} {} another address. Clients find it at once only with RegisterAllProvidersIP 1 and \
                  MultiSubnetFailover=True.",
                 join_list(
-                    moved.iter().map(|name_id| format_resource(self.assessed.estate(), *name_id)),
+                    moved.iter().map(|name_id| format_resource(self.assessed_run.estate(), *name_id)),
                     "and"
                 ),
                 singular_or_plural(moved.len(), "gets", "each get")
@@ -516,7 +536,7 @@ impl AnswerBuilder<'_> {
                     self.run_effects
                         .pending_failbacks
                         .iter()
-                        .map(|role_id| format_role(self.assessed.estate(), *role_id)),
+                        .map(|role_id| format_role(self.assessed_run.estate(), *role_id)),
                     "and"
                 )
             ));
@@ -524,11 +544,11 @@ impl AnswerBuilder<'_> {
     }
 
     fn add_promises_and_packages(&mut self) {
-        let (estate, run) = (self.assessed.estate(), self.assessed.run);
-        let stated = &self.assessed.scenario.estate;
+        let (estate, run) = (self.assessed_run.estate(), self.assessed_run.run);
+        let stated = &self.assessed_run.scenario.estate;
         let lists = [
             (&self.run_effects.aftermath.broken, ""),
-            (&self.assessed.assessment.promises_at_risk, " after another random choice"),
+            (&self.assessed_run.assessment.promises_at_risk, " after another random choice"),
         ];
         for (broken, when) in lists.into_iter().filter(|(broken, _)| !broken.is_empty()) {
             let promises: Vec<String> =
@@ -551,8 +571,8 @@ impl AnswerBuilder<'_> {
         });
     }
 
-    fn add_table(&mut self) {
-        let (estate, world) = (self.assessed.estate(), &self.assessed.run.last);
+    fn add_role_table(&mut self) {
+        let (estate, world) = (self.assessed_run.estate(), &self.assessed_run.run.last);
         let data = |hit: &RoleImpact| RoleV1 {
             role: estate.groups[hit.role].name.clone(),
             resources: hit
@@ -565,7 +585,7 @@ impl AnswerBuilder<'_> {
             node: estate.cluster.nodes[world.groups[hit.role].owner].name.clone(),
         };
         let row = |hit: &RoleImpact| {
-            let from = format_node(estate, self.assessed.before.groups[hit.role].owner);
+            let from = format_node(estate, self.assessed_run.initial_state.groups[hit.role].owner);
             let (offline, afterwards) = match (hit.offline, self.recovery_time(hit)) {
                 (Some(time), _) if hit.outages > 1 => (
                     format!("{} in {}", display_duration(time), count_with_noun(hit.outages, "outage")),
@@ -577,27 +597,32 @@ impl AnswerBuilder<'_> {
             };
             vec![self.role_label(hit), offline, from, afterwards]
         };
-        let timeline = (self.roles.len() <= 1)
-            .then(|| timeline::timeline_rows(self.assessed, self.roles))
+        let timeline = (self.role_impacts.len() <= 1)
+            .then(|| timeline::timeline_rows(self.assessed_run, self.role_impacts))
             .filter(|rows| (2..=MAX_ROWS).contains(&rows.len()));
         let table = match timeline {
             Some(rows) => TableV1::of(&[], rows, MAX_ROWS),
             None => TableV1::of(
                 &["ROLE", "OFFLINE", "BEFORE", "AFTER"],
-                self.roles.iter().map(row).collect(),
+                self.role_impacts.iter().map(row).collect(),
                 MAX_ROWS,
             ),
         };
-        (self.answer.roles, self.answer.table) = (self.roles.iter().map(data).collect(), table);
+        (self.answer.roles, self.answer.table) = (self.role_impacts.iter().map(data).collect(), table);
     }
 
     fn add_assumptions(&mut self) {
-        let estate = self.assessed.estate();
-        self.answer.assumed = (self.assessed.assessment.assumptions.iter())
+        let estate = self.assessed_run.estate();
+        self.answer.assumed = (self.assessed_run.assessment.assumptions.iter())
             .map(|one| wording::format_assumption(estate, *one))
-            .chain(wording::describe_assumed_times(estate, self.assessed.run))
+            .chain(wording::describe_assumed_times(estate, self.assessed_run.run))
             .collect();
-        if self.assessed.steps.iter().any(|(_, action)| matches!(action, Action::NodeReboot(_))) {
+        if self
+            .assessed_run
+            .injected_actions
+            .iter()
+            .any(|(_, action)| matches!(action, Action::NodeReboot(_)))
+        {
             self.answer.unknown.push(format!(
                 "how long updates{} take; here a restart takes {}",
                 if estate.replicas.is_empty() { "" } else { " and catching up" },
@@ -606,20 +631,25 @@ impl AnswerBuilder<'_> {
         }
         self.answer.unknown.dedup();
         self.answer.to_do.dedup();
-        self.answer.basis = wording::simulation_disclaimer(self.assessed.path);
+        self.answer.basis = wording::simulation_disclaimer(self.assessed_run.path);
     }
 
     fn finish(self) -> AnswerV1 {
-        let AnswerBuilder { assessed, mut answer, effect_clauses: effects, .. } = self;
+        let AnswerBuilder { assessed_run: assessed, mut answer, effect_clauses: effects, .. } = self;
         // The "if" clause omits the steps that callboard added for an upgrade, and client requests, which
         // change nothing.
-        let supporting =
-            assessed.assessment.effects.availability.upgrade.iter().flat_map(|one| &one.supporting_steps);
+        let supporting = assessed
+            .assessment
+            .effects
+            .availability_group_effects
+            .rolling_upgrade
+            .iter()
+            .flat_map(|one| &one.steps_around_patching);
         let is_asked = |(at, action): &(SimTime, &Action)| {
             supporting.clone().all(|step| (step.at, &step.action) != (*at, *action))
         };
-        let steps = actions::merge_interruptions(
-            &assessed.steps.iter().copied().filter(is_asked).collect::<Vec<_>>(),
+        let steps = actions::merge_faults_with_repairs(
+            &assessed.injected_actions.iter().copied().filter(is_asked).collect::<Vec<_>>(),
         );
         let causes: Vec<&Action> =
             steps.iter().filter(|action| !matches!(action, Action::Client { .. })).collect();
@@ -630,8 +660,8 @@ impl AnswerBuilder<'_> {
         } else {
             format!(
                 "If {}{}",
-                actions::describe_sequence(assessed.estate(), &causes),
-                actions::describe_loss_timing(&assessed.steps)
+                actions::describe_action_sequence(assessed.estate(), &causes),
+                actions::describe_power_loss_timing(&assessed.injected_actions)
             )
         };
         let first =

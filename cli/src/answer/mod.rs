@@ -31,6 +31,6 @@ pub(crate) mod what_if;
 pub(crate) mod wording;
 
 pub(crate) use existing_problems::{
-    add_errors_of_estate, add_problems_and_facts, add_problems_of_estate, describe_existing_problems,
-    estate_caveats,
+    add_errors_of_estate, add_problems_and_missing_facts, add_problems_of_estate, describe_existing_problems,
+    existing_problems_without_paths,
 };

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::verdict::{SettingInfluence, UnreadSetting};
+use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
 use super::{risks, unknown};
@@ -11,7 +11,7 @@ use crate::json::availability::DataLossV1;
 use crate::json::plan::{PlanV1, RehearsedStepV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::planner::Plan;
-use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME};
+use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::text::count_with_noun;
 use crate::text::phrases::{
     display_duration, join_list, quote_argument, quoted_name, singular_or_plural, truncate_chars,
@@ -44,7 +44,7 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
         }
     });
     answer.data_loss = worst_data_losses(plan);
-    answer.sentences.extend(document.override_line());
+    answer.sentences.extend(document.safety_override_notice());
     answer.sentences.extend(truncate_lines(document.gate.reason_texts().cloned().collect()));
     if document.gate.open && !document.phases.is_empty() {
         answer.sentences.extend(document.other_orders.iter().take(1).cloned());
@@ -78,12 +78,12 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
     if document.gate.open && !document.steps.is_empty() {
         answer.sentences.push(format!("Hash to approve: {}", document.hash));
     }
-    let promises = if plan.gate.kept_promise_count > 0 {
-        format!(" {} kept.", count_with_noun(plan.gate.kept_promise_count, "promise"))
+    let promises = if plan.safety_gate.kept_promise_count > 0 {
+        format!(" {} kept.", count_with_noun(plan.safety_gate.kept_promise_count, "promise"))
     } else {
         String::new()
     };
-    let but = describe_matching_steps(document, |step| !step.simulated)
+    let but = format_step_numbers(document, |step| !step.simulated)
         .map(|steps| format!(" but {steps}"))
         .unwrap_or_default();
     answer.basis = format!(
@@ -93,7 +93,7 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
 }
 
 /// Returns the advice to generate the script and check list from a saved plan that passed its safety checks.
-pub(crate) fn apply_advice(file: &str) -> String {
+pub(crate) fn apply_command_advice(file: &str) -> String {
     format!("Write the script and the check list: callboard apply {} --backend script", quote_argument(file))
 }
 
@@ -114,11 +114,11 @@ pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
 /// Adds the irreversible steps, the temporarily broken promises, the warnings and the remaining errors.
 fn add_warnings(answer: &mut AnswerV1, plan: &Plan, document: &PlanV1) {
     answer.sentences.extend(
-        describe_matching_steps(document, |step| step.no_way_back.is_some())
+        format_step_numbers(document, |step| step.no_way_back.is_some())
             .map(|steps| format!("There is no way back from {steps}.")),
     );
     answer.sentences.extend(
-        describe_matching_steps(document, |step| {
+        format_step_numbers(document, |step| {
             plan.steps[step.id - 1]
                 .checks
                 .broken_promises
@@ -153,7 +153,7 @@ fn truncate_lines(mut lines: Vec<String>) -> Vec<String> {
     lines
 }
 
-fn describe_matching_steps(document: &PlanV1, filter: impl Fn(&RehearsedStepV1) -> bool) -> Option<String> {
+fn format_step_numbers(document: &PlanV1, filter: impl Fn(&RehearsedStepV1) -> bool) -> Option<String> {
     let numbers: Vec<String> =
         document.steps.iter().filter(|step| filter(step)).map(|step| step.id.to_string()).collect();
     (!numbers.is_empty()).then(|| {
@@ -170,10 +170,10 @@ fn describe_interruptions(plan: &Plan, document: &PlanV1) -> String {
             format!("{} is {}", quoted_name(&interruption.of), interruption.describe_duration())
         })
         .collect();
-    let not_simulated = document.not_simulated_line();
+    let not_simulated = document.unsimulated_steps_notice();
     let others_stay = plan
         .workloads
-        .main_workload_names()
+        .names_except_auxiliary()
         .iter()
         .any(|name| document.interruptions.iter().all(|interruption| interruption.of != **name));
     let known = match document.interruptions.len() - shown.len() {
@@ -207,7 +207,7 @@ fn table_row(step: &RehearsedStepV1) -> Vec<String> {
 fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<RoleV1> {
     let mut roles: Vec<RoleV1> = Vec::new();
     for one in &document.interruptions {
-        let Some(role) = [&plan.end, &plan.start]
+        let Some(role) = [&plan.final_cluster, &plan.initial_cluster]
             .into_iter()
             .map(|cluster| cluster.description().role_of(&one.of))
             .find(|role| !role.is_empty())
@@ -222,7 +222,7 @@ fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<RoleV1> {
                 resources: vec![one.of.clone()],
                 offline_ms: (!one.for_good).then_some(one.seconds * 1000),
                 needs_person: one.waits_for_person,
-                node: plan.end.owner(role).unwrap_or_default().to_owned(),
+                node: plan.final_cluster.owner(role).unwrap_or_default().to_owned(),
             }),
         }
     }
@@ -233,20 +233,25 @@ fn add_assumptions(answer: &mut AnswerV1, plan: &Plan) {
     if plan.steps.is_empty() {
         return;
     }
-    let (start, interrupted) = (&plan.start, plan.workloads.interruptions(&plan.start, &plan.end));
+    let (start, interrupted) = (
+        &plan.initial_cluster,
+        plan.workloads.reported_outage_times(&plan.initial_cluster, &plan.final_cluster),
+    );
     answer.assumed.push(format!(
         "a command takes {}, and a service outside the cluster {} to start or stop",
-        display_duration(COMMAND_TIME),
-        display_duration(SERVICE_TIME)
+        display_duration(ASSUMED_COMMAND_DURATION),
+        display_duration(SERVICE_START_STOP_TIME)
     ));
     let untimed = interrupted.keys().filter(|one| {
-        plan.end.resource(one).is_ok_and(|id| plan.end.estate().resources[id].times_are_assumed)
+        plan.final_cluster
+            .resource(one)
+            .is_ok_and(|id| plan.final_cluster.estate().resources[id].times_are_assumed)
     });
     answer
         .assumed
         .extend(untimed.map(|one| format!("how long {} takes to start and stop", quoted_name(one))));
     answer.assumed.extend(
-        plan.settings
+        plan.changed_settings
             .iter()
             .filter(|setting| match setting {
                 Setting::Property(of, property) => {
@@ -265,7 +270,7 @@ fn add_assumptions(answer: &mut AnswerV1, plan: &Plan) {
                 )
             }),
     );
-    answer.unknown.extend(plan.gate.unproven_promises.iter().map(|promise| {
+    answer.unknown.extend(plan.safety_gate.unproven_promises.iter().map(|promise| {
         format!(
             "whether this holds after all that it covers: {promise}; run `callboard sweep` on the desired \
          estate"
@@ -283,11 +288,11 @@ fn add_move_risks(answer: &mut AnswerV1, plan: &Plan) {
         let reasons = VerdictReasonV1::from_assessment(&one.estate, &one.assessment).into_iter();
         answer.reasons.extend(reasons.filter(|reason| reason.kind != VerdictReasonKind::Assumption));
         answer.by_coin_toss |= one.assessment.effects.aftermath.by_coin_toss;
-        let deciding: Vec<UnreadSetting> = one
+        let deciding: Vec<UnknownSetting> = one
             .assessment
-            .unread_settings
+            .unknown_settings
             .iter()
-            .filter(|fact| fact.influence < SettingInfluence::Detail)
+            .filter(|fact| fact.influence < SettingInfluence::AffectsOnlyDetails)
             .copied()
             .collect();
         unknown::list_missing_facts(answer, &one.estate, &deciding);
@@ -300,9 +305,16 @@ fn add_move_risks(answer: &mut AnswerV1, plan: &Plan) {
 fn worst_data_losses(plan: &Plan) -> Vec<DataLossV1> {
     let mut losses = Vec::new();
     for one in &plan.assessed_moves {
-        let done =
-            one.assessment.effects.availability.failovers.iter().filter(|failover| failover.at.is_some());
-        losses.extend(done.map(|failover| (failover.loss, DataLossV1::from_failover(&one.estate, failover))));
+        let done = one
+            .assessment
+            .effects
+            .availability_group_effects
+            .failovers
+            .iter()
+            .filter(|failover| failover.at.is_some());
+        losses.extend(
+            done.map(|failover| (failover.data_loss, DataLossV1::from_failover(&one.estate, failover))),
+        );
     }
     losses.sort_by_key(|(loss, _)| *loss);
     let by_role: BTreeMap<String, DataLossV1> =

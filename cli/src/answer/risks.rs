@@ -88,7 +88,7 @@ fn describe_consequences(estate: &Estate, risks: &[&Risk]) -> String {
         .filter(|(names, _)| !names.is_empty());
     let mut costs: Vec<String> =
         costs.map(|(names, cost)| format!("{} {would} {cost}", join_list(names, "and"))).collect();
-    let loses_data = risks.iter().any(|risk| !risk.data_loss.is_subset(&risk.offline));
+    let loses_data = risks.iter().any(|risk| !risk.roles_losing_data.is_subset(&risk.offline));
     costs.extend(loses_data.then(|| "going on could lose data".to_owned()));
     join_list(costs, "and")
 }
@@ -100,6 +100,6 @@ pub(super) fn risk_to_json(estate: &Estate, risk: &Risk) -> RiskV1 {
         while_away: risk.away.iter().map(|node| estate.cluster.nodes[node].name.clone()).collect(),
         offline: risk.offline.iter().map(|role| estate.groups[*role].name.clone()).collect(),
         wrong: risk.wrong.iter().map(|service| estate.resources[*service].name.clone()).collect(),
-        data_loss: risk.data_loss.iter().map(|role| estate.groups[*role].name.clone()).collect(),
+        data_loss: risk.roles_losing_data.iter().map(|role| estate.groups[*role].name.clone()).collect(),
     }
 }

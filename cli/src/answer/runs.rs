@@ -13,7 +13,7 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{singular_or_plural, truncate_chars};
 
-const MAX_FAILURES: usize = 5;
+const MAX_FAILED_EXPECTATIONS: usize = 5;
 const MAX_SCENARIOS: usize = 18;
 
 /// Builds the answer of `callboard run`, for a single scenario or for a suite.
@@ -49,8 +49,8 @@ fn scenario_answer(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
         outcome.verdict().to_uppercase(),
         truncate_chars(outcome.title(), 160)
     )];
-    first.extend(failures.iter().take(MAX_FAILURES).cloned());
-    if let more @ 1.. = failures.len().saturating_sub(MAX_FAILURES) {
+    first.extend(failures.iter().take(MAX_FAILED_EXPECTATIONS).cloned());
+    if let more @ 1.. = failures.len().saturating_sub(MAX_FAILED_EXPECTATIONS) {
         first.push(format!("{more} more (--show expectations)"));
     }
     answer.sentences.splice(..0, first);
@@ -85,9 +85,16 @@ fn describe_run(
 ) -> AnswerV1 {
     let (scenario, run) = (&simulated.rehearsal.scenario, &simulated.run);
     let steps = scenario.script.iter().map(|step| (step.at, &step.action)).collect();
-    let answer =
-        AssessedRun { path, scenario, steps, before: &World::new(scenario), run, assessment, findings }
-            .build_answer();
+    let answer = AssessedRun {
+        path,
+        scenario,
+        injected_actions: steps,
+        initial_state: &World::new(scenario),
+        run,
+        assessment,
+        findings,
+    }
+    .build_answer();
     let table = if answer.table.columns.is_empty() { TableV1::default() } else { answer.table };
     AnswerV1 { verdict: None, reasons: Vec::new(), table, ..answer }
 }

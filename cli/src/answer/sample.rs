@@ -2,7 +2,7 @@
 
 use callboard_sim::model::time::Millis;
 
-use crate::analysis::sampling::subject::StoredSubject;
+use crate::analysis::sampling::subject::ParsedAvailabilityTarget;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::sample::{CauseV1, IntervalV1, RareV1, SampleV1, SingleRunV1};
 use crate::text::count_with_noun;
@@ -13,7 +13,8 @@ const MAX_ROWS: usize = 8;
 
 pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
     let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
-    let mut answer = headline_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
+    let mut answer =
+        yearly_downtime_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
     answer.sentences.push(match &sample.outage_ms {
         Some(outage) => format!(
             "About {} outages a year, half of them {} or less. The longest in {} simulated years took {}.",
@@ -68,8 +69,8 @@ pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
     answer
 }
 
-pub(crate) fn rare_event_answer(rare: &RareV1) -> AnswerV1 {
-    let mut answer = headline_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
+pub(crate) fn rare_outage_answer(rare: &RareV1) -> AnswerV1 {
+    let mut answer = yearly_downtime_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
     answer.sentences.push(match rare.hits {
         0 => format!(
             "There was no outage in {} cycles, so there is no upper bound. Raise --runs.",
@@ -112,19 +113,28 @@ pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
             .collect(),
         MAX_ROWS,
     );
-    answer.basis = basis_sentence(&run.path);
+    answer.basis = failure_rate_disclaimer(&run.path);
     answer
 }
 
-fn headline_answer(subject: &str, unavailability: &IntervalV1, complete: bool, path: &str) -> AnswerV1 {
-    let what = match StoredSubject::parse(subject) {
-        StoredSubject::Quorum => "for the cluster".to_owned(),
-        StoredSubject::Nodes => "for a node".to_owned(),
-        StoredSubject::Any(names) => {
+fn yearly_downtime_answer(
+    subject: &str,
+    unavailability: &IntervalV1,
+    complete: bool,
+    path: &str,
+) -> AnswerV1 {
+    let what = match ParsedAvailabilityTarget::parse(subject) {
+        ParsedAvailabilityTarget::Quorum => "for the cluster".to_owned(),
+        ParsedAvailabilityTarget::Nodes => "for a node".to_owned(),
+        ParsedAvailabilityTarget::AnyOnline(names) => {
             format!("for {} at once", join_list(names.into_iter().map(quoted_name), "and"))
         }
-        StoredSubject::All(names) if names.len() > 3 => "in which at least one role is offline".to_owned(),
-        StoredSubject::All(names) => format!("for {}", join_list(names.into_iter().map(quoted_name), "or")),
+        ParsedAvailabilityTarget::AllOnline(names) if names.len() > 3 => {
+            "in which at least one role is offline".to_owned()
+        }
+        ParsedAvailabilityTarget::AllOnline(names) => {
+            format!("for {}", join_list(names.into_iter().map(quoted_name), "or"))
+        }
     };
     // Show two more digits after the leading nines.
     let digits =
@@ -137,10 +147,10 @@ fn headline_answer(subject: &str, unavailability: &IntervalV1, complete: bool, p
     if !complete {
         answer.sentences.push("INCOMPLETE: the figures cover only the runs that were finished.".to_owned());
     }
-    AnswerV1 { basis: basis_sentence(path), ..answer }
+    AnswerV1 { basis: failure_rate_disclaimer(path), ..answer }
 }
 
-fn basis_sentence(path: &str) -> String {
+fn failure_rate_disclaimer(path: &str) -> String {
     format!(
         "Simulated from the failure rates in {path}, not measured. Planned work, and faults without a \
          rate, are not included."

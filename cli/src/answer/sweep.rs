@@ -2,15 +2,16 @@
 
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::Action;
 use callboard_sim::sweep::counter_example::CounterExample;
-use callboard_sim::world::choices::Stated;
+use callboard_sim::world::choices::FixedChoices;
 use callboard_sim::{promise, run};
 
 use callboard_validator::written;
 
-use super::actions::{describe_action, describe_sequence};
+use super::actions::{describe_action, describe_action_sequence};
 use super::wording::{self, format_role};
 use crate::analysis::sweep::SweepResult;
 use crate::analysis::sweep_rows::{FaultEffect, FaultRow, SingleFaultTable};
@@ -24,7 +25,7 @@ const MAX_ROWS: usize = 12;
 pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
     let estate = &sweep.vocabulary.estate;
     let single_faults = SingleFaultTable::from_sweep(sweep);
-    let mut answer = AnswerV1::new(headline(sweep, &single_faults));
+    let mut answer = AnswerV1::new(single_fault_headline(sweep, &single_faults));
     if let count @ 1.. = single_faults.count_faults(FaultEffect::WrongConfiguration) {
         answer.sentences.push(format!(
             "After {} SSIS is online with the wrong configuration.",
@@ -72,7 +73,8 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
     if let Some(command) = &promise_command {
         answer.to_do.push(format!("Start with the first broken promise: {command}"));
     }
-    let repair_command = single_faults.first_needing_repair().map(|worst| what_if_command(sweep, worst));
+    let repair_command =
+        single_faults.first_fault_needing_repair().map(|worst| what_if_command(sweep, worst));
     if let Some(command) = repair_command.filter(|command| Some(command) != promise_command.as_ref()) {
         let verb = if promise_command.is_some() { "Then look at" } else { "Start with" };
         answer.to_do.push(format!("{verb} the first fault that needs a person: {command}"));
@@ -97,9 +99,17 @@ fn first_broken_promise_command(sweep: &SweepResult) -> Option<String> {
     if example.scenario.script.is_empty() || !promise::holds(estate, start, promise) {
         return None;
     }
-    let typical =
-        CounterExample { run: run::run(&example.scenario, &mut Stated::new(&[])), ..example.clone() };
-    let steps = example.scenario.script.iter().enumerate().map(|(index, step)| {
+    let breaks_promise = |scenario: &Scenario| {
+        let run = run::run(scenario, &mut FixedChoices::new(&[]));
+        CounterExample { scenario: scenario.clone(), run, ..example.clone() }.is_confirmed(promise)
+    };
+    // The time of a single fault seldom matters, and the command is shorter without it.
+    let mut immediate = example.scenario.clone();
+    if let [step] = immediate.script.as_mut_slice() {
+        step.at = SimTime::START;
+    }
+    let scenario = [&immediate, &example.scenario].into_iter().find(|scenario| breaks_promise(scenario))?;
+    let steps = scenario.script.iter().enumerate().map(|(index, step)| {
         let arguments = fault_arguments(sweep, &step.action);
         if index == 0 && step.at == SimTime::START {
             arguments
@@ -108,9 +118,7 @@ fn first_broken_promise_command(sweep: &SweepResult) -> Option<String> {
         }
     });
     let steps = steps.collect::<Vec<_>>().join(" --then ");
-    typical
-        .is_confirmed(promise)
-        .then(|| format!("callboard what-if {} {steps}", quote_argument(&sweep.path)))
+    Some(format!("callboard what-if {} {steps}", quote_argument(&sweep.path)))
 }
 
 fn fault_arguments(sweep: &SweepResult, fault: &Action) -> String {
@@ -122,7 +130,7 @@ fn fault_arguments(sweep: &SweepResult, fault: &Action) -> String {
     words.join(" ")
 }
 
-fn headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'_>) -> String {
+fn single_fault_headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'_>) -> String {
     let faults = count_with_noun(sweep.vocabulary.script.len() + sweep.skipped_path_faults, "single fault");
     let offline = single_faults.count_faults(FaultEffect::OfflineUntilRepaired);
     let longest = single_faults.longest_outage().map(display_duration);
@@ -150,7 +158,7 @@ fn table_row(estate: &Estate, row: &FaultRow<'_>, all_roles: usize) -> Vec<Strin
         (None, count @ 3..) if count == all_roles => format!("all {count}"),
         (None, _) => join_list(row.roles.iter().map(|role_id| format_role(estate, *role_id)), "and"),
     };
-    let roles = match row.only_resource {
+    let roles = match row.sole_interrupted_resource {
         Some(one) => format!("{} in {roles}", wording::format_resource(estate, one)),
         None => roles,
     };
@@ -158,15 +166,15 @@ fn table_row(estate: &Estate, row: &FaultRow<'_>, all_roles: usize) -> Vec<Strin
     let length = format!("{up_to}{}", display_duration(row.longest_outage));
     let result = match row.effect {
         FaultEffect::WrongConfiguration => "online, wrong configuration".to_owned(),
-        FaultEffect::OfflineUntilRepaired if row.affects_only_helpers => {
+        FaultEffect::OfflineUntilRepaired if row.affects_only_auxiliary_services => {
             "database online; helper down until repaired".to_owned()
         }
-        _ if row.affects_only_helpers => format!("database online; helper down for {length}"),
+        _ if row.affects_only_auxiliary_services => format!("database online; helper down for {length}"),
         FaultEffect::OfflineUntilRepaired => "offline until repaired".to_owned(),
         FaultEffect::OfflineUntilRetry => format!("offline for {length}, until a retry"),
         FaultEffect::Outage => format!("offline for {length}"),
     };
-    vec![describe_action(estate, row.fault) + &others, roles, result]
+    vec![describe_action(estate, row.representative_fault) + &others, roles, result]
 }
 
 fn add_promise_results(answer: &mut AnswerV1, sweep: &SweepResult, result: &SweepV1) {
@@ -203,7 +211,7 @@ pub(crate) fn describe_broken_promises(sweep: &SweepResult) -> impl Iterator<Ite
         let start = &sweep.found.starts[usize::from(broken.path.start)].world;
         let faults: Vec<&Action> = example.scenario.script.iter().map(|step| &step.action).collect();
         let when = match promise::holds(estate, start, &estate.promises[broken.breach.promise]) {
-            true => format!("not if {}", describe_sequence(estate, &faults)),
+            true => format!("not if {}", describe_action_sequence(estate, &faults)),
             false => "not even without a fault".to_owned(),
         };
         (broken.breach.promise, when)

@@ -14,7 +14,10 @@ use crate::text::phrases::display_duration;
 
 /// Returns the timeline rows: the injected steps, the cluster's reactions, and the state changes of `roles`.
 pub(super) fn timeline_rows(assessed: &AssessedRun<'_>, roles: &[RoleImpact]) -> Vec<Vec<String>> {
-    let actions = assessed.steps.iter().map(|(at, action)| (*at, describe_action(assessed.estate(), action)));
+    let actions = assessed
+        .injected_actions
+        .iter()
+        .map(|(at, action)| (*at, describe_action(assessed.estate(), action)));
     let mut moments: Vec<(SimTime, String)> = actions
         .chain(assessed.run.trace.iter().filter_map(|record| {
             Some((record.at, describe_timeline_event(assessed.estate(), roles, record)?))

@@ -7,8 +7,8 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::{
-    Assessment, DecidingChoice, Effects, MissingEvidence, SettingInfluence, SweepUncertainty,
-    roles_without_resources, unread_facts,
+    Assessment, DecidingRandomChoice, MissingEvidence, RunEffects, SettingInfluence, SweepUncertainty,
+    list_unknown_settings, roles_without_resources,
 };
 
 use super::impact::AssessedRun;
@@ -22,17 +22,17 @@ const MAX_LISTED_SUSPECT_ROLES: usize = 2;
 
 /// Returns the opening clause that warns that the described effects are only one of several possible
 /// outcomes.
-pub(super) fn opening_caveat(estate: &Estate, assessment: &Assessment) -> Option<String> {
+pub(super) fn multiple_outcomes_caveat(estate: &Estate, assessment: &Assessment) -> Option<String> {
     let effects = &assessment.effects;
-    let facts = || unknown::summarize_missing_facts(estate, assessment.deciding_facts());
-    match &assessment.deciding_choice {
+    let facts = || unknown::summarize_missing_facts(estate, assessment.decisive_unknown_settings());
+    match &assessment.deciding_random_choice {
         _ if assessment.is_harm_uncertain && effects.cluster_stop.is_some() => Some(
             "it is unknown whether the cluster keeps quorum. What follows counts only the votes that the \
              estate states"
                 .to_owned(),
         ),
         Some(chance) if !assessment.is_harm_uncertain => {
-            let is_lucky = chance.worse_effects.is_some();
+            let is_lucky = chance.harmful_outcome_effects.is_some();
             Some(format!(
                 "{}. What follows is the {} case",
                 describe_random_choice(estate, chance),
@@ -40,11 +40,11 @@ pub(super) fn opening_caveat(estate: &Estate, assessment: &Assessment) -> Option
             ))
         }
         // A later clause reports the role whose resources are missing, and names it.
-        _ if assessment.deciding_facts().count() == 1
+        _ if assessment.decisive_unknown_settings().count() == 1
             && effects
                 .missing_evidence
                 .iter()
-                .any(|missing| matches!(missing, MissingEvidence::Resources(_))) =>
+                .any(|missing| matches!(missing, MissingEvidence::RoleResourcesNotImported(_))) =>
         {
             None
         }
@@ -53,10 +53,10 @@ pub(super) fn opening_caveat(estate: &Estate, assessment: &Assessment) -> Option
 }
 
 /// Describes which result depends on a random choice, as a clause.
-pub(crate) fn describe_random_choice(estate: &Estate, chance: &DecidingChoice) -> String {
+pub(crate) fn describe_random_choice(estate: &Estate, chance: &DecidingRandomChoice) -> String {
     let (count, roles) = (
-        chance.roles.len(),
-        join_list(chance.roles.iter().map(|role_id| format_role(estate, *role_id)), "and"),
+        chance.affected_roles.len(),
+        join_list(chance.affected_roles.iter().map(|role_id| format_role(estate, *role_id)), "and"),
     );
     match (chance.choice_point, count) {
         (ChoicePoint::TieBreakerVote, _) => "a coin toss decides whether the whole cluster stops".to_owned(),
@@ -70,8 +70,8 @@ pub(crate) fn describe_random_choice(estate: &Estate, chance: &DecidingChoice) -
 }
 
 /// Describes the most serious problem of a run, as a clause.
-pub(super) fn describe_worst_problem(estate: &Estate, effects: &Effects) -> Option<String> {
-    let lost = effects.lost_roles.iter().find_map(|lost| {
+pub(super) fn describe_worst_problem(estate: &Estate, effects: &RunEffects) -> Option<String> {
+    let lost = effects.roles_left_offline.iter().find_map(|lost| {
         let (why, _) = failure_causes::explain_offline_role(
             estate,
             lost.impact.role,
@@ -86,7 +86,7 @@ pub(super) fn describe_worst_problem(estate: &Estate, effects: &Effects) -> Opti
     };
     let chain = || {
         effects
-            .broken_chains()
+            .broken_call_chains()
             .next()
             .map(|change| super::broken_chains::describe_chain_change(estate, change))
     };
@@ -95,9 +95,10 @@ pub(super) fn describe_worst_problem(estate: &Estate, effects: &Effects) -> Opti
     })
 }
 
-/// Adds the other possible outcomes of a random choice, and advice on how to prevent them.
+/// Adds the other outcomes that a random choice of the cluster (such as a role's new owner node) can have,
+/// and advice on how to prevent them.
 pub(super) fn add_random_outcomes(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
-    let Some(chance) = &assessment.deciding_choice else { return };
+    let Some(chance) = &assessment.deciding_random_choice else { return };
     if chance.choice_point == ChoicePoint::TieBreakerVote {
         answer.by_coin_toss = true;
         answer.unknown.push(
@@ -109,14 +110,15 @@ pub(super) fn add_random_outcomes(answer: &mut AnswerV1, estate: &Estate, assess
         );
         return;
     }
-    let worse = chance.worse_effects.as_ref().and_then(|worse| describe_worst_problem(estate, worse));
+    let worse =
+        chance.harmful_outcome_effects.as_ref().and_then(|worse| describe_worst_problem(estate, worse));
     answer.sentences.extend(worse.map(|harm| format!("In the unlucky case {harm}.")));
     answer
         .unknown
         .push("which node Windows picks; without a preferred owner it chooses at random".to_owned());
     answer
         .to_do
-        .push(match chance.roles.iter().any(|role_id| failure_causes::availability_group_of_role(estate, *role_id).is_some()) {
+        .push(match chance.affected_roles.iter().any(|role_id| failure_causes::availability_group_of_role(estate, *role_id).is_some()) {
         true => "Make each possible owner able to run the role.".to_owned(),
         false => {
             "Make each possible owner able to run the role, or remove the others from its possible owners."
@@ -125,37 +127,37 @@ pub(super) fn add_random_outcomes(answer: &mut AnswerV1, estate: &Estate, assess
     });
 }
 
-/// Adds the results that the simulation cannot determine. Returns the clauses that belong in the list of
-/// effects.
-pub(super) fn add_missing_evidence(assessed: &AssessedRun<'_>, answer: &mut AnswerV1) -> Vec<String> {
+/// Adds to an answer the effects of a run that the simulation cannot determine. Returns the clauses that
+/// belong in the answer's list of effects.
+pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut AnswerV1) -> Vec<String> {
     let estate = assessed.estate();
     let (mut clauses, mut restarted, mut unregistered) = (Vec::new(), Vec::new(), Vec::new());
     let mut unplaced = Vec::new();
     for missing in &assessed.assessment.effects.missing_evidence {
         match *missing {
-            MissingEvidence::Unfinished => {
+            MissingEvidence::RunUnfinished => {
                 answer
                     .unknown
                     .push("how it ends; the cluster is still changing when the simulation stops".to_owned());
             }
-            MissingEvidence::WitnessShareSite => {
-                answer.unknown.push(unknown::UNKNOWN_WITNESS_SITE.to_owned())
+            MissingEvidence::UnknownWitnessShareSite => {
+                answer.unknown.push(unknown::UNKNOWN_WITNESS_SITE.to_owned());
             }
-            MissingEvidence::TooManyOutcomes => answer.unknown.push(
+            MissingEvidence::TooManyRandomOutcomes => answer.unknown.push(
                 "whether every combination of random choices ends well; there are too many to try".to_owned(),
             ),
-            MissingEvidence::Configuration(service, gap) => {
+            MissingEvidence::UnknownSsisConfiguration(service, gap) => {
                 answer.unknown.push(unknown::describe_unknown_configuration(estate, service, gap));
             }
             // The sentence about the client's request already says that it is unknown.
-            MissingEvidence::Request(_) => {}
-            MissingEvidence::DcomAccess(on) => {
+            MissingEvidence::UnknownRequestResult(_) => {}
+            MissingEvidence::UnknownDcomAccess(on) => {
                 answer.unknown.push(format!(
                     "who has DCOM access on {}; state it as `dcom-access`",
                     format_node(estate, on)
                 ));
             }
-            MissingEvidence::SettingNotSimulated(_) => {
+            MissingEvidence::SettingChangeNotSimulated(_) => {
                 let clause = "the effect of the change itself is not simulated".to_owned();
                 if !clauses.contains(&clause) {
                     answer.unknown.push("what the change interrupts; try it on a test cluster".to_owned());
@@ -163,17 +165,21 @@ pub(super) fn add_missing_evidence(assessed: &AssessedRun<'_>, answer: &mut Answ
                 }
             }
             // `validation::add_new_findings` names the error.
-            MissingEvidence::NewError => {
+            MissingEvidence::NewValidationError => {
                 clauses.push("the cluster has a new error, for which `plan` refuses the change".to_owned());
             }
-            MissingEvidence::Chain(one) => answer.unknown.push(format!(
+            MissingEvidence::UnknownCallChainResult(one) => answer.unknown.push(format!(
                 "whether the chains of calls through {} work on another node; `callboard hop` says why",
                 format_role(estate, one)
             )),
-            MissingEvidence::Replicas(one) => unplaced.push(format_role(estate, estate.resources[one].group)),
-            MissingEvidence::Resources(one) => restarted.push(format_role(estate, one)),
-            MissingEvidence::Registration(name) => unregistered.push(format_resource(estate, name)),
-            MissingEvidence::Suspect(one, on) => {
+            MissingEvidence::UnknownReplicaNodes(one) => {
+                unplaced.push(format_role(estate, estate.resources[one].group));
+            }
+            MissingEvidence::RoleResourcesNotImported(one) => restarted.push(format_role(estate, one)),
+            MissingEvidence::AddressNotRegisteredInDns(name) => {
+                unregistered.push(format_resource(estate, name));
+            }
+            MissingEvidence::RoleMayFailOnNode(one, on) => {
                 let about = findings::unsimulated_problems(assessed.findings)
                     .filter(|it| findings::role_of_finding(estate, it) == Some(one));
                 for finding in about.take(MAX_LISTED_SUSPECT_ROLES.saturating_sub(clauses.len())) {
@@ -215,20 +221,24 @@ pub(super) fn add_missing_evidence(assessed: &AssessedRun<'_>, answer: &mut Answ
 
 /// Adds the facts that are missing from the estate, each with the command that reads it.
 pub(super) fn add_missing_facts(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
-    let of_risks =
-        assessment.unread_settings.iter().filter(|missing| missing.influence == SettingInfluence::Risk);
+    let of_risks = assessment
+        .unknown_settings
+        .iter()
+        .filter(|missing| missing.influence == SettingInfluence::DecidesFurtherFailureRisk);
     if !assessment.effects.aftermath.risks.is_empty() {
-        let facts = unknown::summarize_missing_facts(estate, of_risks.map(|one| one.fact));
+        let facts = unknown::summarize_missing_facts(estate, of_risks.map(|one| one.object_and_key));
         answer
             .sentences
             .extend(facts.map(|facts| format!("The cost of one more failure depends on {facts}.")));
     }
-    unknown::list_missing_facts(answer, estate, &assessment.unread_settings);
+    unknown::list_missing_facts(answer, estate, &assessment.unknown_settings);
 }
 
 /// Prepends a warning to a sweep's answer if the result depends on facts that are missing from the estate.
 pub(crate) fn add_sweep_caveat(answer: &mut AnswerV1, estate: &Estate, evidence: &SweepUncertainty) {
-    let Some(facts) = unknown::summarize_missing_facts(estate, evidence.deciding_facts()) else { return };
+    let Some(facts) = unknown::summarize_missing_facts(estate, evidence.decisive_unknown_settings()) else {
+        return;
+    };
     let mut lead = format!("The result is unknown: it depends on {facts}.");
     let empty: Vec<String> = roles_without_resources(estate).map(|one| format_role(estate, one)).collect();
     if let count @ 1.. = empty.len() {
@@ -243,14 +253,16 @@ pub(crate) fn add_sweep_caveat(answer: &mut AnswerV1, estate: &Estate, evidence:
     let reason = |fact: UnknownFact| {
         VerdictReasonV1::new(VerdictReasonKind::MissingFact, fact.key).with_object(estate, fact.of)
     };
-    answer.reasons.extend(evidence.deciding_facts().map(reason));
+    answer.reasons.extend(evidence.decisive_unknown_settings().map(reason));
 }
 
 /// Adds a warning to a comparison's answer if defaults replaced missing facts that could change the result.
 pub(crate) fn add_comparison_caveat(answer: &mut AnswerV1, path: &str, estate: &Estate) {
-    let mut unread = unread_facts(estate);
-    unread.retain(|one| one.influence == SettingInfluence::Verdict);
-    if let Some(facts) = unknown::summarize_missing_facts(estate, unread.iter().map(|missing| missing.fact)) {
+    let mut unread = list_unknown_settings(estate);
+    unread.retain(|one| one.influence == SettingInfluence::DecidesVerdict);
+    if let Some(facts) =
+        unknown::summarize_missing_facts(estate, unread.iter().map(|missing| missing.object_and_key))
+    {
         answer.sentences.insert(1, format!("The real result may differ: {path} has {facts}."));
         unknown::list_missing_facts(answer, estate, &unread);
         answer.unknown.sort();

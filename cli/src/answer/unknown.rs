@@ -8,9 +8,9 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::record_text::object_name;
 use callboard_sim::ssis::MissingInformation;
-use callboard_sim::verdict::availability::SYNCHRONIZATION_STATE;
-use callboard_sim::verdict::{SettingInfluence, UnreadSetting};
-use callboard_validator::keys::command_to_read_fact;
+use callboard_sim::verdict::availability::SYNCHRONIZATION_STATE_KEY;
+use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
+use callboard_validator::keys::command_for_unknown_fact;
 
 use super::availability::READ_REPLICAS_ADVICE;
 use super::wording::{format_node, format_resource};
@@ -41,17 +41,17 @@ pub(super) fn describe_unknown_configuration(
 
 /// Adds to an answer one line per missing estate key, with the way to find its value. The most influential
 /// come first.
-pub(crate) fn list_missing_facts(answer: &mut AnswerV1, estate: &Estate, facts: &[UnreadSetting]) {
+pub(crate) fn list_missing_facts(answer: &mut AnswerV1, estate: &Estate, facts: &[UnknownSetting]) {
     let mut by_key: BTreeMap<(SettingInfluence, &str, Option<&str>), Vec<String>> = BTreeMap::new();
-    for UnreadSetting { fact, influence } in facts {
+    for UnknownSetting { object_and_key: fact, influence } in facts {
         by_key
-            .entry((*influence, fact.key, command_to_read_fact(estate, fact)))
+            .entry((*influence, fact.key, command_for_unknown_fact(estate, fact)))
             .or_default()
             .push(object_label(estate, fact));
     }
     answer.unknown.extend(by_key.into_iter().map(|((_, key, command), objects)| {
         let to_do = match command {
-            _ if key == SYNCHRONIZATION_STATE => READ_REPLICAS_ADVICE.to_owned(),
+            _ if key == SYNCHRONIZATION_STATE_KEY => READ_REPLICAS_ADVICE.to_owned(),
             Some(command) => format!("import the output of: {command}"),
             None => "state it in the estate".to_owned(),
         };
@@ -59,7 +59,7 @@ pub(crate) fn list_missing_facts(answer: &mut AnswerV1, estate: &Estate, facts: 
     }));
 }
 
-/// Summarizes missing facts as a short noun phrase; `None` if there are none.
+/// Summarizes the facts that an estate does not state, as a short noun phrase; `None` if there are none.
 pub(crate) fn summarize_missing_facts(
     estate: &Estate,
     facts: impl Iterator<Item = UnknownFact>,

@@ -43,13 +43,13 @@ pub(super) fn add_first_error(
 /// Mentions the findings that a `set` action causes, worst first. `validate` would not report them, because
 /// the file is unchanged.
 pub(super) fn add_new_findings(answer: &mut AnswerV1, new: &[Finding]) {
-    const MAX_NAMED: usize = 2;
+    const MAX_NAMED_FINDINGS: usize = 2;
     let mut new: Vec<&Finding> = new.iter().filter(|one| one.acknowledged.is_none()).collect();
-    new.sort_by_key(|one| !findings::forbids_change(one));
+    new.sort_by_key(|one| !findings::is_blocking_finding(one));
     let sentences =
-        new.iter().take(MAX_NAMED).map(|one| format!("After the change, {}.", finding_clause(one)));
+        new.iter().take(MAX_NAMED_FINDINGS).map(|one| format!("After the change, {}.", finding_clause(one)));
     answer.sentences.splice(1..1, sentences);
-    let refused = new.first().filter(|one| findings::forbids_change(one));
+    let refused = new.first().filter(|one| findings::is_blocking_finding(one));
     let advice = refused.and_then(|one| one.help.as_ref());
     answer
         .to_do
@@ -81,10 +81,10 @@ pub(crate) fn add_finding_changes(
         )
     });
     let introduced = changes
-        .introduced
+        .first_new_finding
         .iter()
         .map(|finding| format!("{b} is worse at a failover: {}.", finding_clause(finding)));
-    let corrected = (changes.corrected.iter())
+    let corrected = (changes.first_corrected_finding.iter())
         .map(|one| format!("{b} is better at a failover. It corrects this in {a}: {}.", finding_clause(one)));
     let first: Vec<String> = errors.into_iter().chain(introduced).chain(corrected).collect();
     if !first.is_empty() {

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::chain::{Chain, ChainOutcome};
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::model::effect::{RuntimeProperty, SettingEffect};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::verb::{Action, Settable};
+use callboard_sim::model::verb::{Action, SettingTarget};
 use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
@@ -18,8 +18,8 @@ use crate::text::phrases::{quote_argument, quoted_name};
 
 pub(crate) fn what_if_answer(
     path: &str,
-    chain: &Chain,
-    outcome: &ChainOutcome,
+    chain: &WhatIfSequence,
+    outcome: &WhatIfSequenceOutcome,
     assessment: &Assessment,
     report: &Report,
     new_findings: &[Finding],
@@ -30,8 +30,8 @@ pub(crate) fn what_if_answer(
     let simulated = AssessedRun {
         path,
         scenario,
-        steps,
-        before: &outcome.before,
+        injected_actions: steps,
+        initial_state: &outcome.before,
         run: &outcome.run,
         assessment,
         findings,
@@ -54,27 +54,29 @@ pub(crate) fn what_if_answer(
     let older: Vec<Finding> =
         findings.iter().filter(|finding| !new_findings.contains(finding)).cloned().collect();
     validation::add_new_findings(&mut answer, new_findings);
-    answer.sentences.extend(script.iter().find_map(|step| next_start_note(estate, &step.action)));
+    answer.sentences.extend(script.iter().find_map(|step| delayed_setting_note(estate, &step.action)));
     validation::add_first_error(&mut answer, estate, &older, &|role| affected_roles.contains(&role));
     // The advice for a wrong configuration already points to `validate`.
     if !effects.has_wrong_configuration() {
         validation::advise_validate(&mut answer, path, &older);
     }
     answer.sentences.extend(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
-    answer.sentences.extend(interrupted_shared_volumes(estate, outcome, report));
+    answer.sentences.extend(shared_volume_caveat(estate, outcome, report));
     answer
 }
 
 /// Says what is not simulated about the Cluster Shared Volumes that the run interrupts.
-fn interrupted_shared_volumes(estate: &Estate, outcome: &ChainOutcome, report: &Report) -> Option<String> {
+fn shared_volume_caveat(estate: &Estate, outcome: &WhatIfSequenceOutcome, report: &Report) -> Option<String> {
     let interrupted = outcome.run.outages.iter().map(|outage| &estate.resources[outage.resource].name);
     super::shared_volumes::unsimulated_note(interrupted.filter(|disk| report.shared_volumes.contains(disk)))
 }
 
 /// Explains that the value of a `set` action takes effect only at the resource's next start, if that is so.
-fn next_start_note(estate: &Estate, action: &Action) -> Option<String> {
+fn delayed_setting_note(estate: &Estate, action: &Action) -> Option<String> {
     let Action::Set(setting) = action else { return None };
-    let (Settable::Resource(of), SettingEffect::NextStart) = (setting.of, setting.side_effects.effect) else {
+    let (SettingTarget::Resource(of), SettingEffect::AppliesAtNextStart) =
+        (setting.of, setting.side_effects.when_applied)
+    else {
         return None;
     };
     let (key, of) = (&setting.property, quoted_name(&estate.resources[of].name));
@@ -86,7 +88,7 @@ fn ambiguous_name_note(estate: &Estate, action: &Action) -> Option<String> {
     let role = match action {
         Action::OnlineGroup(role) | Action::OfflineGroup(role) => *role,
         Action::Set(setting) => match setting.of {
-            Settable::Group(role)
+            SettingTarget::Group(role)
                 if setting.side_effects.overwritten_property == Some(RuntimeProperty::PersistentState) =>
             {
                 role

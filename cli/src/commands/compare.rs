@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use callboard_sim::trade_off::Measured;
+use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::subject::MissingComponent;
 
 use super::read_estate;
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -22,19 +22,19 @@ use crate::render;
 /// Each estate is simulated in normal operation, after the loss of each node, after a failure of SQL Server,
 /// and while SSIS moves.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(render::comparison::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::comparison::SECTIONS)))]
 pub struct Args {
     /// The estate with SSIS in the SQL Server role
     same: PathBuf,
     /// The estate with SSIS in a separate role
     different: PathBuf,
-    /// The estate with SSIS outside the cluster: a third column
+    /// The estate with SSIS outside the cluster; it adds a third column to the comparison
     standalone: Option<PathBuf>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
 /// Runs `callboard compare`.
@@ -60,12 +60,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-/// Reads and measures one estate, and adds its existing problems to `problems`.
+/// Reads one estate and simulates it for the comparison. Adds the problems that it has even without a fault
+/// to `problems`.
 fn measure_estate(path: &Path, problems: &mut AnswerV1, io: &mut Io<'_>) -> Result<Column, Error> {
     let path = inputs::resolve_estate(path, io)?;
     let (estate, report) = read_estate(&path, io)?;
     answer::add_problems_of_estate(problems, &path, &estate, &report);
-    match Measured::of(&estate) {
+    match TradeOffMeasurements::of(&estate) {
         Ok(measured) => Ok(Column { path, measured }),
         Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: describe_missing_component(lacks) }),
     }

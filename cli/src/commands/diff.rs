@@ -7,8 +7,8 @@ use crate::analysis::findings::FindingChanges;
 use crate::analysis::outcome::SimulationResult;
 use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
-use crate::progress::Progress;
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
+use crate::progress::ProgressLine;
 use callboard_sim::history::record::RecordKind;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
@@ -18,7 +18,7 @@ use callboard_validator::finding::Finding;
 use callboard_validator::source::input::FileFormat;
 use callboard_validator::{check, settings};
 
-use super::{read_estate_for_calls, report_cannot_simulate, what_if};
+use super::{read_estate_cluster_optional, report_cannot_simulate, what_if};
 use crate::analysis::difference::summary::ComparisonSummary;
 use crate::analysis::difference::{EndState, chains, estates, runs};
 use crate::error::Error;
@@ -30,7 +30,7 @@ use crate::json::diff::{ChainDifferenceV1, DiffV1};
 use crate::json::runs::RunsV1;
 use crate::render;
 
-const SECTIONS: &[&str] = &["settings", "differences"];
+const OUTPUT_SECTIONS: &[&str] = &["settings", "differences"];
 
 /// Show what gets better or worse between two estates, or two runs
 ///
@@ -38,25 +38,26 @@ const SECTIONS: &[&str] = &["settings", "differences"];
 /// scenarios, or the JSON output of `run` or `what-if`; they are paired by title or file name. The exit code
 /// is 0 whatever differs.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(SECTIONS)))]
+#[command(mut_arg("show", set_show_values(OUTPUT_SECTIONS)))]
 pub struct Args {
-    /// Before: an estate, a scenario, or the JSON of runs
+    /// The input before the change: an estate, a scenario, or the JSON output of `run` or `what-if`
     a: PathBuf,
-    /// After: a file of the same kind
+    /// The input after the change, of the same kind as the first
     b: PathBuf,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
 /// The parsed content of one input file of `diff`.
 enum DiffInput {
     Estate(Box<Estate>, Vec<Finding>),
-    /// An estate with only a directory, clients, services and calls.
-    WithoutCluster(Box<Estate>),
-    Runs(BTreeMap<String, EndState>),
+    /// An estate that describes no cluster, but only Active Directory, clients, services and the calls
+    /// between them.
+    EstateWithoutCluster(Box<Estate>),
+    RunEndStates(BTreeMap<String, EndState>),
 }
 
 /// Runs `callboard diff`.
@@ -83,16 +84,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                     .map(|one| input_a.resources[one].name.clone()),
             );
             changed = settings::differences(io.files.as_ref(), &a, &b);
-            let _progress = Progress::start("trying each fault", io);
+            let _progress = ProgressLine::start("trying each fault", io);
             estates::compare_ignoring(*input_a, *input_b, &finding_changes.excluded_resources)
                 .map_err(|count| too_many_faults_error(&a, count))?
         }
-        (DiffInput::Runs(input_a), DiffInput::Runs(input_b)) => runs::compare(input_a, input_b),
-        (_, DiffInput::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
-        (DiffInput::Runs(_), _) => return Err(Error::NotOfAKind { estate: b, run: a }),
+        (DiffInput::RunEndStates(input_a), DiffInput::RunEndStates(input_b)) => {
+            runs::compare(input_a, input_b)
+        }
+        (_, DiffInput::RunEndStates(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
+        (DiffInput::RunEndStates(_), _) => return Err(Error::NotOfAKind { estate: b, run: a }),
         (
-            DiffInput::Estate(input_a, _) | DiffInput::WithoutCluster(input_a),
-            DiffInput::Estate(input_b, _) | DiffInput::WithoutCluster(input_b),
+            DiffInput::Estate(input_a, _) | DiffInput::EstateWithoutCluster(input_a),
+            DiffInput::Estate(input_b, _) | DiffInput::EstateWithoutCluster(input_b),
         ) => return compare_without_cluster(args, (a, &input_a), (b, &input_b), io),
     };
     if comparison.compared == 0 {
@@ -126,7 +129,7 @@ fn compare_without_cluster(
         schema: "diff/1",
         kind: "estates",
         compared,
-        same: compared - in_both.map(|one| &one.path).collect::<BTreeSet<_>>().len(),
+        same: compared - in_both.map(|one| &one.call_path).collect::<BTreeSet<_>>().len(),
         settings: settings::differences(io.files.as_ref(), &a.0, &b.0).into_iter().map(Into::into).collect(),
         chains: differences.into_iter().map(ChainDifferenceV1::from_difference).collect(),
         a: a.0,
@@ -142,13 +145,12 @@ fn write_diff(args: &Args, mut answer: AnswerV1, result: &DiffV1, io: &mut Io<'_
         args.format,
         &answer,
         || result,
-        (
-            if result.settings.is_empty() { &["differences"] } else { SECTIONS },
-            &|section, out| match section {
+        (if result.settings.is_empty() { &["differences"] } else { OUTPUT_SECTIONS }, &|section, out| {
+            match section {
                 "settings" => render::diff::print_changed_settings(result, out),
                 _ => render::diff::render(result, out),
-            },
-        ),
+            }
+        }),
         io,
     )?;
     Ok(Exit::Ok)
@@ -158,15 +160,15 @@ fn read_diff_input(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {
     let text = inputs::read_text(name, Origin::Typed, io)?;
     if FileFormat::of(name, &text) == FileFormat::Json {
         return runs::end_states(&text)
-            .map(DiffInput::Runs)
+            .map(DiffInput::RunEndStates)
             .map_err(|why| Error::Unreadable { name: name.to_owned(), why });
     }
     if check::is_scenario_text(&text) {
-        return simulate_scenario(name, io).map(DiffInput::Runs);
+        return simulate_scenario(name, io).map(DiffInput::RunEndStates);
     }
-    let question = match what_if::read_question(name, &[], None, io) {
+    let question = match what_if::read_what_if_request(name, &[], None, io) {
         Err(Error::NoCluster { .. }) => {
-            return Ok(DiffInput::WithoutCluster(Box::new(read_estate_for_calls(name, io)?.0)));
+            return Ok(DiffInput::EstateWithoutCluster(Box::new(read_estate_cluster_optional(name, io)?.0)));
         }
         question => question?,
     };

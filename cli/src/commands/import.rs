@@ -8,14 +8,14 @@ use std::path::{Path, PathBuf};
 use callboard_validator::files::Origin;
 use callboard_validator::import::{COLLECTOR, ESTATE, LAST_IMPORT, Options, REPLICA_QUERY, import};
 
-use super::options::view::{AnswerFormat, DetailOptions, allow_sections};
+use super::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{name_of, path_from_name};
+use crate::disk::{name_of, path_from_portable_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::import::ImportV1;
-use crate::progress::Progress;
+use crate::progress::ProgressLine;
 use crate::{answer, cluster_exports, inputs, render};
 
 /// Make an estate from the exports of a real cluster
@@ -25,7 +25,7 @@ use crate::{answer, cluster_exports, inputs, render};
 /// cluster.log; the result of --query. `-o FOLDER` says where the estate goes (default: imported). Importing
 /// into it again adds to it, and keeps your changes.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(render::import::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::import::SECTIONS)))]
 #[command(after_help = "Examples:
   callboard import --collector -o collect.ps1
   callboard import callboard-N1.json N1_cluster.log -o prod
@@ -50,7 +50,7 @@ pub(crate) struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
     #[arg(from_global)]
     output: Option<PathBuf>,
 }
@@ -75,8 +75,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     }
     io.keep_input();
-    let folder = path_from_name(&name_of(args.output.as_deref().unwrap_or(Path::new("imported"))));
-    inputs::ensure_not_shipped(&name_of(&folder))?;
+    let folder = path_from_portable_name(&name_of(args.output.as_deref().unwrap_or(Path::new("imported"))));
+    inputs::ensure_not_built_in(&name_of(&folder))?;
     for name in [ESTATE, LAST_IMPORT] {
         inputs::confined_output_path(&folder, name, io)?;
     }
@@ -87,12 +87,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         read.borrow_mut()
             .entry(name.to_owned())
             .or_insert_with(|| {
-                write::read_existing(&folder.join(name), false)
+                write::read_file_to_replace(&folder.join(name), false)
                     .map_err(|why| format!("`{}`: {why}", name_of(&folder.join(name))))
             })
             .clone()
     };
-    let progress = Progress::start("importing", io);
+    let progress = ProgressLine::start("importing", io);
     let imported = import(
         io.files.as_ref(),
         &names,
@@ -111,8 +111,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             changed.push(PendingWrite {
                 path,
                 bytes: bytes.clone(),
-                expected_content: replaces,
-                is_user_named: false,
+                expected_old_content: replaces,
+                is_named_by_user: false,
             });
         }
     }
@@ -134,12 +134,12 @@ fn list_input_files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Ori
     let is_written = |name: &str| {
         written
             .as_ref()
-            .zip(path_from_name(name).canonicalize().ok())
+            .zip(path_from_portable_name(name).canonicalize().ok())
             .is_some_and(|(written, file)| file.starts_with(written))
     };
-    let mut all: Vec<(String, Origin)> = inputs::expand_paths(paths)
+    let mut all: Vec<(String, Origin)> = inputs::expand_path_arguments(paths)
         .iter()
-        .flat_map(|path| cluster_exports::list_export_candidates(path))
+        .flat_map(|path| cluster_exports::list_possible_export_files(path))
         .collect();
     all.retain(|(name, origin)| *origin == Origin::Typed || !is_written(name));
     if all.is_empty() {

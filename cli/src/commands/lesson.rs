@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use callboard_validator::lesson::Lesson;
 use clap::ValueEnum;
 
-use super::report::prepare_page_file;
+use super::report::prepare_html_file;
 use crate::analysis::lessons::{self, Answer, letter};
 use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, name_of};
@@ -21,9 +21,10 @@ use crate::render;
 use crate::render::lesson::LessonWriter;
 use crate::report::lab;
 
-/// The file to which the interactive HTML lab is written if standard output is a terminal.
-const LAB_PAGE_FILE: &str = "double-hop.html";
-const STOPPED_NOTICE: &str = "Lesson stopped. ";
+/// The file to which the interactive HTML page of the `double-hop` lesson is written if standard output is a
+/// terminal.
+const INTERACTIVE_PAGE_FILE: &str = "double-hop.html";
+const LESSON_STOPPED_NOTICE: &str = "Lesson stopped. ";
 
 /// Learn how a cluster behaves: predict a result, then see it simulated
 ///
@@ -47,11 +48,11 @@ pub struct Args {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum LessonFormat {
-    /// For people.
+    /// Text for people.
     Text,
-    /// For programs.
+    /// JSON for programs.
     Json,
-    /// The lab of `double-hop`: one page that opens in a browser without a network.
+    /// An interactive page that opens in a browser without a network; only for the lesson `double-hop`.
     Html,
 }
 
@@ -73,16 +74,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let name = lessons::parse_lesson_name(name.trim());
     let lesson = load_lesson(name)?;
     match args.effective_format() {
-        LessonFormat::Html => write_lab_page(name, &lesson, io)?,
+        LessonFormat::Html => write_interactive_page(name, &lesson, io)?,
         LessonFormat::Json => {
             write_json(
-                &LessonV1::whole(name, &lesson, &simulate_answers(name, &lesson)?, args.answers),
+                &LessonV1::from_lesson(name, &lesson, &simulate_lesson_answers(name, &lesson)?, args.answers),
                 io.out,
             )?;
         }
         LessonFormat::Text => {
             let (answers, mut writer) =
-                (simulate_answers(name, &lesson)?, LessonWriter::new(io.out, io.width));
+                (simulate_lesson_answers(name, &lesson)?, LessonWriter::new(io.out, io.width));
             match io.asked.as_mut().filter(|_| !args.answers) {
                 Some(input) => {
                     InteractiveLesson { writer, input, pauses_between_steps: io.width.is_some() }
@@ -102,14 +103,14 @@ fn print_lesson_list(format: LessonFormat, io: &mut Io<'_>) -> Result<Exit, Erro
     match format {
         LessonFormat::Json => write_json(&LessonV1::list(lessons), io.out)?,
         LessonFormat::Text => render::lesson::list(lessons, io.out)?,
-        LessonFormat::Html => return Err(no_lab_error()),
+        LessonFormat::Html => return Err(no_interactive_page_error()),
     }
     Ok(Exit::Ok)
 }
 
-fn write_lab_page(name: &str, lesson: &Lesson, io: &mut Io<'_>) -> Result<(), Error> {
+fn write_interactive_page(name: &str, lesson: &Lesson, io: &mut Io<'_>) -> Result<(), Error> {
     if name != lab::LESSON_WITH_LAB {
-        return Err(no_lab_error());
+        return Err(no_interactive_page_error());
     }
     let bytes =
         lab::render_page(&lesson.terms).map_err(|why| defective_lesson_error(name, &why))?.into_bytes();
@@ -118,12 +119,12 @@ fn write_lab_page(name: &str, lesson: &Lesson, io: &mut Io<'_>) -> Result<(), Er
     }
     write::write_atomically(&[PendingWrite {
         bytes,
-        ..prepare_page_file(Path::new(LAB_PAGE_FILE), false, io)?
+        ..prepare_html_file(Path::new(INTERACTIVE_PAGE_FILE), false, io)?
     }])?;
-    Ok(writeln!(io.out, "Wrote {LAB_PAGE_FILE}; open it in a browser.")?)
+    Ok(writeln!(io.out, "Wrote {INTERACTIVE_PAGE_FILE}; open it in a browser.")?)
 }
 
-fn no_lab_error() -> Error {
+fn no_interactive_page_error() -> Error {
     let help = "only one lesson has a page: `callboard lesson double-hop --format html`".to_owned();
     Error::Usage { what: "--format html", help }
 }
@@ -137,7 +138,7 @@ fn load_lesson(name: &str) -> Result<Lesson, Error> {
 
 /// Simulates the answer to each step's question, in the order of the steps. A step without a question gets
 /// `None`.
-fn simulate_answers(name: &str, lesson: &Lesson) -> Result<Vec<Option<Answer>>, Error> {
+fn simulate_lesson_answers(name: &str, lesson: &Lesson) -> Result<Vec<Option<Answer>>, Error> {
     let answer = |question| {
         lessons::answer(&Library, question).map_err(|why| defective_lesson_error(name, &why.to_string()))
     };
@@ -163,14 +164,14 @@ impl InteractiveLesson<'_> {
         let (mut asked, mut correct, mut ending) = (0, 0, "");
         for (number, (step, answer)) in (1..).zip(lesson.steps.iter().zip(answers)) {
             if self.pauses_between_steps && self.prompt_learner("Press Enter to go on")?.is_none() {
-                ending = STOPPED_NOTICE;
+                ending = LESSON_STOPPED_NOTICE;
                 break;
             }
             self.writer.write_step(number, step)?;
             let (Some(question), Some(answer)) = (&step.question, answer) else { continue };
             self.writer.write_question(question, &answer.stage)?;
             let Some(predicted) = self.ask_for_prediction(question.choices.len())? else {
-                ending = STOPPED_NOTICE;
+                ending = LESSON_STOPPED_NOTICE;
                 break;
             };
             asked += 1;

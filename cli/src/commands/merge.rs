@@ -1,4 +1,4 @@
-//! The `merge` command: adds up the shards of a sample.
+//! The `merge` command: adds up the partial results (shards) that `sample --shard` wrote.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, Read};
@@ -10,7 +10,7 @@ use callboard_validator::source::input::{self, FileFormat, ReadError};
 use serde::Deserialize;
 
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
@@ -22,7 +22,7 @@ use crate::render;
 
 /// Combine the parts of a sample that ran on several computers
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(render::sample::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::sample::SECTIONS)))]
 pub struct Args {
     /// Files with the lines that `sample --shard` has written; `-` for standard input
     #[arg(required = true)]
@@ -31,26 +31,26 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
-/// A shard with its totals, and the name of the file that it was read from.
+/// One partial result (shard) of `sample --shard`, with its parsed totals and the name of its file.
 struct LoadedShard {
-    file: String,
+    file_name: String,
     shard: ShardV1,
-    tally: Tally,
+    totals: Tally,
 }
 
 impl LoadedShard {
     fn error(&self, why: String) -> Error {
-        Error::Unreadable { name: self.file.clone(), why }
+        Error::Unreadable { name: self.file_name.clone(), why }
     }
 }
 
 /// Runs `callboard merge`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut shards = Vec::new();
-    for path in &inputs::expand_paths(&args.shards) {
+    for path in &inputs::expand_path_arguments(&args.shards) {
         let name = inputs::resolve_file(path, io)?;
         shards.extend(read_shards(&name, io)?);
     }
@@ -74,14 +74,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-/// Reads all shards in a file. They may be JSON lines or pretty-printed JSON values.
+/// Reads all partial results (shards) of a sample from a file, which holds JSON lines or pretty-printed JSON
+/// values.
 fn read_shards(name: &str, io: &Io<'_>) -> Result<Vec<LoadedShard>, Error> {
     let unreadable = |why: String| Error::Unreadable { name: name.to_owned(), why };
     let text = input::stream_utf8(io.files.as_ref(), name, Origin::Typed)
         .map_err(|why| unreadable(why.to_string()))?;
     let mut text = text.take(FileFormat::Json.limit() as u64);
     let mut shards = Vec::new();
-    while skip_separators(&mut text).map_err(|why| unreadable(why.to_string()))? {
+    while skip_json_separators(&mut text).map_err(|why| unreadable(why.to_string()))? {
         let number = shards.len() + 1;
         let shard = match ShardV1::deserialize(&mut serde_json::Deserializer::from_reader(&mut text)) {
             Ok(shard) => shard,
@@ -99,7 +100,7 @@ fn read_shards(name: &str, io: &Io<'_>) -> Result<Vec<LoadedShard>, Error> {
         let tally = shard
             .tally()
             .ok_or_else(|| unreadable(format!("entry {number}: its figures contradict each other")))?;
-        shards.push(LoadedShard { file: name.to_owned(), shard, tally });
+        shards.push(LoadedShard { file_name: name.to_owned(), shard, totals: tally });
     }
     if text.limit() == 0 {
         Err(unreadable(ReadError::TooLarge(FileFormat::Json).to_string()))
@@ -110,7 +111,7 @@ fn read_shards(name: &str, io: &Io<'_>) -> Result<Vec<LoadedShard>, Error> {
 
 /// Skips whitespace, byte order marks, end-of-file marks and JSON array punctuation. Returns true if more
 /// input follows.
-fn skip_separators(text: &mut impl BufRead) -> std::io::Result<bool> {
+fn skip_json_separators(text: &mut impl BufRead) -> std::io::Result<bool> {
     while let Some(byte) = text.fill_buf()?.first() {
         if !" \t\r\n[,]\u{feff}\u{1a}".as_bytes().contains(byte) {
             return Ok(true);
@@ -120,8 +121,8 @@ fn skip_separators(text: &mut impl BufRead) -> std::io::Result<bool> {
     Ok(false)
 }
 
-/// Adds up the shards. Returns the totals and whether they are complete, or an error if the shards do not
-/// belong together.
+/// Adds up the partial results (shards) of a sample. Returns the totals and whether they are complete, or an
+/// error if the shards do not belong together.
 fn sum_shards(shards: &[LoadedShard]) -> Result<(Tally, bool), Error> {
     let first = &shards[0].shard;
     let mut tally = Tally::empty(first.study.failures.len(), first.study.packages.len());
@@ -140,7 +141,7 @@ fn sum_shards(shards: &[LoadedShard]) -> Result<(Tally, bool), Error> {
         if !seen.insert(number) {
             return Err(part.error(format!("shard {number}/{shard_count} is there twice")));
         }
-        tally.merge(&part.tally);
+        tally.merge(&part.totals);
     }
     let is_complete = shards.iter().all(|part| part.shard.complete) && seen.len() as u64 == first.shard[1];
     let is_complete = is_complete && tally.lives == first.study.runs;

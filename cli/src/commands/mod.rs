@@ -26,7 +26,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use callboard_sim::model::estate::Estate;
-use callboard_validator::change::Description;
+use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::survey::ResourceType;
@@ -50,9 +50,9 @@ fn read_estate(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     take_estate_from_report(check::estate(io.files.as_ref(), name), name, io)
 }
 
-/// Reads an estate in order to follow its chains of calls. The estate may have no cluster, and must then not
-/// be given to the simulator.
-fn read_estate_for_calls(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
+/// Reads an estate in order to simulate the calls between its clients and services. The estate may have no
+/// cluster, and must then not be given to the cluster simulator.
+fn read_estate_cluster_optional(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     let mut report = check::estate(io.files.as_ref(), name);
     report.estate = report.estate.or(report.without_cluster.take());
     take_estate_from_report(report, name, io)
@@ -116,11 +116,11 @@ fn warn_about_doubtful_input(report: &Report, estate: &Estate, io: &mut Io<'_>) 
     Ok(())
 }
 
-/// Reads an estate, or the exports of a cluster, as a description whose settings can be edited.
-fn read_description(path: &Path, io: &mut Io<'_>) -> Result<Description, Error> {
+/// Reads an estate, or the exports of a cluster, into the editable form that change plans work on.
+fn read_editable_estate(path: &Path, io: &mut Io<'_>) -> Result<ClusterDescription, Error> {
     let name = inputs::resolve_estate(path, io)?;
     read_estate(&name, io)?;
-    Description::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })
+    ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })
 }
 
 /// Writes all files into a folder, or none. `replaces` decides whether to overwrite an existing file that has
@@ -131,7 +131,7 @@ fn write_files_to_folder(
     replaces: fn(&[u8], &[u8]) -> Result<bool, &'static str>,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    inputs::ensure_not_shipped(&name_of(folder))?;
+    inputs::ensure_not_built_in(&name_of(folder))?;
     let mut changed = Vec::new();
     for (name, bytes) in files {
         let path = inputs::confined_output_path(folder, &name, io)?;
@@ -139,13 +139,18 @@ fn write_files_to_folder(
         std::fs::create_dir_all(path.parent().unwrap_or(folder))
             .map_err(|why| unwritable(why.to_string()))?;
         inputs::remove_stale_temp_files([path.as_path()].into_iter(), io)?;
-        let existing = write::read_existing(&path, false).map_err(unwritable)?;
+        let existing = write::read_file_to_replace(&path, false).map_err(unwritable)?;
         if existing
             .as_ref()
             .map_or(Ok(true), |old| if *old == bytes { Ok(false) } else { replaces(old, &bytes) })
             .map_err(|why| unwritable(why.to_owned()))?
         {
-            changed.push(PendingWrite { path, bytes, expected_content: existing, is_user_named: false });
+            changed.push(PendingWrite {
+                path,
+                bytes,
+                expected_old_content: existing,
+                is_named_by_user: false,
+            });
         }
     }
     Ok(write::write_atomically(&changed)?)

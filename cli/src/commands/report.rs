@@ -2,14 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
-use callboard_validator::change::{Description, ESTATE_FILE};
+use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::check;
 use callboard_validator::files::{Origin, SHIPPED};
 use clap::ValueEnum;
 
 use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
-use super::{read_estate_for_calls, sweep};
+use super::{read_estate_cluster_optional, sweep};
 use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, name_of};
 use crate::error::Error;
@@ -18,10 +18,10 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::WithAnswer;
 use crate::json::write_json;
-use crate::progress::Progress;
+use crate::progress::ProgressLine;
 use crate::render;
-use crate::render::layout::Layout;
-use crate::report::calls::CallsReportV1;
+use crate::render::layout::LayoutWriter;
+use crate::report::calls::ServiceCallsReportV1;
 use crate::report::estate::EstateReportV1;
 use crate::report::plan::PlanReportV1;
 use crate::report::{ReportV1, html};
@@ -48,9 +48,9 @@ pub(crate) struct Args {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum ReportFormat {
-    /// The page, as a file.
+    /// The report as one HTML page.
     Html,
-    /// Everything that the page shows, for programs.
+    /// The data of the report as JSON, for programs.
     Json,
 }
 
@@ -65,14 +65,14 @@ impl Args {
     fn output_file(&self, first: &Path) -> Option<PathBuf> {
         match &self.output {
             Some(path) => (path != Path::new(STANDARD_INPUT)).then(|| path.clone()),
-            None => (self.effective_format() == ReportFormat::Html).then(|| default_page_path(first)),
+            None => (self.effective_format() == ReportFormat::Html).then(|| default_html_path(first)),
         }
     }
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
-    let paths = inputs::expand_paths(&args.paths);
+    let paths = inputs::expand_path_arguments(&args.paths);
     if paths.len() > MAX_ESTATES {
         let help = format!(
             "one page takes at most {MAX_ESTATES} estates; for the exports of one cluster, name their folder"
@@ -81,7 +81,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let file = args
         .output_file(&paths[0])
-        .map(|path| prepare_page_file(&path, args.output.is_some(), io))
+        .map(|path| prepare_html_file(&path, args.output.is_some(), io))
         .transpose()?;
     let mut report = ReportV1::empty();
     match &paths[..] {
@@ -105,14 +105,14 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     let name = name_of(&file.path);
     write::write_atomically(&[PendingWrite { bytes, ..file }])?;
-    render::answer::print_answer(&answer, &[], &mut Layout::for_output(io))?;
+    render::answer::print_answer(&answer, &[], &mut LayoutWriter::for_standard_output(io))?;
     let hint = if args.effective_format() == ReportFormat::Html { "; open it in a browser" } else { "" };
     writeln!(io.out, "Wrote {}{hint}.", printable(&name))?;
     Ok(Exit::Ok)
 }
 
 /// Names the page after its input: `prod.html` for `prod.toml`, `shipped:prod` or the folder `prod`.
-fn default_page_path(input: &Path) -> PathBuf {
+fn default_html_path(input: &Path) -> PathBuf {
     let name = name_of(input);
     let path = Path::new(name.strip_prefix(SHIPPED).unwrap_or(&name));
     let stem = if path.is_dir() { path.file_name() } else { path.file_stem() };
@@ -121,15 +121,15 @@ fn default_page_path(input: &Path) -> PathBuf {
     file.into()
 }
 
-/// Checks, before any work is done, that a page would replace only an earlier report or an HTML file that the
-/// user named.
-pub(super) fn prepare_page_file(path: &Path, is_named: bool, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
+/// Prepares the HTML report's file before any work is done. An existing file is replaced only if it is an
+/// earlier report, or an HTML file that the user named.
+pub(super) fn prepare_html_file(path: &Path, is_named: bool, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
     let (file, name) = (prepare_output_file(path, io)?, name_of(path));
     let is_report = |old: &[u8]| {
-        html::is_own_page(old)
+        html::is_generated_by_callboard(old)
             || serde_json::from_slice::<serde_json::Value>(old).is_ok_and(|json| json["schema"] == "report/1")
     };
-    match file.expected_content.as_deref() {
+    match file.expected_old_content.as_deref() {
         Some(old @ [_, ..])
             if !(is_report(old) || is_named && inputs::has_extension(&name, &["html", "htm"])) =>
         {
@@ -149,13 +149,13 @@ fn is_plan_file(path: &Path, io: &Io<'_>) -> bool {
 
 fn add_estate_report(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Result<(), Error> {
     let name = inputs::resolve_estate(path, io)?;
-    let (estate, report) = read_estate_for_calls(&name, io)?;
+    let (estate, report) = read_estate_cluster_optional(&name, io)?;
     if estate.cluster.nodes.is_empty() {
-        page.without_cluster.push(CallsReportV1::new(name, &estate, &report));
+        page.without_cluster.push(ServiceCallsReportV1::new(name, &estate, &report));
         return Ok(());
     }
     let examined = sweep::sweep_with_defaults(name, &estate, report, None, io)?;
-    let _progress = Progress::start("simulating the replays", io);
+    let _progress = ProgressLine::start("simulating the replays", io);
     page.estates.push(EstateReportV1::from_analysis(&examined, &io.stop));
     Ok(())
 }
@@ -163,12 +163,12 @@ fn add_estate_report(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Resul
 fn build_plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error> {
     let stored = LoadedPlan::load(path, io)?;
     stored.refuse_if_outdated()?;
-    let LoadedPlan { name, plan, document, .. } = &stored;
+    let LoadedPlan { file_name: name, rehearsed_plan: plan, regenerated_json: document, .. } = &stored;
     let mut estates = [None, None];
     if document.origin.desired.is_some() && !document.steps.is_empty() {
         estates = [
-            embedded_estate_report(plan.start.description(), io)?,
-            embedded_estate_report(plan.end.description(), io)?,
+            embedded_estate_report(plan.initial_cluster.description(), io)?,
+            embedded_estate_report(plan.final_cluster.description(), io)?,
         ];
     }
     Ok(PlanReportV1::new(name, plan, document, estates))
@@ -176,7 +176,7 @@ fn build_plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error
 
 /// Builds the report on the single faults of an estate that is embedded in a plan.
 fn embedded_estate_report(
-    description: &Description,
+    description: &ClusterDescription,
     io: &mut Io<'_>,
 ) -> Result<Option<EstateReportV1>, Error> {
     let mut report = check::estate(&description.files(), ESTATE_FILE);

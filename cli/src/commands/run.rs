@@ -5,8 +5,8 @@ use std::path::PathBuf;
 
 use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
-use crate::progress::Progress;
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
+use crate::progress::ProgressLine;
 use callboard_validator::check;
 use callboard_validator::files::{Files, Origin};
 use callboard_validator::finding::Report;
@@ -18,14 +18,14 @@ use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::junit_of_runs;
-use crate::inputs::{self, ResolvedPath, ScannedFiles};
+use crate::inputs::{self, FolderScanReader, ResolvedPath};
 use crate::io::Io;
 use crate::json::runs::RunsV1;
 use crate::render;
 
 /// Simulate scenarios and check their expected results
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(render::run::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::run::SECTIONS)))]
 pub struct Args {
     /// Scenario files, `-` for standard input; a folder is a suite
     #[arg(required = true)]
@@ -40,7 +40,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: RunsFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
 /// The output formats of `run`.
@@ -60,14 +60,14 @@ enum RunsFormat {
 /// Runs `callboard run`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let (names, in_folders) = scenario_files(args, io)?;
-    let (progress, all) = (Progress::start("simulating scenarios", io), names.len() as u64);
+    let (progress, all) = (ProgressLine::start("simulating scenarios", io), names.len() as u64);
     let options = RunOptions { seed: args.seed, fail_on: args.fail_on.into() };
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();
     for (name, done) in names.into_iter().zip(0..) {
         progress.set_position(done, all);
         let is_typed = !in_folders.contains(&name);
-        let in_folder = ScannedFiles(io.files.as_ref());
+        let in_folder = FolderScanReader(io.files.as_ref());
         let files: &dyn Files = if is_typed { io.files.as_ref() } else { &in_folder };
         match Outcome::of(files, &name, options) {
             Ok(outcome) => outcomes.push(outcome),
@@ -99,7 +99,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Writes the result of one scenario or of a suite.
 pub(super) fn write_outcomes(
-    view: &DetailOptions,
+    view: &VerbosityOptions,
     format: AnswerFormat,
     (outcomes, unreadable): (&[Outcome], &[(String, Report)]),
     seed: Option<u64>,
@@ -130,7 +130,7 @@ pub(super) fn write_outcomes(
 fn scenario_files(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>), Error> {
     let mut names = Vec::new();
     let mut scanned = BTreeSet::new();
-    for path in &inputs::expand_paths(&args.scenarios) {
+    for path in &inputs::expand_path_arguments(&args.scenarios) {
         let mut files = match ResolvedPath::from_path(path, io)? {
             ResolvedPath::File(name) => {
                 names.push(name);

@@ -19,7 +19,7 @@ use crate::analysis::sampling::simulate::{self, SamplingOptions};
 use crate::analysis::sampling::subject::subject;
 use crate::analysis::sampling::{fingerprint, shard_range};
 use crate::answer;
-use crate::commands::options::view::{DetailOptions, LinesFormat, allow_sections};
+use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
@@ -38,7 +38,7 @@ const MAX_TRACE_RECORDS: usize = 200_000;
 /// Failure and repair times come from `[rates]` in the estate. Each run starts with every component working.
 /// The same seed gives the same result on any number of threads.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(render::sample::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::sample::SECTIONS)))]
 pub struct Args {
     /// The estate file
     estate: PathBuf,
@@ -54,7 +54,7 @@ pub struct Args {
     /// What must be available: roles, resources, `quorum` or `nodes` (default: every role)
     #[arg(long = "of", value_name = "NAME")]
     names: Vec<String>,
-    /// Count it as available while at least one name of `--of` is online
+    /// Count the time as available while at least one of the roles or resources of `--of` is online
     #[arg(long)]
     any: bool,
     /// Confidence level in percent
@@ -79,9 +79,9 @@ pub struct Args {
     shard: Option<String>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: LinesFormat,
+    format: AnswerOrLinesFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
 /// The supported confidence levels, in percent.
@@ -115,7 +115,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let shard = args.shard.as_deref().map(shard_range::parse).transpose()?;
     let (estate, report) = read_estate(&path, io)?;
     let subject = subject(&estate, &args.names, args.any)?;
-    let length = if args.rare { rare::LENGTH } else { years_to_run_length(args.years)? };
+    let length = if args.rare { rare::RUN_TIME_LIMIT } else { years_to_run_length(args.years)? };
     let study = SampledEstate::of(&estate, subject.watch, length)
         .map_err(|reason| cannot_sample_error(&path, reason))?;
     let parameters = sample_parameters(args, &path, (&estate, &report), &study, subject.text);
@@ -146,9 +146,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             .ok_or_else(|| no_runs_error(path, io))?;
         args.view.write_answer(
             format,
-            &answer::sample::rare_event_answer(&rare).with_sentences(&parameters.caveats),
+            &answer::sample::rare_outage_answer(&rare).with_sentences(&parameters.caveats),
             || &rare,
-            (&["statistics"], &|_, out| render::sample::rare(&rare, out)),
+            (&["statistics"], &|_, out| render::sample::print_rare_outage_statistics(&rare, out)),
             io,
         )?;
         return Ok(Exit::Ok);
@@ -289,7 +289,7 @@ fn sample_parameters(
             .iter()
             .map(|runs| package_and_runner_names(estate, runs))
             .collect(),
-        caveats: answer::estate_caveats(estate, report),
+        caveats: answer::existing_problems_without_paths(estate, report),
     }
 }
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use callboard_validator::change::{ESTATE_FILE, LiveCluster};
 
-use super::{read_description, write_files_to_folder};
+use super::{read_editable_estate, write_files_to_folder};
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
@@ -58,12 +58,13 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         )?;
     }
     let Some(estate) = &args.estate else { return Ok(Exit::Ok) };
-    let spare = args.spare.as_ref().map(|path| read_description(path, io)).transpose()?.unwrap_or_default();
+    let spare =
+        args.spare.as_ref().map(|path| read_editable_estate(path, io)).transpose()?.unwrap_or_default();
     if let Some(state) = args.state.as_ref().filter(|state| args.export.is_some() && !state.exists()) {
         return Err(Error::Unreadable { name: name_of(state), why: "there is no such file".to_owned() });
     }
     let mut server =
-        Server::new(LiveCluster::new(read_description(estate, io)?, spare)?, args.state.as_deref())?;
+        Server::new(LiveCluster::new(read_editable_estate(estate, io)?, spare)?, args.state.as_deref())?;
     if let Some(folder) = &args.export {
         write_files_to_folder(
             folder,

@@ -14,10 +14,10 @@ use clap::ValueEnum;
 
 use super::read_estate;
 use crate::analysis::counter_example;
-use crate::analysis::findings::suspect_roles;
+use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::{SweepResult, WitnessSiteRisk, sweep_with_other_assumptions};
 use crate::answer;
-use crate::commands::options::view::{DetailOptions, LinesFormat, allow_sections};
+use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, name_of, write};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -25,10 +25,10 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::sweep::SweepV1;
-use crate::progress::Progress;
+use crate::progress::ProgressLine;
 use crate::render;
 use crate::report::estate::EstateAnalysis;
-use callboard_sim::verdict::availability::GroupSweep;
+use callboard_sim::verdict::availability::AvailabilityGroupSweep;
 
 const DEFAULT_MAX_STATES: usize = 1_000_000;
 
@@ -41,7 +41,7 @@ pub use crate::analysis::sweep::SweepResult as Swept;
 /// Each next fault is tried at every step of the recovery, and again after it, with every random outcome. A
 /// broken promise comes with the shortest sequence that breaks it.
 #[derive(Debug, Default, clap::Args)]
-#[command(mut_arg("show", allow_sections(render::sweep::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::sweep::SECTIONS)))]
 pub struct Args {
     /// The estate; `-` for standard input
     estate: PathBuf,
@@ -51,10 +51,10 @@ pub struct Args {
     /// Only faults of these classes, separated by commas
     #[arg(long, value_enum, value_delimiter = ',', value_name = "CLASSES")]
     only: Vec<FaultClassOption>,
-    /// When the next fault happens
+    /// When each further fault of a sequence happens, relative to the recovery from the previous one
     #[arg(long, value_enum, default_value_t)]
-    mode: SweepMode,
-    /// Use typical times and choices only
+    mode: NextFaultTiming,
+    /// Use only typical durations and choices, instead of every random outcome
     #[arg(long, visible_alias = "typical")]
     textbook: bool,
     /// Test the promises again with other values for each assumption that matters
@@ -70,7 +70,7 @@ pub struct Args {
     /// limits on memory and work
     #[arg(long, value_name = "N", default_value_t = DEFAULT_MAX_STATES)]
     max_states: usize,
-    /// Also end with exit code 1 in this case
+    /// Also end with exit code 1 on this result, and not only on a broken promise
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<SweepFailOn>,
     /// Number of threads; the result is the same (default: one per core)
@@ -78,9 +78,9 @@ pub struct Args {
     threads: Option<usize>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: LinesFormat,
+    format: AnswerOrLinesFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
 /// Wraps a `FaultClass` so that clap can parse it.
@@ -106,31 +106,31 @@ impl ValueEnum for FaultClassOption {
     }
 }
 
-/// A result, other than a broken promise, that makes the command fail.
+/// A result that makes `sweep` fail, in addition to a broken recovery promise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum SweepFailOn {
-    /// Some faults were skipped, or a promise could not be fully tested.
+    /// Some faults were skipped, or a recovery promise could not be fully tested.
     Incomplete,
 }
 
 /// The moments at which the next fault of a sequence is injected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-enum SweepMode {
-    /// After the recovery.
+enum NextFaultTiming {
+    /// After the recovery from the previous fault.
     Settled,
-    /// At every step of the recovery.
+    /// At every step of the recovery from the previous fault.
     Stormy,
-    /// During and after the recovery.
+    /// During and after the recovery from the previous fault.
     #[default]
     Both,
 }
 
-impl From<SweepMode> for Mode {
-    fn from(mode: SweepMode) -> Mode {
+impl From<NextFaultTiming> for Mode {
+    fn from(mode: NextFaultTiming) -> Mode {
         match mode {
-            SweepMode::Settled => Mode::Settled,
-            SweepMode::Stormy => Mode::Stormy,
-            SweepMode::Both => Mode::Both,
+            NextFaultTiming::Settled => Mode::Settled,
+            NextFaultTiming::Stormy => Mode::Stormy,
+            NextFaultTiming::Both => Mode::Both,
         }
     }
 }
@@ -138,7 +138,7 @@ impl From<SweepMode> for Mode {
 /// Runs `callboard sweep`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(file) = &args.counterexample {
-        inputs::ensure_not_shipped(&name_of(file))?;
+        inputs::ensure_not_built_in(&name_of(file))?;
     }
     let path = inputs::resolve_estate(&args.estate, io)?;
     let (estate, report) = read_estate(&path, io)?;
@@ -156,7 +156,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             let files: Vec<PathBuf> = (0..sweep.examples.len())
                 .map(|number| counter_example::numbered_path(first, number))
                 .collect();
-            counter_example::save_all(&files, &sweep.scenarios, args.force)
+            counter_example::save_all_files(&files, &sweep.scenarios, args.force)
         }
         None => Ok(()),
     };
@@ -183,7 +183,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(if fails { Exit::Failed } else { Exit::Ok })
 }
 
-/// Sweeps an estate as `callboard sweep` does without options, or with `--faults` alone.
+/// Searches an estate's fault sequences as `callboard sweep` does without options, or with `--faults` alone.
 pub(super) fn sweep_with_defaults(
     path: String,
     estate: &Estate,
@@ -201,9 +201,9 @@ pub(super) fn sweep_with_defaults(
     };
     let result = sweep_to_json(&sweep);
     Ok(EstateAnalysis {
-        sweep_answer: answer_with_caveats(&sweep, &result, &report),
-        validation: report,
-        sweep: sweep,
+        sweep_summary: answer_with_caveats(&sweep, &result, &report),
+        validation_report: report,
+        sweep,
         sweep_json: result,
     })
 }
@@ -215,11 +215,11 @@ fn run_sweep(
     report: &Report,
     io: &mut Io<'_>,
 ) -> Result<SweepResult, Error> {
-    let classes = selected_classes(args, estate);
+    let classes = selected_fault_classes(args, estate);
     let settings = search_settings(args, estate);
     let (vocabulary, idle_paths) = injectable_faults(estate, &classes, &settings, &path)?;
     io.stop_when_interrupted();
-    let _progress = Progress::start("trying faults (Ctrl-C shows the result so far)", io);
+    let _progress = ProgressLine::start("trying faults (Ctrl-C shows the result so far)", io);
     let found = explore(&vocabulary, &settings, &io.stop);
     let varied = match args.assumptions {
         true if path == STANDARD_INPUT => {
@@ -239,13 +239,13 @@ fn run_sweep(
         }
         false => None,
     };
-    let suspects = suspect_roles(estate, &report.findings);
+    let suspects = roles_with_unsimulated_problems(estate, &report.findings);
     let evidence = SweepUncertainty::from_sweep(&vocabulary, &settings, &found, &suspects, &io.stop);
     let to_example = |broken| CounterExample::of(&vocabulary, settings.textbook, &found, broken);
     let examples: Vec<CounterExample> = found.broken.iter().map(to_example).collect();
     let scenarios = counter_example_scenarios(args, &path, &examples, io);
     let share_site = WitnessSiteRisk::evaluate(&vocabulary, &settings, &found, &io.stop);
-    let groups = GroupSweep::run(&vocabulary, &settings, &io.stop);
+    let groups = AvailabilityGroupSweep::run(&vocabulary, &settings, &io.stop);
     let chains = CallChainSweep::run(&vocabulary, &settings, &io.stop);
     Ok(SweepResult {
         path,
@@ -266,7 +266,7 @@ fn run_sweep(
 
 fn sweep_to_json(sweep: &SweepResult) -> SweepV1 {
     let mut result = SweepV1::of(sweep);
-    answer::availability::sweep::add_advice(
+    answer::availability::sweep::add_recovery_advice(
         &mut result.availability_groups,
         &sweep.vocabulary.estate,
         &sweep.availability_groups,
@@ -274,17 +274,24 @@ fn sweep_to_json(sweep: &SweepResult) -> SweepV1 {
     result
 }
 
-/// Builds the short answer of a sweep, with the unread facts and the problems of the estate that limit it.
+/// Builds the short answer of `sweep`, with caveats: facts that are missing from the estate, and problems
+/// that it has even without a fault.
 fn answer_with_caveats(sweep: &SweepResult, result: &SweepV1, report: &Report) -> AnswerV1 {
     let estate = &sweep.vocabulary.estate;
     let mut answer = answer::sweep::sweep_answer(sweep, result);
     answer::uncertainty::add_sweep_caveat(&mut answer, estate, &sweep.evidence);
-    answer::add_problems_and_facts(&mut answer, &sweep.path, estate, report, &sweep.evidence.unread_settings);
+    answer::add_problems_and_missing_facts(
+        &mut answer,
+        &sweep.path,
+        estate,
+        report,
+        &sweep.evidence.unknown_settings,
+    );
     answer.sentences.extend(answer::shared_volumes::unsimulated_note(&report.shared_volumes));
     answer
 }
 
-fn selected_classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
+fn selected_fault_classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
     let all = FaultClass::ALL_WITH_SITES
         .into_iter()
         .filter(|class| *class != FaultClass::Sites || !estate.cluster.sites.is_empty());
@@ -293,7 +300,7 @@ fn selected_classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
 
 fn search_settings(args: &Args, estate: &Estate) -> Settings {
     let cores = || std::thread::available_parallelism().map_or(1, usize::from);
-    let faults = args.faults.map_or_else(|| max_promised_faults(estate), usize::from);
+    let faults = args.faults.map_or_else(|| max_faults_in_promises(estate), usize::from);
     Settings {
         faults,
         mode: args.mode.into(),
@@ -304,10 +311,16 @@ fn search_settings(args: &Args, estate: &Estate) -> Settings {
     }
 }
 
-/// Returns the most faults that any promise covers. A promise without a limit counts as two.
-fn max_promised_faults(estate: &Estate) -> usize {
-    const DEFAULT_FAULTS: usize = 2;
-    estate.promises.iter().map(|promise| promise.after.most.unwrap_or(DEFAULT_FAULTS)).max().unwrap_or(1)
+/// Returns the largest number of faults that any recovery promise of the estate covers. A promise without a
+/// limit counts as two.
+fn max_faults_in_promises(estate: &Estate) -> usize {
+    const DEFAULT_FAULTS_PER_PROMISE: usize = 2;
+    estate
+        .promises
+        .iter()
+        .map(|promise| promise.after.most.unwrap_or(DEFAULT_FAULTS_PER_PROMISE))
+        .max()
+        .unwrap_or(1)
 }
 
 fn injectable_faults(
@@ -329,7 +342,7 @@ fn injectable_faults(
     Ok((scenario, left_out))
 }
 
-/// Returns the text of a scenario file for each counter-example.
+/// Returns the text of a scenario file for each fault sequence that breaks a recovery promise.
 fn counter_example_scenarios(
     args: &Args,
     estate: &str,

@@ -4,28 +4,28 @@ use std::io::{BufWriter, Write};
 use std::path::PathBuf;
 
 use crate::analysis::findings;
-use callboard_sim::chain::{self, Chain, ChainOutcome};
+use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
-use callboard_sim::verdict::{Assessment, AssessmentOptions, FailureConditions, MissingEvidence};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
 use callboard_validator::asked::RequestedAction;
 use callboard_validator::finding::Report;
 use callboard_validator::what_if::Question;
-use callboard_validator::what_if::{self, InvalidArgument, Until, WhatIfError};
+use callboard_validator::what_if::{self, EndTimeOption, InvalidArgument, WhatIfError};
 use clap::ValueEnum;
 
 use super::options::verbs::Verbs;
 use super::{report_cannot_simulate, warn_about_doubtful_input};
 use crate::analysis::difference::lasting_changes;
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::what_if::{WhatIfV1, requested_actions};
-use crate::progress::Progress;
+use crate::progress::ProgressLine;
 use crate::render;
 use crate::text::phrases::quote_argument;
 use crate::text::quoted_words;
@@ -35,8 +35,8 @@ use crate::text::quoted_words;
 /// Each `--then` starts when the cluster is stable again, or at its own `--at`. To check the files, use
 /// `callboard validate`.
 #[derive(Debug, clap::Args)]
-#[command(after_long_help = verbs_help())]
-#[command(mut_arg("show", allow_sections(render::what_if::SECTIONS)))]
+#[command(after_long_help = action_verbs_help())]
+#[command(mut_arg("show", set_show_values(render::what_if::SECTIONS)))]
 pub struct Args {
     /// Estate file, `-` for standard input
     estate: PathBuf,
@@ -51,28 +51,28 @@ pub struct Args {
     /// Show only what differs between before and after
     #[arg(long)]
     diff: bool,
-    /// Exit with 1 if the answer shows this (default: always 0)
+    /// Exit with 1 if the simulation has this kind of result (default: always 0)
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<FailCondition>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: WhatIfFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum WhatIfFormat {
-    /// For people.
+    /// Text for people.
     #[default]
     Text,
-    /// The full result, for programs.
+    /// The full result as JSON, for programs.
     Json,
     /// The answer alone, in at most 30 lines.
     Brief,
-    /// One line of key=value for each fact, for `grep`.
+    /// One line of key=value pairs for each simulated event, for `grep`.
     Lines,
-    /// A page that replays it.
+    /// An HTML page that replays the simulation.
     Html,
 }
 
@@ -102,8 +102,8 @@ enum FailCondition {
     Unknown,
 }
 
-/// Returns the help text that lists every verb with its arguments.
-fn verbs_help() -> String {
+/// Returns the help text that lists the verb of every fault and action, with its arguments.
+fn action_verbs_help() -> String {
     let line = |info: &VerbInfo| {
         let target = if info.target == TargetKind::None { "" } else { " TARGET" };
         let needed: String = info.required.iter().map(|key| format!(" {key}=...")).collect();
@@ -122,16 +122,20 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     check_argument_order(args)?;
     let name = inputs::resolve_estate(&args.estate, io)?;
-    let Question { mut chain, asked: verbs, report, new_findings } =
-        read_question(&name, &args.verbs.0, end_time_option("--horizon", args.horizon.as_deref()), io)?;
-    let progress = Progress::start("simulating", io);
+    let Question { mut chain, asked: verbs, report, new_findings } = read_what_if_request(
+        &name,
+        &args.verbs.0,
+        end_time_option("--horizon", args.horizon.as_deref()),
+        io,
+    )?;
+    let progress = ProgressLine::start("simulating", io);
     let outcome = simulate_actions(&chain, &verbs, args.seed)?;
     let is_needed = args.format != WhatIfFormat::Lines || !args.fail_on.is_empty();
     let mut assessment = is_needed.then(|| assess_outcome(&mut chain, &outcome, args.seed, &report, false));
     if let Some(assessment) =
-        assessment.as_mut().filter(|_| new_findings.iter().any(findings::forbids_change))
+        assessment.as_mut().filter(|_| new_findings.iter().any(findings::is_blocking_finding))
     {
-        assessment.add_missing_evidence(MissingEvidence::NewError);
+        assessment.add_missing_evidence(MissingEvidence::NewValidationError);
     }
     drop(progress);
     let requested = requested_actions(&verbs, &chain, &outcome);
@@ -174,16 +178,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         _ => {}
     }
     out.flush()?;
-    let matches_fail_on = |concerns: FailureConditions| {
+    let matches_fail_on = |concerns: CiFailureConditions| {
         args.fail_on.iter().any(|concern| match concern {
-            FailCondition::Offline => concerns.is_offline,
+            FailCondition::Offline => concerns.is_anything_offline,
             FailCondition::Wrong => concerns.has_wrong_configuration,
             FailCondition::DataLoss => concerns.may_lose_data,
-            FailCondition::AtRisk => concerns.is_at_risk,
-            FailCondition::Unknown => concerns.is_unknown,
+            FailCondition::AtRisk => concerns.is_anything_at_risk,
+            FailCondition::Unknown => concerns.is_result_uncertain,
         })
     };
-    Ok(if assessment.is_some_and(|one| matches_fail_on(one.failure_conditions())) {
+    Ok(if assessment.is_some_and(|one| matches_fail_on(one.ci_failure_conditions())) {
         Exit::Failed
     } else {
         Exit::Ok
@@ -192,17 +196,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Assesses the impact of a run. `seed` must be the one that the run was simulated with.
 pub(super) fn assess_outcome(
-    chain: &mut Chain,
-    outcome: &ChainOutcome,
+    chain: &mut WhatIfSequence,
+    outcome: &WhatIfSequenceOutcome,
     seed: Option<u64>,
     report: &Report,
     skips_risks: bool,
 ) -> Assessment {
-    let suspects = findings::suspect_roles(&chain.scenario.estate, &report.findings);
-    let options = AssessmentOptions { suspect_roles: &suspects, skips_further_failures: skips_risks };
+    let suspects = findings::roles_with_unsimulated_problems(&chain.scenario.estate, &report.findings);
+    let options =
+        AssessmentOptions { roles_with_doubtful_failover: &suspects, skips_further_failures: skips_risks };
     match seed {
-        None => Assessment::from_chain(chain, outcome, &mut Nominal, options),
-        Some(seed) => Assessment::from_chain(chain, outcome, &mut Seeded::new(seed), options),
+        None => Assessment::from_step_chain(chain, outcome, &mut Nominal, options),
+        Some(seed) => Assessment::from_step_chain(chain, outcome, &mut Seeded::new(seed), options),
     }
 }
 
@@ -235,15 +240,15 @@ fn check_argument_order(args: &Args) -> Result<(), Error> {
 
 /// Pairs the value of an option that sets the simulation's end time with the option's name, for error
 /// messages.
-pub(super) fn end_time_option<'a>(option: &'static str, text: Option<&'a str>) -> Option<Until<'a>> {
-    text.map(|text| Until { option, text })
+pub(super) fn end_time_option<'a>(option: &'static str, text: Option<&'a str>) -> Option<EndTimeOption<'a>> {
+    text.map(|text| EndTimeOption { option, text })
 }
 
-/// Reads an estate and resolves the requested actions against it.
-pub(super) fn read_question(
+/// Reads an estate, and looks up in it the targets of the requested faults and actions.
+pub(super) fn read_what_if_request(
     name: &str,
     asked: &[RequestedAction],
-    until: Option<Until<'_>>,
+    until: Option<EndTimeOption<'_>>,
     io: &mut Io<'_>,
 ) -> Result<Question, Error> {
     let question =
@@ -258,10 +263,10 @@ pub(super) fn read_question(
 /// Simulates the requested actions. Fails if one is due while the cluster is still recovering from the
 /// previous one.
 pub(super) fn simulate_actions(
-    chain: &Chain,
+    chain: &WhatIfSequence,
     asked: &[RequestedAction],
     seed: Option<u64>,
-) -> Result<ChainOutcome, Error> {
+) -> Result<WhatIfSequenceOutcome, Error> {
     let outcome = match seed {
         None => chain::simulate(chain, &mut Nominal),
         Some(seed) => chain::simulate(chain, &mut Seeded::new(seed)),

@@ -15,7 +15,7 @@ use callboard_validator::files::{Files, OpenFile, Origin};
 use callboard_validator::source::input;
 
 pub use names::name_of;
-pub(crate) use names::{canonical_path, path_from_name};
+pub(crate) use names::{canonical_path, path_from_portable_name};
 
 /// The file name that stands for standard input.
 pub const STANDARD_INPUT: &str = "-";
@@ -53,14 +53,14 @@ impl Files for DiskFiles {
             }
             _ => {}
         }
-        let path = path_from_name(name);
-        let file = options.read(true).open(&path).map_err(|error| describe_error(&path, &error))?;
+        let path = path_from_portable_name(name);
+        let file = options.read(true).open(&path).map_err(|error| describe_io_error(&path, &error))?;
         let size = match file.metadata() {
             Ok(about) if about.is_file() => Some(about.len()),
             Ok(about) if about.is_dir() || origin == Origin::Named => {
-                return Err(describe_non_file(&about).to_owned());
+                return Err(describe_non_regular_file(&about).to_owned());
             }
-            Err(error) if origin == Origin::Named => return Err(describe_error(&path, &error)),
+            Err(error) if origin == Origin::Named => return Err(describe_io_error(&path, &error)),
             _ => None,
         };
         Ok(OpenFile { bytes: Box::new(file), size })
@@ -79,14 +79,14 @@ pub use self::CachedInput as KeptInput;
 
 /// A file reader that caches standard input and pipes, so that they can be read more than once.
 pub struct CachedInput<'a> {
-    files: Box<dyn Files + 'a>,
+    inner_reader: Box<dyn Files + 'a>,
     cached_pipes: RefCell<BTreeMap<String, Result<Vec<u8>, String>>>,
 }
 
 impl<'a> CachedInput<'a> {
     /// Wraps a reader, with an empty cache.
     pub fn new(files: Box<dyn Files + 'a>) -> Self {
-        CachedInput { files, cached_pipes: RefCell::default() }
+        CachedInput { inner_reader: files, cached_pipes: RefCell::default() }
     }
 }
 
@@ -101,19 +101,24 @@ impl Files for CachedInput<'_> {
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
         let is_pipe = || {
-            name == STANDARD_INPUT || fs::metadata(path_from_name(name)).is_ok_and(|about| !about.is_file())
+            name == STANDARD_INPUT
+                || fs::metadata(path_from_portable_name(name)).is_ok_and(|about| !about.is_file())
         };
         if origin == Origin::Named || !is_pipe() {
-            return self.files.open(name, origin);
+            return self.inner_reader.open(name, origin);
         }
         let mut pipes = self.cached_pipes.borrow_mut();
-        pipes.entry(name.to_owned()).or_insert_with(|| self.files.read(name)).clone().map(OpenFile::from)
+        pipes
+            .entry(name.to_owned())
+            .or_insert_with(|| self.inner_reader.read(name))
+            .clone()
+            .map(OpenFile::from)
     }
 }
 
 /// Returns true if Windows treats the name as a device or a pipe, such as `NUL` in any folder.
 fn is_windows_device(name: &str) -> bool {
-    const DEVICES: [&str; 6] = ["CON", "PRN", "AUX", "NUL", "CONIN$", "CONOUT$"];
+    const WINDOWS_DEVICE_NAMES: [&str; 6] = ["CON", "PRN", "AUX", "NUL", "CONIN$", "CONOUT$"];
     let name = name.replace('\\', "/").to_uppercase();
     let is_pipe = name.starts_with("//") && name.split('/').nth(3) == Some("PIPE");
     let last = name.rsplit('/').next().unwrap_or(&name);
@@ -122,10 +127,10 @@ fn is_windows_device(name: &str) -> bool {
     let is_port = port.is_some_and(|number| {
         matches!(number, "\u{b9}" | "\u{b2}" | "\u{b3}") || matches!(number.as_bytes(), [b'1'..=b'9'])
     });
-    is_pipe || name.starts_with("//./") || is_port || DEVICES.contains(&stem)
+    is_pipe || name.starts_with("//./") || is_port || WINDOWS_DEVICE_NAMES.contains(&stem)
 }
 
-fn describe_error(name: &Path, error: &std::io::Error) -> String {
+fn describe_io_error(name: &Path, error: &std::io::Error) -> String {
     match error.kind() {
         std::io::ErrorKind::NotFound => "there is no such file".to_owned(),
         std::io::ErrorKind::PermissionDenied => "permission denied".to_owned(),
@@ -135,7 +140,7 @@ fn describe_error(name: &Path, error: &std::io::Error) -> String {
 }
 
 /// Returns the error text for a path that is not a regular file.
-fn describe_non_file(metadata: &fs::Metadata) -> &'static str {
+fn describe_non_regular_file(metadata: &fs::Metadata) -> &'static str {
     if metadata.is_dir() { "it is a folder" } else { "it is not a regular file" }
 }
 

@@ -5,15 +5,15 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use callboard_validator::files::{Files, OpenFile, Origin};
 
-use super::{path_from_name, read_to_end};
+use super::{path_from_portable_name, read_to_end};
 
 /// A file reader that enforces `--confine-to` and refuses the `--output` file as an input. Its paths are
 /// canonical.
 pub(crate) struct RestrictedFiles<'a> {
-    pub(crate) files: &'a dyn Files,
+    pub(crate) inner_reader: &'a dyn Files,
     /// The folder that must contain every file not named on the command line.
-    pub(crate) confined_to: Option<PathBuf>,
-    /// The file that the result will replace.
+    pub(crate) allowed_folder: Option<PathBuf>,
+    /// The `--output` file, which the command's result will replace.
     pub(crate) output_file: Option<PathBuf>,
     /// Whether the output file was opened for reading, which happens if it lies in an input folder.
     pub(crate) output_was_read: &'a AtomicBool,
@@ -29,10 +29,10 @@ impl Files for RestrictedFiles<'_> {
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
-        let real = || path_from_name(name).canonicalize().ok();
+        let real = || path_from_portable_name(name).canonicalize().ok();
         let is_output = self.output_file.is_some() && real() == self.output_file;
         self.output_was_read.fetch_or(is_output, Ordering::Relaxed);
-        match (origin, &self.confined_to) {
+        match (origin, &self.allowed_folder) {
             // Missing and forbidden files get the same error, so that it does not reveal which files exist
             // outside.
             (Origin::Named, Some(folder)) if !real().is_some_and(|path| path.starts_with(folder)) => {
@@ -41,7 +41,7 @@ impl Files for RestrictedFiles<'_> {
             (Origin::Typed, _) if is_output => {
                 Err("`--output` would overwrite it: name another file for the result".to_owned())
             }
-            _ => self.files.open(name, origin),
+            _ => self.inner_reader.open(name, origin),
         }
     }
 }

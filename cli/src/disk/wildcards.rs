@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 
 use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 
-use super::{name_of, path_from_name};
+use super::{name_of, path_from_portable_name};
 
 /// Expands an argument to paths. Returns it unchanged if a file has that exact name or nothing matches.
 pub(crate) fn expand_argument(typed: &Path) -> Vec<PathBuf> {
     let name = name_of(typed);
-    if path_from_name(&name).exists() {
+    if path_from_portable_name(&name).exists() {
         return vec![typed.to_owned()];
     }
     // Windows PowerShell passes `'.\my folder\'` with a quote in place of the last backslash.

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use tempfile::{Builder, NamedTempFile};
 
-use super::{describe_error, name_of};
+use super::{describe_io_error, name_of};
 use crate::error::Error;
 
 /// A pending write of one file.
@@ -21,9 +21,9 @@ pub(crate) struct PendingWrite {
     /// The content to write to the file.
     pub(crate) bytes: Vec<u8>,
     /// The content that the file must have before it is replaced; `None` if the file must not exist yet.
-    pub(crate) expected_content: Option<Vec<u8>>,
+    pub(crate) expected_old_content: Option<Vec<u8>>,
     /// Whether the user named the file directly, as opposed to an estate referring to it.
-    pub(crate) is_user_named: bool,
+    pub(crate) is_named_by_user: bool,
 }
 
 /// The error for a file that could not be written.
@@ -42,15 +42,15 @@ impl From<WriteError> for Error {
 }
 
 /// The suffix of a temporary file that holds a file's new content.
-const NEW_CONTENT_SUFFIX: &str = ".callboard-new";
+const NEW_CONTENT_FILE_SUFFIX: &str = ".callboard-new";
 /// The suffix of a temporary file that holds a backup of a file's old content.
 const BACKUP_SUFFIX: &str = ".callboard-old";
 
 /// The number of random characters in the name of a temporary file.
-const RANDOM_NAME_LENGTH: usize = 8;
+const TEMP_NAME_RANDOM_CHARS: usize = 8;
 
 /// The error text for a file that already exists.
-pub(crate) const ALREADY_EXISTS: &str = "it is there already; --force overwrites it";
+pub(crate) const FILE_EXISTS_ERROR: &str = "it is there already; --force overwrites it";
 
 /// Writes all files, or none if any write fails.
 pub(crate) fn write_atomically(files: &[PendingWrite]) -> Result<(), WriteError> {
@@ -84,11 +84,11 @@ pub(crate) fn write_with_private_file(
     bytes: &[u8],
 ) -> Result<(), WriteError> {
     let write_error = |why| WriteError { path: path.to_owned(), reason: why };
-    let mut private = create_temp_file(path, NEW_CONTENT_SUFFIX, true).map_err(write_error)?;
+    let mut private = create_temp_file(path, NEW_CONTENT_FILE_SUFFIX, true).map_err(write_error)?;
     let filled = private.write_all(bytes).and_then(|()| private.as_file().sync_all());
     filled
         .and_then(|()| Ok(private.persist_noclobber(path)?))
-        .map_err(|error| write_error(describe_error(path, &error)))?;
+        .map_err(|error| write_error(describe_io_error(path, &error)))?;
     // A failure to clean up is ignored, so that the original error is reported.
     write_atomically(files).inspect_err(|_| drop(fs::remove_file(path)))
 }
@@ -98,14 +98,14 @@ pub(crate) fn write_with_private_file(
 pub(crate) fn check_writable(path: &Path, force: bool) -> Result<(), String> {
     let target = match fs::symlink_metadata(path) {
         Ok(_) if force => check_replaceable(path, true)?,
-        Ok(_) => return Err(ALREADY_EXISTS.to_owned()),
+        Ok(_) => return Err(FILE_EXISTS_ERROR.to_owned()),
         Err(_) => path.to_owned(),
     };
-    create_temp_file(&target, NEW_CONTENT_SUFFIX, false).map(drop)
+    create_temp_file(&target, NEW_CONTENT_FILE_SUFFIX, false).map(drop)
 }
 
 /// Reads a file that is about to be replaced; `None` if it does not exist. Fails if it may not be replaced.
-pub(crate) fn read_existing(path: &Path, is_user_named: bool) -> Result<Option<Vec<u8>>, String> {
+pub(crate) fn read_file_to_replace(path: &Path, is_user_named: bool) -> Result<Option<Vec<u8>>, String> {
     match fs::symlink_metadata(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         _ => read_bytes(&check_replaceable(path, is_user_named)?).map(Some),
@@ -114,7 +114,7 @@ pub(crate) fn read_existing(path: &Path, is_user_named: bool) -> Result<Option<V
 
 /// A write whose new content is staged in a temporary file next to the target.
 struct StagedWrite {
-    /// The path of the target, with links resolved.
+    /// The path of the file to write, with links resolved.
     target: PathBuf,
     new_content: NamedTempFile,
     /// A backup of the old content, if the write may have to be rolled back.
@@ -129,12 +129,12 @@ struct CommittedWrite {
 
 impl StagedWrite {
     fn stage(file: &PendingWrite, needs_backup: bool) -> Result<StagedWrite, String> {
-        let Some(before) = &file.expected_content else {
-            let new = write_temp_file(&file.path, NEW_CONTENT_SUFFIX, &file.bytes, None)?;
+        let Some(before) = &file.expected_old_content else {
+            let new = write_temp_file(&file.path, NEW_CONTENT_FILE_SUFFIX, &file.bytes, None)?;
             return Ok(StagedWrite { target: file.path.clone(), new_content: new, backup: None });
         };
-        let target = check_replaceable(&file.path, file.is_user_named)?;
-        let new = write_temp_file(&target, NEW_CONTENT_SUFFIX, &file.bytes, Some(&target))?;
+        let target = check_replaceable(&file.path, file.is_named_by_user)?;
+        let new = write_temp_file(&target, NEW_CONTENT_FILE_SUFFIX, &file.bytes, Some(&target))?;
         let old = needs_backup
             .then(|| write_temp_file(&target, BACKUP_SUFFIX, before, Some(&target)))
             .transpose()?;
@@ -143,20 +143,22 @@ impl StagedWrite {
 
     fn commit(self, file: &PendingWrite) -> Result<CommittedWrite, String> {
         let StagedWrite { target, new_content: new, backup: old } = self;
-        match &file.expected_content {
+        match &file.expected_old_content {
             None => new.persist_noclobber(&target).map(drop).map_err(|failed| match failed.error.kind() {
-                io::ErrorKind::AlreadyExists => ALREADY_EXISTS.to_owned(),
-                _ => describe_error(&target, &failed.error),
+                io::ErrorKind::AlreadyExists => FILE_EXISTS_ERROR.to_owned(),
+                _ => describe_io_error(&target, &failed.error),
             })?,
-            Some(before) if read_bytes(&target)? != *before => return Err(CHANGED_SINCE_READ.to_owned()),
-            Some(_) => replace(new, &target).map_err(|error| describe_error(&target, &error))?,
+            Some(before) if read_bytes(&target)? != *before => {
+                return Err(CHANGED_SINCE_READ_ERROR.to_owned());
+            }
+            Some(_) => replace_file(new, &target).map_err(|error| describe_io_error(&target, &error))?,
         }
         Ok(CommittedWrite { target, backup: old })
     }
 }
 
 /// The error text for a file that was modified after it was read.
-pub(crate) const CHANGED_SINCE_READ: &str = "it changed since it was read; run the command again";
+pub(crate) const CHANGED_SINCE_READ_ERROR: &str = "it changed since it was read; run the command again";
 
 impl CommittedWrite {
     /// Restores the old content, unless another program has changed the file since.
@@ -165,23 +167,23 @@ impl CommittedWrite {
             return Err("somebody else changed it too".to_owned());
         }
         let done = match self.backup {
-            Some(old) => replace(old, &self.target),
+            Some(old) => replace_file(old, &self.target),
             None => fs::remove_file(&self.target),
         };
-        done.map_err(|error| describe_error(&self.target, &error))
+        done.map_err(|error| describe_io_error(&self.target, &error))
     }
 }
 
 /// Resolves links, and checks that the file may be replaced.
 fn check_replaceable(path: &Path, is_user_named: bool) -> Result<PathBuf, String> {
-    let failed = |error: io::Error| describe_error(path, &error);
+    let failed = |error: io::Error| describe_io_error(path, &error);
     let target = fs::canonicalize(path).map_err(|error| match fs::symlink_metadata(path) {
         Ok(_) if error.kind() == io::ErrorKind::NotFound => "it links to a file that is not there".to_owned(),
         _ => failed(error),
     })?;
     let metadata = fs::metadata(&target).map_err(failed)?;
     if !metadata.is_file() {
-        return Err(super::describe_non_file(&metadata).to_owned());
+        return Err(super::describe_non_regular_file(&metadata).to_owned());
     }
     // An administrator can write to read-only files. As in an editor, that is allowed for a file that the
     // user named, but not for one that only an estate refers to.
@@ -199,7 +201,7 @@ fn check_replaceable(path: &Path, is_user_named: bool) -> Result<PathBuf, String
 }
 
 fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
-    fs::read(path).map_err(|error| describe_error(path, &error))
+    fs::read(path).map_err(|error| describe_io_error(path, &error))
 }
 
 /// Creates a temporary file next to `path` with these bytes, and with the owner and permissions of `like`.
@@ -217,7 +219,7 @@ fn write_temp_file(
     };
     write(&mut file).map_err(|error| error.to_string())?;
     if let Some(like) = like {
-        ownership::copy_from(like, file.as_file())?;
+        ownership::copy_owner_and_mode(like, file.as_file())?;
     }
     Ok(file)
 }
@@ -229,9 +231,9 @@ fn create_temp_file(path: &Path, suffix: &str, is_private: bool) -> Result<Named
         io::ErrorKind::NotFound => "there is no such folder".to_owned(),
         _ => format!("no file can be created in its folder: {error}"),
     };
-    let start = temp_prefix(path);
+    let start = temp_name_prefix(path);
     let mut builder = Builder::new();
-    builder.prefix(&start).rand_bytes(RANDOM_NAME_LENGTH).suffix(suffix);
+    builder.prefix(&start).rand_bytes(TEMP_NAME_RANDOM_CHARS).suffix(suffix);
     // A new file gets the permissions of the user's umask. A replacement stays private until it gets the
     // permissions of the old file.
     #[cfg(unix)]
@@ -254,27 +256,27 @@ fn parent_folder(path: &Path) -> &Path {
 
 /// Returns the name prefix of a file's temporary files. A long name is truncated to leave room for the
 /// suffix.
-fn temp_prefix(path: &Path) -> OsString {
-    const MAX_CHARS: usize = 60;
+fn temp_name_prefix(path: &Path) -> OsString {
+    const MAX_FILE_NAME_CHARS: usize = 60;
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let start: String = name.chars().take(MAX_CHARS).collect();
+    let start: String = name.chars().take(MAX_FILE_NAME_CHARS).collect();
     format!(".{start}.").into()
 }
 
 /// The point at which an earlier run was interrupted while writing a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum InterruptedWrite {
-    /// The file still has its old content.
+    /// The write was interrupted while the file still had its old content.
     BeforeReplace,
-    /// The file already has its new content.
+    /// The write was interrupted after the file got its new content.
     AfterReplace,
 }
 
-/// Removes the temporary files that an interrupted process left for `path`, and returns when it was
-/// interrupted. Temporary files of a running process are kept.
+/// Removes the temporary files that an interrupted process left for `path`, and returns whether that process
+/// stopped before or after it replaced the file. Temporary files of a running process are kept.
 pub(crate) fn remove_stale_temp_files(path: &Path) -> Option<InterruptedWrite> {
     let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    let start = temp_prefix(&target);
+    let start = temp_name_prefix(&target);
     let entries = fs::read_dir(parent_folder(&target)).ok()?;
     let removed = entries.flatten().filter_map(|entry| {
         let interrupted = parse_temp_name(&entry.file_name(), &start)?;
@@ -288,24 +290,24 @@ pub(crate) fn remove_stale_temp_files(path: &Path) -> Option<InterruptedWrite> {
 fn parse_temp_name(name: &OsStr, start: &OsStr) -> Option<InterruptedWrite> {
     let rest = name.to_str()?.strip_prefix(start.to_str()?)?;
     let (random, interrupted) =
-        match (rest.strip_suffix(NEW_CONTENT_SUFFIX), rest.strip_suffix(BACKUP_SUFFIX)) {
+        match (rest.strip_suffix(NEW_CONTENT_FILE_SUFFIX), rest.strip_suffix(BACKUP_SUFFIX)) {
             (Some(random), _) => (random, InterruptedWrite::BeforeReplace),
             (_, Some(random)) => (random, InterruptedWrite::AfterReplace),
             _ => return None,
         };
-    (random.len() == RANDOM_NAME_LENGTH && random.bytes().all(|byte| byte.is_ascii_alphanumeric()))
+    (random.len() == TEMP_NAME_RANDOM_CHARS && random.bytes().all(|byte| byte.is_ascii_alphanumeric()))
         .then_some(interrupted)
 }
 
 /// Atomically replaces `target` with the temporary file.
 #[cfg(not(windows))]
-fn replace(new: NamedTempFile, target: &Path) -> io::Result<()> {
+fn replace_file(new: NamedTempFile, target: &Path) -> io::Result<()> {
     new.persist(target).map(drop).map_err(|failed| failed.error)
 }
 
 /// Atomically replaces `target` with the temporary file. A plain rename would lose the target's permissions.
 #[cfg(windows)]
-fn replace(new: NamedTempFile, target: &Path) -> io::Result<()> {
+fn replace_file(new: NamedTempFile, target: &Path) -> io::Result<()> {
     use winsafe::{ReplaceFile, co};
 
     let not_text = || io::Error::new(io::ErrorKind::InvalidFilename, "its path is not Unicode");
@@ -336,7 +338,7 @@ mod ownership {
     use std::path::Path;
 
     /// Copies the owner and permissions of `like` to the file that will replace it.
-    pub(super) fn copy_from(like: &Path, new: &File) -> Result<(), String> {
+    pub(super) fn copy_owner_and_mode(like: &Path, new: &File) -> Result<(), String> {
         let about = |error: io::Error| format!("its permissions can't be kept: {error}");
         let old = fs::metadata(like).map_err(about)?;
         let own = new.metadata().map_err(about)?;
@@ -348,7 +350,7 @@ mod ownership {
             })?;
         }
         #[cfg(any(target_os = "linux", target_os = "macos"))]
-        super::attributes::copy(&File::open(like).map_err(about)?, new).map_err(about)?;
+        super::attributes::copy_extended_attributes(&File::open(like).map_err(about)?, new).map_err(about)?;
         // The mode is set last, because changing the owner clears some of its bits.
         new.set_permissions(old.permissions()).map_err(about)
     }
@@ -360,7 +362,7 @@ mod ownership {
     use std::fs::File;
     use std::path::Path;
 
-    pub(super) fn copy_from(_like: &Path, _new: &File) -> Result<(), String> {
+    pub(super) fn copy_owner_and_mode(_like: &Path, _new: &File) -> Result<(), String> {
         Ok(())
     }
 }
@@ -373,23 +375,23 @@ mod attributes {
 
     use rustix::fs::{XattrFlags, fgetxattr, flistxattr, fremovexattr, fsetxattr};
 
-    const ACCESS_LIST: &str = "system.posix_acl_access";
+    const POSIX_ACL_ATTRIBUTE: &str = "system.posix_acl_access";
 
-    /// The size limit of Linux for the list of attribute names, and for each value.
-    const MAX_BYTES: usize = 64 * 1024;
+    /// The size limit of Linux for the list of a file's extended attribute names, and for each value.
+    const MAX_ATTRIBUTE_BYTES: usize = 64 * 1024;
 
-    pub(super) fn copy(from: &File, to: &File) -> io::Result<()> {
+    pub(super) fn copy_extended_attributes(from: &File, to: &File) -> io::Result<()> {
         // The new file may have inherited an access control list that the old one lacks.
-        let _ = fremovexattr(to, ACCESS_LIST);
-        let mut names = vec![0; MAX_BYTES];
+        let _ = fremovexattr(to, POSIX_ACL_ATTRIBUTE);
+        let mut names = vec![0; MAX_ATTRIBUTE_BYTES];
         // An error means that the file system has no extended attributes to copy.
         let length = flistxattr(from, &mut names[..]).unwrap_or_default();
-        let mut value = vec![0; MAX_BYTES];
+        let mut value = vec![0; MAX_ATTRIBUTE_BYTES];
         for name in names[..length].split(|byte| *byte == 0).filter(|name| !name.is_empty()) {
             let set = fgetxattr(from, name, &mut value[..])
                 .and_then(|length| fsetxattr(to, name, &value[..length], XattrFlags::empty()));
             // Only the access control list is essential. Other attributes may be managed by the system.
-            if name == ACCESS_LIST.as_bytes() {
+            if name == POSIX_ACL_ATTRIBUTE.as_bytes() {
                 set?;
             }
         }
@@ -445,12 +447,12 @@ mod tests {
         let new = |name: &str, replaces: Option<&str>| PendingWrite {
             path: path(name),
             bytes: format!("new {name}").into_bytes(),
-            expected_content: replaces.map(|text| text.as_bytes().to_vec()),
-            is_user_named: true,
+            expected_old_content: replaces.map(|text| text.as_bytes().to_vec()),
+            is_named_by_user: true,
         };
         let failed = write_atomically(&[new("a", Some("old a")), new("b", None), new("c", Some("old c"))])
             .unwrap_err();
-        assert_eq!((failed.path, failed.reason.as_str()), (path("c"), CHANGED_SINCE_READ));
+        assert_eq!((failed.path, failed.reason.as_str()), (path("c"), CHANGED_SINCE_READ_ERROR));
         assert_eq!(fs::read_to_string(path("a")).unwrap(), "old a");
         assert_eq!(fs::read_to_string(path("c")).unwrap(), "somebody's");
         assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2);
@@ -460,7 +462,7 @@ mod tests {
     fn only_unlocked_temp_files_are_removed() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("a");
-        let at_work = create_temp_file(&file, NEW_CONTENT_SUFFIX, false).unwrap();
+        let at_work = create_temp_file(&file, NEW_CONTENT_FILE_SUFFIX, false).unwrap();
         assert_eq!(remove_stale_temp_files(&file), None);
         assert!(at_work.path().exists());
         // Imitate a killed process, which leaves the file behind but unlocked.

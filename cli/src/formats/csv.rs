@@ -32,7 +32,7 @@ pub(super) fn write_csv(checked: ValidationResults<'_>, out: &mut dyn Write) -> 
 }
 
 fn finding_row(finding: &Finding, report: &Report) -> [String; 7] {
-    let (computer, instance) = locate_finding_object(&finding.object, report);
+    let (computer, instance) = computer_and_instance_names(&finding.object, report);
     let status = match finding.severity {
         Severity::Error => "Fail",
         Severity::Warning => "Warning",
@@ -55,7 +55,7 @@ fn finding_row(finding: &Finding, report: &Report) -> [String; 7] {
 }
 
 fn skipped_rule_row(skipped: &NotChecked, report: &Report) -> [String; 7] {
-    let (computer, instance) = locate_finding_object(&skipped.object, report);
+    let (computer, instance) = computer_and_instance_names(&skipped.object, report);
     let details = format!("{}: {} ({})", skipped.object, skipped.detail, skipped.why.name());
     [
         computer,
@@ -80,7 +80,7 @@ fn rule_category(code: &str) -> &'static str {
 }
 
 /// Returns the computer name and the instance name for a finding's object. Both are empty without an estate.
-fn locate_finding_object(object: &str, report: &Report) -> (String, String) {
+fn computer_and_instance_names(object: &str, report: &Report) -> (String, String) {
     let Some(estate) = report.estate.as_deref() else { return (String::new(), String::new()) };
     let is_node = estate.cluster.nodes.find(|node| node.name == object).is_some();
     let computer = if is_node { object } else { &estate.cluster.name };

@@ -12,8 +12,8 @@ use crate::text::printable_lines;
 pub(super) fn write_annotations(checked: ValidationResults<'_>, out: &mut dyn Write) -> io::Result<()> {
     let mut written = BTreeSet::new();
     for (name, report) in checked.reports_by_file() {
-        let findings = report.findings.iter().map(|finding| finding_command(finding, name, report));
-        let skipped = report.not_checked.iter().map(|skipped| skipped_rule_command(skipped, name));
+        let findings = report.findings.iter().map(|finding| finding_annotation(finding, name, report));
+        let skipped = report.not_checked.iter().map(|skipped| skipped_rule_debug_message(skipped, name));
         for line in findings.chain(skipped) {
             if !written.contains(&line) {
                 writeln!(out, "{line}")?;
@@ -24,7 +24,7 @@ pub(super) fn write_annotations(checked: ValidationResults<'_>, out: &mut dyn Wr
     Ok(())
 }
 
-fn finding_command(finding: &Finding, name: &str, report: &Report) -> String {
+fn finding_annotation(finding: &Finding, name: &str, report: &Report) -> String {
     let command = match finding.severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
@@ -33,7 +33,7 @@ fn finding_command(finding: &Finding, name: &str, report: &Report) -> String {
     let position = SourcePosition::from_finding(finding, report);
     let mut properties = format!(
         "file={}",
-        escape_property(&repository_path(position.map_or(name, |position| position.path)))
+        escape_workflow_property(&repository_path(position.map_or(name, |position| position.path)))
     );
     if let Some(SourcePosition { start, .. }) = position {
         properties.push_str(&format!(",line={},col={}", start.line, start.column));
@@ -41,23 +41,23 @@ fn finding_command(finding: &Finding, name: &str, report: &Report) -> String {
     let help = finding.help.as_deref().map_or(String::new(), |help| format!("\nhelp: {help}"));
     format!(
         "::{command} {properties},title={}::{}",
-        escape_property(&rule_heading(finding.code)),
-        escape_data(&format!("{}{help}", finding.message))
+        escape_workflow_property(&rule_heading(finding.code)),
+        escape_workflow_message(&format!("{}{help}", finding.message))
     )
 }
 
-fn skipped_rule_command(skipped: &NotChecked, name: &str) -> String {
+fn skipped_rule_debug_message(skipped: &NotChecked, name: &str) -> String {
     let NotChecked { object, detail, why, .. } = skipped;
     let text =
         format!("{name}: not checked: {}: {object}: {detail} ({})", rule_heading(skipped.code), why.name());
-    format!("::debug::{}", escape_data(&text))
+    format!("::debug::{}", escape_workflow_message(&text))
 }
 
 /// Escapes the message of a workflow command. The runner decodes only these three escapes.
-fn escape_data(text: &str) -> String {
+fn escape_workflow_message(text: &str) -> String {
     printable_lines(text).replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A")
 }
 
-fn escape_property(text: &str) -> String {
-    escape_data(text).replace(':', "%3A").replace(',', "%2C")
+fn escape_workflow_property(text: &str) -> String {
+    escape_workflow_message(text).replace(':', "%3A").replace(',', "%2C")
 }

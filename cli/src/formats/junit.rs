@@ -56,7 +56,7 @@ fn rule_test_case(
             status.set_message(printable(&join_skip_reasons(&skipped, "; ")));
             status
         }
-        None if found.is_empty() && !was_checked(rule, report, checked) => return None,
+        None if found.is_empty() && !rule_was_checked(rule, report, checked) => return None,
         None => TestCaseStatus::success(),
     };
     let mut case = new_test_case(&rule_heading(rule.code), name, status);
@@ -76,7 +76,7 @@ fn rule_test_case(
         format!("{system_out}\n{}", join_skip_reasons(&skipped, "\n"))
     };
     if !system_out.trim().is_empty() {
-        case.set_system_out(escape_lines(system_out.trim()));
+        case.set_system_out(escape_multiline_xml(system_out.trim()));
     }
     Some(case)
 }
@@ -93,12 +93,12 @@ pub(super) fn failure_status(kind: &str, message: &str, description: &str) -> Te
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
     status.set_message(printable(message));
     status.set_type(kind);
-    status.set_description(escape_lines(description));
+    status.set_description(escape_multiline_xml(description));
     status
 }
 
 /// Escapes multi-line text for XML, including tabs, which the XML writer would drop.
-pub(super) fn escape_lines(text: &str) -> String {
+pub(super) fn escape_multiline_xml(text: &str) -> String {
     printable_lines(text).replace('\t', "\\u{9}")
 }
 
@@ -116,7 +116,7 @@ pub(super) fn describe_findings(findings: &[&Finding], report: &Report) -> Strin
             text.push_str(&format!("\n  --> {position}"));
         }
         for (place, label) in &finding.related {
-            text.push_str(&format!("\n  --> {}: {label}", SourcePosition::from_place(*place, report)));
+            text.push_str(&format!("\n  --> {}: {label}", SourcePosition::from_byte_span(*place, report)));
         }
         if let Some(help) = &finding.help {
             text.push_str(&format!("\n  help: {help}"));
@@ -126,9 +126,9 @@ pub(super) fn describe_findings(findings: &[&Finding], report: &Report) -> Strin
     findings.iter().map(describe).collect::<Vec<_>>().join("\n\n")
 }
 
-/// Returns true if a rule without findings is known to have run. That is certain only for the estate rules,
-/// and only if the estate could be built.
-fn was_checked(rule: &Rule, report: &Report, checked: ValidationResults<'_>) -> bool {
+/// Returns true if a rule without findings is known to have run. That is certain only for the rules that
+/// check an estate, and only if the estate could be built from the file.
+fn rule_was_checked(rule: &Rule, report: &Report, checked: ValidationResults<'_>) -> bool {
     let is_estate_check = |check: &Check| {
         matches!(
             check,
@@ -140,7 +140,7 @@ fn was_checked(rule: &Rule, report: &Report, checked: ValidationResults<'_>) -> 
                 | Check::State(_)
         )
     };
-    report.estate_for_calls().is_some()
+    report.model_for_call_analysis().is_some()
         && !rule.code.starts_with("EXP")
         && checked.rules.iter().any(|one| one.code == rule.code)
         && rule.checks.iter().any(is_estate_check)

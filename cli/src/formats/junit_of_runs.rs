@@ -10,7 +10,7 @@ use callboard_sim::run::step_limit;
 use callboard_validator::finding::{Finding, Report, Severity};
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
-use super::junit::{describe_findings, escape_lines, failure_status, new_test_case, write_report};
+use super::junit::{describe_findings, escape_multiline_xml, failure_status, new_test_case, write_report};
 use super::strip_dot_slash;
 use crate::text::printable;
 
@@ -80,7 +80,7 @@ fn unreadable_file_suite(path: &str, report: &Report) -> TestSuite {
 fn error_status(message: &str, description: &str) -> TestCaseStatus {
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
     status.set_message(printable(message));
-    status.set_description(escape_lines(description));
+    status.set_description(escape_multiline_xml(description));
     status
 }
 

@@ -21,33 +21,33 @@ use callboard_sim::record_text::{self, RecordText};
 use crate::text::QuotedIfNeeded;
 pub use crate::text::quoted_words;
 
-/// Writes one line for each record of the trace.
+/// Writes one line of `key=value` pairs for each event of a simulation's trace.
 pub fn write(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
     trace.iter().try_for_each(|record| write_line(estate, record, out))
 }
 
 fn write_line(estate: &Estate, record: &Record, out: &mut dyn Write) -> io::Result<()> {
     let text = record_text::describe(estate, record);
-    write!(out, "t={} {}={}", record.at.0, object_key(text.about), QuotedIfNeeded(&text.object))?;
+    write!(out, "t={} {}={}", record.at.0, object_kind_key(text.about), QuotedIfNeeded(&text.object))?;
     if let Some(node) = record.node.filter(|node| text.about != Object::Node(*node)) {
         let key = if matches!(text.about, Object::Node(_)) { "by" } else { "node" };
         write!(out, " {key}={}", QuotedIfNeeded(&estate.cluster.nodes[node].name))?;
     }
-    write_action(record, &text, out)?;
+    write_action_field(record, &text, out)?;
     for (index, rule) in record.rules().iter().enumerate() {
         write!(out, "{}{rule}", if index == 0 { " rule=" } else { "," })?;
     }
     writeln!(out)
 }
 
-fn write_action(record: &Record, text: &RecordText, out: &mut dyn Write) -> io::Result<()> {
+fn write_action_field(record: &Record, text: &RecordText, out: &mut dyn Write) -> io::Result<()> {
     let to = text.to.as_deref().unwrap_or_default();
     match record.what {
         RecordKind::ResourceStateChanged { .. }
         | RecordKind::GroupStateChanged { .. }
         | RecordKind::NodeStateChanged { .. }
         | RecordKind::NodeStatusChanged { .. }
-        | RecordKind::NetworkStateChanged { .. } => write!(out, " action={}", KebabCase(to)),
+        | RecordKind::NetworkStateChanged { .. } => write!(out, " action={}", KebabCaseDisplay(to)),
         RecordKind::Injected { .. } => write!(out, " action={to}"),
         RecordKind::Refused { .. } | RecordKind::FaultEnded { .. } => {
             write!(out, " action={} verb={to}", text.kind)
@@ -61,7 +61,7 @@ fn write_action(record: &Record, text: &RecordText, out: &mut dyn Write) -> io::
     }
 }
 
-fn object_key(object: Object) -> &'static str {
+fn object_kind_key(object: Object) -> &'static str {
     match object {
         Object::Cluster => "cluster",
         Object::Node(_) => "node",
@@ -79,9 +79,9 @@ fn object_key(object: Object) -> &'static str {
 }
 
 /// Displays a CamelCase name in kebab case: `OnlinePending` becomes `online-pending`.
-struct KebabCase<'a>(&'a str);
+struct KebabCaseDisplay<'a>(&'a str);
 
-impl fmt::Display for KebabCase<'_> {
+impl fmt::Display for KebabCaseDisplay<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (index, c) in self.0.char_indices() {
             let hyphen = if c.is_ascii_uppercase() && index > 0 { "-" } else { "" };
@@ -97,6 +97,6 @@ mod tests {
 
     #[test]
     fn state_names_become_kebab_case() {
-        assert_eq!(KebabCase("OnlinePending").to_string(), "online-pending");
+        assert_eq!(KebabCaseDisplay("OnlinePending").to_string(), "online-pending");
     }
 }

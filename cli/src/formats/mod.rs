@@ -81,8 +81,8 @@ pub fn write(format: FindingsFormat, checked: ValidationResults<'_>, io: &mut Io
             &WithAnswer { answer: Some(&answer()), result: FindingsV1::of(checked.reports) },
             io.out,
         )?,
-        FindingsFormat::Brief => render::answer::print_brief(&answer(), io.out)?,
-        FindingsFormat::Sarif => write_json(&sarif::build_log(checked), io.out)?,
+        FindingsFormat::Brief => render::answer::print_in_brief_format(&answer(), io.out)?,
+        FindingsFormat::Sarif => write_json(&sarif::build_sarif_log(checked), io.out)?,
         FindingsFormat::Junit => junit::write_junit(checked, io.out)?,
         FindingsFormat::Github => github::write_annotations(checked, io.out)?,
         FindingsFormat::Csv => csv::write_csv(checked, io.out)?,
@@ -100,14 +100,14 @@ struct SourcePosition<'a> {
 }
 
 impl<'a> SourcePosition<'a> {
-    fn from_place(place: Place, report: &'a Report) -> SourcePosition<'a> {
+    fn from_byte_span(place: Place, report: &'a Report) -> SourcePosition<'a> {
         let source = report.sources.get(place.source);
         let start = source.position(place.start as usize);
         SourcePosition { path: &source.name, start, end: source.position(place.end as usize).max(start) }
     }
 
     fn from_finding(finding: &Finding, report: &'a Report) -> Option<SourcePosition<'a>> {
-        finding.place.map(|place| SourcePosition::from_place(place, report))
+        finding.place.map(|place| SourcePosition::from_byte_span(place, report))
     }
 }
 

@@ -6,7 +6,7 @@ use std::path::Path;
 use callboard_validator::suggestion::Corrected;
 use similar::{Algorithm, DiffTag, TextDiff};
 
-use crate::disk::{path_from_name, repository};
+use crate::disk::{path_from_portable_name, repository};
 use crate::text::printable_lines;
 
 /// The number of context lines around a change.
@@ -71,7 +71,7 @@ fn is_printable(text: &str) -> bool {
 
 /// Quotes a file name with C-style octal escapes if it has special characters, as git does.
 fn quote_git_path(name: &str) -> String {
-    let path = path_from_name(name);
+    let path = path_from_portable_name(name);
     if is_printable(name) && !name.contains(['"', '\\', '\n', '\t']) && path.to_str().is_some() {
         return name.to_owned();
     }
@@ -127,15 +127,17 @@ fn git_delta(before: &[u8], after: &[u8]) -> Vec<u8> {
 /// Writes git's base85 encoding: lines of up to 52 bytes, each prefixed by a length letter, then an empty
 /// line.
 fn write_base85(bytes: &[u8], out: &mut dyn Write) -> io::Result<()> {
-    const DIGITS: &[u8; 85] =
+    const BASE85_DIGITS: &[u8; 85] =
         b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz!#$%&()*+-;<=>?@^_`{|}~";
-    let letters = &DIGITS[10..62];
+    let letters = &BASE85_DIGITS[10..62];
     for line in bytes.chunks(letters.len()) {
         out.write_all(&[letters[line.len() - 1]])?;
         for four in line.chunks(4) {
             let number =
                 u32::from_be_bytes(std::array::from_fn(|at| four.get(at).copied().unwrap_or_default()));
-            out.write_all(&[4, 3, 2, 1, 0].map(|power| DIGITS[(number / 85_u32.pow(power) % 85) as usize]))?;
+            out.write_all(
+                &[4, 3, 2, 1, 0].map(|power| BASE85_DIGITS[(number / 85_u32.pow(power) % 85) as usize]),
+            )?;
         }
         writeln!(out)?;
     }

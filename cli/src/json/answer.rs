@@ -32,7 +32,8 @@ pub struct AnswerV1 {
     /// The further failures that would now take a role offline, but would not have before.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub risks: Vec<RiskV1>,
-    /// Whether the cluster keeps quorum only if Windows happens to remove the vote of the right node.
+    /// Whether the cluster keeps quorum only by chance: Windows removes one node's vote to avoid a tie, and
+    /// must happen to pick the right node.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_coin_toss: bool,
     /// The main table or timeline of the answer.
@@ -53,7 +54,8 @@ pub struct AnswerV1 {
 pub enum Verdict {
     /// Everything works after the fault or change.
     Yes,
-    /// Everything works after the fault or change, provided that nothing in `risks` fails too.
+    /// Everything works after the fault or change, unless one of the further failures in the answer's `risks`
+    /// happens too.
     YesIf,
     /// The result depends on a missing fact or a random choice, or the simulation ended before the cluster
     /// was stable.
@@ -67,7 +69,7 @@ impl From<verdict::Verdict> for Verdict {
     fn from(verdict: verdict::Verdict) -> Verdict {
         match verdict {
             verdict::Verdict::Yes => Verdict::Yes,
-            verdict::Verdict::YesIf => Verdict::YesIf,
+            verdict::Verdict::YesUnlessAnotherFailure => Verdict::YesIf,
             verdict::Verdict::Unknown => Verdict::Unknown,
             verdict::Verdict::No => Verdict::No,
         }
@@ -86,14 +88,15 @@ impl Verdict {
     }
 }
 
-/// A role that is interrupted.
+/// A role (resource group) whose service to clients is interrupted.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct RoleV1 {
     /// The name of the role.
     pub role: String,
     /// The interrupted resources that clients use.
     pub resources: Vec<String>,
-    /// The time in which at least one of the resources is offline; null if they stay offline.
+    /// The time in which at least one of the role's interrupted resources is offline; null if they stay
+    /// offline.
     pub offline_ms: Option<u64>,
     /// Whether the resources stay offline until somebody acts.
     pub needs_person: bool,
@@ -106,11 +109,11 @@ pub struct RoleV1 {
 pub struct RiskV1 {
     /// The failure, written as a line of a scenario script.
     pub fault: String,
-    /// The nodes that are down or paused at that time.
+    /// The nodes that are down or paused when the further failure happens.
     pub while_away: Vec<String>,
-    /// The roles that would stay offline.
+    /// The roles that would stay offline after the further failure.
     pub offline: Vec<String>,
-    /// The services that would come back with a wrong configuration.
+    /// The services that would come back with a wrong configuration after the further failure.
     pub wrong: Vec<String>,
     /// The roles whose availability groups could fail over only with a possible loss of committed data.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -124,7 +127,7 @@ pub struct TableV1 {
     pub columns: Vec<String>,
     /// The rows, the most important first.
     pub rows: Vec<Vec<String>>,
-    /// The number of further rows in the full result.
+    /// The number of rows that were left out of this table; the full result has them.
     pub more: usize,
 }
 

@@ -21,7 +21,8 @@ pub(crate) struct ApplyV1 {
     /// Whether the script changed the cluster; in a preview, whether it would.
     pub(crate) changed: bool,
     restart_required: bool,
-    /// The reason given with `--override` for accepting the gate's objections.
+    /// The reason given with `--override` for running the plan despite the harmful effects that its
+    /// simulation found.
     #[serde(rename = "override")]
     overridden: Option<String>,
     pub(crate) differences: Vec<SettingMismatchV1>,
@@ -61,7 +62,7 @@ impl ApplyV1 {
             message: lines
                 .iter()
                 .cloned()
-                .chain(plan.override_line())
+                .chain(plan.safety_override_notice())
                 .map(|line| printable(&line).into_owned())
                 .collect::<Vec<_>>()
                 .join("\n"),

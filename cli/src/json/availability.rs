@@ -5,7 +5,7 @@ use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::run::{Failover, ListenerChange};
-use callboard_sim::verdict::availability::{FaultSequence, GroupDowntime};
+use callboard_sim::verdict::availability::{AvailabilityGroupDowntime, FaultSequence};
 use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -37,11 +37,11 @@ impl DataLossV1 {
     pub(crate) fn from_failover(estate: &Estate, failover: &Failover) -> DataLossV1 {
         DataLossV1 {
             role: role_name(estate, failover.availability_group),
-            to: estate.cluster.nodes[failover.to].name.clone(),
+            to: estate.cluster.nodes[failover.new_primary_node].name.clone(),
             failover: failover.kind.name(),
             done: failover.at.is_some(),
-            loss: failover.loss.name(),
-            estimate_ms: match failover.loss {
+            loss: failover.data_loss.name(),
+            estimate_ms: match failover.data_loss {
                 DataLoss::Possible { estimate } => estimate.map(|time| time.0),
                 DataLoss::None | DataLoss::Unknown => None,
             },
@@ -52,7 +52,8 @@ impl DataLossV1 {
     }
 }
 
-/// A listener whose active address, or whose addresses in DNS, have changed at the end.
+/// An availability group listener whose active address, or whose addresses in DNS, have changed by the end of
+/// the simulation.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ListenerV1 {
     /// The listener's network name resource.
@@ -61,7 +62,7 @@ pub struct ListenerV1 {
     pub role: String,
     /// The connection delay for clients with `MultiSubnetFailover=True`.
     pub with_multi_subnet_failover: ClientDelayV1,
-    /// The connection delay for all other clients.
+    /// The connection delay for clients without `MultiSubnetFailover=True`.
     pub without_multi_subnet_failover: ClientDelayV1,
 }
 
@@ -70,22 +71,23 @@ pub struct ListenerV1 {
 pub struct ClientDelayV1 {
     /// The cause: `none`, `tries-offline-address` (about every second connection) or `keeps-old-address`.
     pub delay: &'static str,
-    /// The longest delay. For an old address, the replication time between DNS servers must be added.
+    /// The longest connection delay. If the client keeps an old address, the replication time between DNS
+    /// servers must be added.
     pub up_to_ms: u64,
 }
 
 impl ListenerV1 {
     pub(crate) fn from_change(estate: &Estate, change: &ListenerChange) -> ListenerV1 {
-        let delay = |multi_subnet_failover| match change.delay(multi_subnet_failover) {
+        let delay = |multi_subnet_failover| match change.reconnect_delay(multi_subnet_failover) {
             ClientDelay::None => ClientDelayV1 { delay: "none", up_to_ms: 0 },
             ClientDelay::TriesOfflineAddress => {
                 ClientDelayV1 { delay: "tries-offline-address", up_to_ms: OFFLINE_ADDRESS_TIMEOUT.0 }
             }
-            ClientDelay::KeepsOldAddress { up_to } => {
+            ClientDelay::CachesOldAddress { max_cache_time: up_to } => {
                 ClientDelayV1 { delay: "keeps-old-address", up_to_ms: up_to.0 }
             }
         };
-        let resource = change.last.listener.resource;
+        let resource = change.latest_registration.listener.resource;
         ListenerV1 {
             listener: estate.resources[resource].name.clone(),
             role: role_name(estate, resource),
@@ -95,7 +97,7 @@ impl ListenerV1 {
     }
 }
 
-/// A case, found by a sweep, in which an availability group stays down.
+/// A case in which an availability group stays down, found by trying fault sequences (`sweep`).
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "DowntimeV1")]
 pub struct AvailabilityGroupDowntimeV1 {
@@ -108,8 +110,8 @@ pub struct AvailabilityGroupDowntimeV1 {
     pub by_chance: bool,
     /// The longest time until the cluster's own retry restores the group; null if somebody must act.
     pub offline_ms: Option<u64>,
-    /// The keyword for why the group stays down, such as `no-quorum`. It is the `detail` of a `role-offline`
-    /// reason.
+    /// The keyword for why the availability group stays down, such as `no-quorum`. A verdict's `role-offline`
+    /// reason has the same keywords in its `detail`.
     pub cause: &'static str,
     /// The data loss of a failover away from the failed components: `none`, `possible` or `unknown`.
     pub loss: &'static str,
@@ -129,20 +131,27 @@ pub struct FaultSequenceV1 {
 }
 
 impl AvailabilityGroupDowntimeV1 {
-    /// Converts a downtime to JSON. `to_do` is left empty for the `answer` module to fill in.
-    pub(crate) fn from_downtime(estate: &Estate, downtime: &GroupDowntime) -> AvailabilityGroupDowntimeV1 {
+    /// Converts an availability group's downtime to JSON. The advice in `to_do` is left empty for the
+    /// `answer` module to fill in.
+    pub(crate) fn from_downtime(
+        estate: &Estate,
+        downtime: &AvailabilityGroupDowntime,
+    ) -> AvailabilityGroupDowntimeV1 {
         let sequence = |one: &FaultSequence| FaultSequenceV1 {
             faults: one.faults.iter().map(|fault| written::describe_fault(estate, fault)).collect(),
             at_once: one.is_simultaneous,
         };
         AvailabilityGroupDowntimeV1 {
             role: role_name(estate, downtime.availability_group),
-            after: downtime.sequences.iter().map(sequence).collect(),
+            after: downtime.fault_sequences.iter().map(sequence).collect(),
             by_chance: downtime.depends_on_chance,
             offline_ms: downtime.recovers_after.map(|time| time.0),
             cause: offline_cause_keyword(&downtime.cause),
             loss: downtime.data_loss.name(),
-            failover: downtime.failover.as_ref().map(|failover| DataLossV1::from_failover(estate, failover)),
+            failover: downtime
+                .required_failover
+                .as_ref()
+                .map(|failover| DataLossV1::from_failover(estate, failover)),
             to_do: String::new(),
         }
     }

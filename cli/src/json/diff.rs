@@ -9,7 +9,7 @@ use callboard_validator::settings::ChangedSetting;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::difference::chains::ChainDifference;
+use crate::analysis::difference::chains::CallChainDifference;
 use crate::analysis::difference::compare::{Change, Difference, Outage};
 use crate::analysis::difference::comparison::Comparison;
 
@@ -30,13 +30,13 @@ pub struct DiffV1 {
     pub kind: &'static str,
     /// The number of cases that both inputs have: faults, or runs with the same title.
     pub compared: usize,
-    /// The number of compared cases without a difference.
+    /// The number of compared faults or runs whose result is the same in both inputs.
     pub same: usize,
     /// The faults, runs, resources and clients that only the first input has.
     pub only_in_a: Vec<String>,
     /// The faults, runs, resources and clients that only the second input has.
     pub only_in_b: Vec<String>,
-    /// The differences. Cases that differ in the same way share one entry.
+    /// The differences between the two inputs. Faults or runs that differ in the same way share one entry.
     pub differences: Vec<DifferenceV1>,
     /// The faults for which some random outcomes were not simulated.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -65,14 +65,14 @@ pub struct ChainDifferenceV1 {
 }
 
 impl ChainDifferenceV1 {
-    pub(crate) fn from_difference(difference: ChainDifference) -> Self {
+    pub(crate) fn from_difference(difference: CallChainDifference) -> Self {
         let direction = match difference.severity_change() {
             Ordering::Greater => "worse",
             Ordering::Less => "better",
             Ordering::Equal => "differs",
         };
         let [a, b] = difference.verdicts.map(|verdict| verdict.map(ChainVerdict::name));
-        ChainDifferenceV1 { path: difference.path, placement: difference.owners, a, b, direction }
+        ChainDifferenceV1 { path: difference.call_path, placement: difference.owners, a, b, direction }
     }
 }
 
@@ -95,16 +95,16 @@ impl From<ChangedSetting> for SettingV1 {
     }
 }
 
-/// The differences after a fault, or in a run.
+/// The differences between the two compared inputs after one fault, or in one run.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct DifferenceV1 {
     /// The faults or runs that have these differences.
     pub when: Vec<String>,
-    /// Resources that are online with the intended configuration only in the second input.
+    /// Resources that are online and correctly configured in the second input, but not in the first.
     pub starts_working: Vec<ChangeV1>,
-    /// Resources that are online with the intended configuration only in the first input.
+    /// Resources that are online and correctly configured in the first input, but not in the second.
     pub stops_working: Vec<ChangeV1>,
-    /// Resources whose state, node or configuration differs in any other way.
+    /// Resources whose state, node or configuration differs, other than those that start or stop working.
     pub changes: Vec<ChangeV1>,
     /// Client requests that get a different verdict.
     pub clients: Vec<ChangeV1>,
@@ -116,7 +116,7 @@ pub struct DifferenceV1 {
     pub data_loss: Vec<ChangeV1>,
 }
 
-/// A resource, role or client request whose result differs.
+/// A resource, role or client request whose result differs between the two compared inputs.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ChangeV1 {
     /// The name of the resource, role or client request.
@@ -127,7 +127,7 @@ pub struct ChangeV1 {
     pub b: String,
 }
 
-/// A resource whose total outage time differs.
+/// A resource whose total outage time differs between the two compared inputs.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "AwayV1")]
 pub struct OutageChangeV1 {
@@ -153,7 +153,7 @@ impl DiffV1 {
             only_in_a: found.only_in_a,
             only_in_b: found.only_in_b,
             differences: differences.map(|(when, difference)| DifferenceV1::of(when, difference)).collect(),
-            incomplete: found.incomplete_faults,
+            incomplete: found.partly_simulated_faults,
             settings: Vec::new(),
             chains: Vec::new(),
         }

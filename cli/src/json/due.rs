@@ -1,6 +1,6 @@
 //! Pending events in `what-if/1` and `state/1`.
 
-use callboard_sim::due::{self, Due};
+use callboard_sim::due::{self, UpcomingEvent};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::record_text;
 use schemars::JsonSchema;
@@ -22,7 +22,7 @@ pub struct PendingEventV1 {
 
 impl PendingEventV1 {
     /// Converts a pending event to JSON, with ids resolved to names.
-    pub fn of(estate: &Estate, due: &Due) -> PendingEventV1 {
+    pub fn of(estate: &Estate, due: &UpcomingEvent) -> PendingEventV1 {
         PendingEventV1 {
             at_ms: due.at.0,
             object: record_text::object_name(estate, due.object),

@@ -38,7 +38,7 @@ struct SourceStatementV1 {
     id: &'static str,
     /// The text of the source statement.
     says: &'static str,
-    /// The behavior that callboard chose, if sources disagree about the statement.
+    /// The behavior that callboard simulates, if its sources contradict each other on this statement.
     decided: Option<&'static str>,
     /// The strength of the evidence, such as `documented` or `derived`.
     grade: Option<&'static str>,
@@ -164,7 +164,7 @@ impl ExplainV1 {
     }
 
     /// Adds the known messages that only resemble the query.
-    pub(crate) fn with_guesses(self, entries: &[&Entry]) -> ExplainV1 {
+    pub(crate) fn with_similar_messages(self, entries: &[&Entry]) -> ExplainV1 {
         let guesses =
             entries.iter().map(|entry| SimilarMessageV1 { id: entry.id, title: entry.title }).collect();
         ExplainV1 { guesses, ..self }

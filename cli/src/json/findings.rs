@@ -49,7 +49,7 @@ pub struct FindingV1 {
     pub has_suggestion: bool,
 }
 
-/// A secondary source location of a finding.
+/// A further place in a file that is relevant to a finding.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct RelatedV1 {
     /// The path of the file.
@@ -69,9 +69,9 @@ pub struct NotCheckedV1 {
     pub rule: &'static str,
     /// The object that the rule would have checked.
     pub object: String,
-    /// The reason: `not-applicable`, `unknown` or `needs-an-estate`.
+    /// Why the rule was not checked: `not-applicable`, `unknown` or `needs-an-estate`.
     pub why: &'static str,
-    /// The reason in words, such as the missing fact.
+    /// Why the rule was not checked, in words, such as the fact that is missing.
     pub detail: String,
 }
 
@@ -95,7 +95,7 @@ impl FindingsV1 {
             findings: reports.iter().flat_map(findings).collect(),
             not_checked: reports
                 .iter()
-                .flat_map(|report| report.not_checked.iter().map(not_checked_to_json))
+                .flat_map(|report| report.not_checked.iter().map(skipped_rule_to_json))
                 .collect(),
             summary: SummaryV1 {
                 error: count(Severity::Error),
@@ -127,14 +127,14 @@ fn finding_to_json(finding: &Finding, sources: &Sources) -> FindingV1 {
         related: finding
             .related
             .iter()
-            .map(|(place, label)| related_to_json(*place, label, sources))
+            .map(|(place, label)| related_location_to_json(*place, label, sources))
             .collect(),
         acknowledged: finding.acknowledged.clone(),
         has_suggestion: !finding.suggestion.is_empty(),
     }
 }
 
-fn related_to_json(place: Place, label: &str, sources: &Sources) -> RelatedV1 {
+fn related_location_to_json(place: Place, label: &str, sources: &Sources) -> RelatedV1 {
     let position = sources.position(place);
     RelatedV1 {
         path: sources.get(place.source).name.clone(),
@@ -144,7 +144,7 @@ fn related_to_json(place: Place, label: &str, sources: &Sources) -> RelatedV1 {
     }
 }
 
-fn not_checked_to_json(not_checked: &NotChecked) -> NotCheckedV1 {
+fn skipped_rule_to_json(not_checked: &NotChecked) -> NotCheckedV1 {
     NotCheckedV1 {
         rule: not_checked.code,
         object: not_checked.object.clone(),

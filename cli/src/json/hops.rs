@@ -1,6 +1,6 @@
 //! `hops/1`: the JSON output of `hop`.
 
-use callboard_sim::clients::{Connect, RequestVerdict};
+use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
 use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::delegation::message;
 use callboard_sim::delegation::mode::KdcMode;
@@ -8,7 +8,7 @@ use callboard_sim::delegation::step::HopStep;
 use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::NOT_SUPPORTED;
-use callboard_sim::second_hop::conditions::{self, ConditionCase};
+use callboard_sim::second_hop::conditions::{self, DoubleHopCase};
 use callboard_sim::second_hop::domain;
 use callboard_sim::second_hop::follow::{CredentialPathKind, StoreAccess};
 use callboard_sim::second_hop::remedy::Remedy;
@@ -31,8 +31,8 @@ pub struct HopsV1 {
     pub hops: Vec<HopV1>,
     /// The remote DCOM access of each client to the SSIS service on each node.
     pub dcom: Vec<DcomV1>,
-    /// The verdicts under Microsoft's two conditions for a double hop, for each SQL Server instance of the
-    /// cluster.
+    /// The verdicts for each SQL Server instance of the cluster, by whether SSIS is a separate server and
+    /// whether the client runs on neither server (Microsoft's two conditions for a double hop).
     pub conditions: Vec<ConditionsV1>,
     /// The facts about the domain that callboard assumed, because the estate does not state them.
     pub assumed: Vec<String>,
@@ -46,7 +46,8 @@ pub struct HopsV1 {
 pub struct ConditionsV1 {
     /// The name of the SSIS package store.
     pub target: String,
-    /// The verdict for each of the four combinations of the two conditions.
+    /// The verdict for each of the four combinations of: SSIS and SQL Server are separate servers or not, and
+    /// the client runs on one of them or on neither.
     pub cells: Vec<ConditionVerdictV1>,
 }
 
@@ -55,7 +56,8 @@ pub struct ConditionsV1 {
 #[doc(hidden)]
 pub use self::ConditionVerdictV1 as CellV1;
 
-/// The verdict for one combination of Microsoft's two conditions for a double hop.
+/// The verdict for one combination of Microsoft's two conditions for a double hop: separate servers for SSIS
+/// and SQL Server, and a client that runs on neither.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CellV1")]
 pub struct ConditionVerdictV1 {
@@ -94,12 +96,12 @@ pub struct HopV1 {
     pub vendor: Option<&'static str>,
     /// The expected answer of the domain controller (KDC); null if none is involved.
     pub kdc: Option<String>,
-    /// A description of how the user's token is passed on if both services are on one computer. It is
-    /// derived, not documented.
+    /// A description of how the user's token is passed on if SSIS and SQL Server are on one computer. This is
+    /// inferred; Microsoft does not document it.
     pub token_path: Option<String>,
     /// The error messages that would appear if the service tried the request.
     pub seen: Vec<ErrorMessageV1>,
-    /// The changes that make the verdict `allowed`. Each was simulated.
+    /// The configuration changes that make the request's verdict `allowed`. Each was simulated.
     pub remedies: Vec<RemedyV1>,
     /// The changes that make the domain controller issue the ticket, although Microsoft still does not
     /// support the request. Each was simulated.
@@ -109,8 +111,8 @@ pub struct HopV1 {
 /// One protocol exchange in a double hop, such as a Kerberos ticket request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct StepV1 {
-    /// The keyword of the exchange: `dcom-permission`, `open`, or one from the table of recorded cases, such
-    /// as `client-tgs`.
+    /// The keyword of the protocol exchange: `dcom-permission`, `open`, or a step name of the recorded
+    /// delegation cases (`hop verify`), such as `client-tgs`.
     pub step: &'static str,
     /// The name that the protocol has for the exchange, such as `TGS-REQ, S4U2Proxy`.
     pub exchange: &'static str,
@@ -195,8 +197,8 @@ fn credential_guard_note(rows: &[Row]) -> Option<String> {
     paths.any(|way| way.played.mechanism == Some(Mechanism::ForwardedTgt)).then(|| "Credential Guard is off on the client. It is on by default from Windows 11 22H2 and Windows Server 2025, and stops unconstrained delegation: set `credential-guard = 1`".to_owned())
 }
 
-/// Evaluates Microsoft's two conditions for a double hop for each requested SQL Server instance, with the
-/// roles placed as in its first row.
+/// Evaluates Microsoft's two conditions for a double hop (separate servers, a client on neither) for
+/// each requested SQL Server instance, with the owner nodes of the first request to it.
 fn double_hop_conditions(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Vec<ConditionsV1> {
     let mut first_rows: Vec<&Row> = Vec::new();
     for row in rows {
@@ -204,14 +206,14 @@ fn double_hop_conditions(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Vec<Co
             first_rows.push(row);
         }
     }
-    let cell = |cell: ConditionCase| ConditionVerdictV1 {
+    let cell = |cell: DoubleHopCase| ConditionVerdictV1 {
         separate: cell.separate,
         third_computer: cell.third_computer,
         verdict: cell.answer.verdict.name(),
         rules: cell.answer.rules.to_vec(),
     };
     let row_conditions = |row: &&Row| {
-        let cells = conditions::simulate_conditions(estate, &row.placement, mode, row.target)?;
+        let cells = conditions::simulate_double_hop_cases(estate, &row.placement, mode, row.target)?;
         Some(ConditionsV1 { target: row.target.name(estate), cells: cells.into_iter().map(cell).collect() })
     };
     first_rows.iter().filter_map(row_conditions).collect()
@@ -243,7 +245,7 @@ fn request_to_json(estate: &Estate, row: &Row) -> HopV1 {
     let client = &estate.clients[row.client];
     let StoreAccess { answer, way } = &row.followed;
     let is_double_hop = way.as_ref().is_some_and(|way| way.kind == CredentialPathKind::SecondHop);
-    let is_denied_by_dcom = answer.connect == Connect::DeniedDcom;
+    let is_denied_by_dcom = answer.connect == ConnectOutcome::DeniedDcom;
     let is_denied = answer.verdict == RequestVerdict::DeniedDoubleHop;
     HopV1 {
         client: client.name.clone(),
@@ -251,7 +253,7 @@ fn request_to_json(estate: &Estate, row: &Row) -> HopV1 {
         user: client.user.clone(),
         target: row.target.name(estate),
         placement: row.placement.name(estate),
-        steps: request_exchanges(estate, row),
+        steps: request_protocol_exchanges(estate, row),
         verdict: answer.verdict.name(),
         detail: answer.detail,
         rules: answer.rules.to_vec(),
@@ -270,15 +272,15 @@ fn request_to_json(estate: &Estate, row: &Row) -> HopV1 {
     }
 }
 
-fn request_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
+fn request_protocol_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
     let StoreAccess { answer, way } = &row.followed;
     let client = &estate.clients[row.client];
     let Some(node) = answer.node else { return Vec::new() };
     let host = &estate.cluster.nodes[node].name;
     let is_local = client.node == Some(node);
     let mut steps = Vec::new();
-    if answer.connect != Connect::Unavailable {
-        let denied = answer.connect == Connect::DeniedDcom;
+    if answer.connect != ConnectOutcome::Unavailable {
+        let denied = answer.connect == ConnectOutcome::DeniedDcom;
         steps.push(StepV1 {
             step: "dcom-permission",
             exchange: if is_local { "local call" } else { "DCOM activation" },
@@ -291,9 +293,9 @@ fn request_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
             rules: if is_local { vec!["seed:041"] } else { vec!["delegation:D-54", "ssis:S-20"] },
         });
     }
-    let onward_path = way.iter().filter(|_| answer.connect == Connect::Ok);
-    steps.extend(onward_path.flat_map(|way| way.played.steps.iter().map(exchange_to_json)));
-    let is_refused = answer.connect == Connect::Ok && answer.verdict != RequestVerdict::Allowed;
+    let onward_path = way.iter().filter(|_| answer.connect == ConnectOutcome::Ok);
+    steps.extend(onward_path.flat_map(|way| way.played.steps.iter().map(protocol_exchange_to_json)));
+    let is_refused = answer.connect == ConnectOutcome::Ok && answer.verdict != RequestVerdict::Allowed;
     if matches!(row.target, StoreTarget::Folder(_)) && is_refused {
         steps.push(StepV1 {
             step: "open",
@@ -310,7 +312,7 @@ fn request_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
     steps
 }
 
-pub(super) fn exchange_to_json(step: &HopStep) -> StepV1 {
+pub(super) fn protocol_exchange_to_json(step: &HopStep) -> StepV1 {
     StepV1 {
         step: step.kind.name(),
         exchange: step.kind.exchange(),
@@ -326,13 +328,13 @@ pub(super) fn exchange_to_json(step: &HopStep) -> StepV1 {
 
 fn error_messages(estate: &Estate, followed: &StoreAccess) -> Vec<ErrorMessageV1> {
     let messages = match (followed.answer.connect, &followed.way) {
-        (Connect::DeniedDcom, _) => vec![message::access_denied()],
-        (Connect::Unavailable, _) => vec![message::server_unavailable()],
-        (Connect::Ok, Some(way)) => message::messages_of_release(
+        (ConnectOutcome::DeniedDcom, _) => vec![message::access_denied()],
+        (ConnectOutcome::Unavailable, _) => vec![message::server_unavailable()],
+        (ConnectOutcome::Ok, Some(way)) => message::messages_of_release(
             &way.played,
             estate.sql_server.map(callboard_sim::model::version::SqlVersion::year),
         ),
-        (Connect::Ok, None) => Vec::new(),
+        (ConnectOutcome::Ok, None) => Vec::new(),
     };
     messages.into_iter().map(|message| ErrorMessageV1 { at: message.at, text: message.text }).collect()
 }

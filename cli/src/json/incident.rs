@@ -12,7 +12,7 @@ pub(crate) struct LogAnalysisV1 {
     pub(crate) incidents: Vec<IncidentV1>,
     /// Records that report trouble but belong to no incident, one of each kind.
     pub(crate) warnings: Vec<LogRecordV1>,
-    /// Limits of this answer, such as logs whose clocks could not be compared.
+    /// Caveats of the log analysis, such as logs whose clocks could not be compared.
     pub(crate) notes: Vec<String>,
     /// The number of lines that were read.
     pub(crate) lines: usize,
@@ -23,7 +23,7 @@ pub(crate) struct LogAnalysisV1 {
 pub(crate) struct IncidentV1 {
     /// The keyword for the incident's first cause, such as `heartbeats-lost`, or `unknown`.
     pub(crate) cause: &'static str,
-    /// Whether the log records allow no other first cause.
+    /// Whether the incident's first cause is certain, because the log records fit no other.
     pub(crate) certain: bool,
     /// The keywords for the later failures that the log records show, in order.
     pub(crate) consequences: Vec<&'static str>,
@@ -44,7 +44,7 @@ pub(crate) struct IncidentV1 {
     pub(crate) cannot_tell: Vec<&'static str>,
     /// Advice on the next step of the investigation.
     pub(crate) to_do: String,
-    /// A command that simulates the same fault on a shipped estate.
+    /// A command that simulates the same fault on a built-in example estate.
     pub(crate) rehearse: Option<String>,
     /// The incident's date and time zone, for text output.
     #[serde(skip)]

@@ -46,7 +46,8 @@ pub struct FullLessonV1 {
     pub title: String,
     /// The question that the lesson answers.
     pub about: String,
-    /// The ids of the statements in Microsoft's procedure that the lesson demonstrates.
+    /// The ids of the statements that the lesson demonstrates, from Microsoft's procedure for clustering
+    /// SSIS.
     pub sources: Vec<String>,
     /// The technical terms that the lesson defines.
     pub terms: Vec<TermV1>,
@@ -103,7 +104,7 @@ pub struct ChoiceV1 {
 pub struct AnswerV1 {
     /// The letter of the prediction that came true.
     pub letter: char,
-    /// The simulated result, in the keywords of the JSON output of runs.
+    /// The simulated result, as the keywords that the JSON output of `run` uses for it.
     pub result: String,
     /// The file that was simulated to answer the question.
     pub played: String,
@@ -122,7 +123,8 @@ pub struct AnswerV1 {
 pub struct FactV1 {
     /// The simulated time of the event.
     pub t_ms: u64,
-    /// The time as text; for a delegation case, the name of the exchange.
+    /// The time of the event as text; in a lesson on Kerberos delegation, the name of the protocol exchange
+    /// instead.
     pub at: String,
     /// The node on which the event happened, if any.
     pub node: Option<String>,
@@ -161,9 +163,21 @@ impl LessonV1 {
         LessonV1 { schema: "lesson/1", lessons: lessons.map(summary).collect(), lesson: None }
     }
 
+    /// Former name of [`Self::from_lesson`].
+    #[deprecated(note = "renamed: `from_lesson`")]
+    #[doc(hidden)]
+    pub fn whole(name: &str, lesson: &Lesson, answers: &[Option<Answer>], shown: bool) -> LessonV1 {
+        LessonV1::from_lesson(name, lesson, answers, shown)
+    }
+
     /// Creates the output for one lesson. The answers to its questions are included if `show_answers` is
     /// true.
-    pub fn whole(name: &str, lesson: &Lesson, answers: &[Option<Answer>], show_answers: bool) -> LessonV1 {
+    pub fn from_lesson(
+        name: &str,
+        lesson: &Lesson,
+        answers: &[Option<Answer>],
+        show_answers: bool,
+    ) -> LessonV1 {
         let steps = lesson.steps.iter().zip(answers).map(|(step, simulated)| StepV1 {
             heading: step.heading.clone(),
             text: step.text.clone(),

@@ -12,11 +12,12 @@ pub struct OverlapV1 {
     pub role: String,
     /// The isolated node that kept running the role outside the cluster.
     pub node: String,
-    /// The time from which both nodes considered themselves the owner.
+    /// The time from which both nodes considered themselves the role's owner.
     pub from_ms: u64,
     /// The time from which the role was online on both nodes; null if that never happened.
     pub online_from_ms: Option<u64>,
-    /// The time at which the overlap ended; null if it lasts to the end of the run.
+    /// The time at which the two nodes stopped running the same role; null if that lasts to the end of the
+    /// run.
     pub to_ms: Option<u64>,
 }
 

@@ -36,7 +36,8 @@ pub struct PlacementV1 {
     pub drawn_from: usize,
     /// Whether enforced anti-affinity excludes every node.
     pub blocked: bool,
-    /// The node that would take over the role for each other cause of a move.
+    /// The node that would take over the role if it moved for another cause, such as a drain; one entry per
+    /// cause.
     pub otherwise: Vec<AlternativeMoveV1>,
     /// The role's earlier moves in this simulation, with their reasons.
     pub moves: Vec<RecordV1>,
@@ -84,7 +85,7 @@ pub struct AlternativeMoveV1 {
 
 /// The causes of a move for which the placement rules alone choose the node. A failback goes to a preferred
 /// owner, and placement in a newly formed cluster depends on which nodes are up in time.
-const PLACEMENT_CAUSES: [MoveCause; 4] =
+const EXPLAINABLE_MOVE_CAUSES: [MoveCause; 4] =
     [MoveCause::NodeDown, MoveCause::ResourceFailure, MoveCause::Operator, MoveCause::Drain];
 
 fn describe_move_cause(cause: MoveCause) -> &'static str {
@@ -106,7 +107,7 @@ impl PlacementV1 {
         let explained = placement::explain(estate, world, group, cause);
         let moved = |what: &RecordKind| matches!(what, RecordKind::GroupMoved { group: moved, .. } if *moved == group);
         let moves = run.trace.iter().filter(|fact| moved(&fact.what)).map(|fact| record(estate, fact));
-        let others = PLACEMENT_CAUSES.into_iter().filter(|other| *other != cause);
+        let others = EXPLAINABLE_MOVE_CAUSES.into_iter().filter(|other| *other != cause);
         PlacementV1 {
             schema: "placement/1",
             group: estate.groups[group].name.clone(),
@@ -122,7 +123,8 @@ impl PlacementV1 {
         }
     }
 
-    /// Marks every candidate node as skipped, for a cause that makes the whole cluster lose quorum.
+    /// Marks every candidate node as skipped, because the event that would move the role also makes the
+    /// cluster lose quorum.
     pub(crate) fn skip_all_without_quorum(&mut self) {
         self.drawn_from = 0;
         for node in self.nodes.iter_mut().filter(|node| node.place.is_some()) {
@@ -150,7 +152,7 @@ fn node_evaluations_to_json(estate: &Estate, explained: &ExplainedPlacement) -> 
             NodeEvaluation::Candidate { rank, .. } => ("candidate", Some(rank + 1)),
             _ => ("skipped", None),
         };
-        let why = evaluation_reasons(estate, *evaluation);
+        let why = node_evaluation_reasons(estate, *evaluation);
         let rules: Vec<&'static str> = why.iter().flat_map(|(_, rules)| rules.iter().copied()).collect();
         NodeEvaluationV1 {
             node: estate.cluster.nodes[*node].name.clone(),
@@ -166,21 +168,21 @@ fn node_evaluations_to_json(estate: &Estate, explained: &ExplainedPlacement) -> 
 /// A reason in words, and the ids of the rules that it is based on.
 type ReasonWithRules = (String, &'static [&'static str]);
 
-fn evaluation_reasons(estate: &Estate, evaluation: NodeEvaluation) -> Vec<ReasonWithRules> {
+fn node_evaluation_reasons(estate: &Estate, evaluation: NodeEvaluation) -> Vec<ReasonWithRules> {
     let plain = |text: &str, rules: &'static [&'static str]| vec![(text.to_owned(), rules)];
     match evaluation {
-        NodeEvaluation::Candidate { drawbacks, .. } => drawback_reasons(drawbacks),
+        NodeEvaluation::Candidate { drawbacks, .. } => node_drawback_reasons(drawbacks),
         NodeEvaluation::Owner => plain("it owns the role already", &["wsfc:W-PLC-01"]),
         NodeEvaluation::Forbidden => {
             plain("enforced anti-affinity with a role on this node", &["wsfc:W-PLC-10"])
         }
         NodeEvaluation::Excluded(exclusion) => {
-            vec![(describe_exclusion(estate, exclusion), exclusion.rules())]
+            vec![(describe_node_exclusion(estate, exclusion), exclusion.rules())]
         }
     }
 }
 
-fn drawback_reasons(drawbacks: Drawbacks) -> Vec<ReasonWithRules> {
+fn node_drawback_reasons(drawbacks: Drawbacks) -> Vec<ReasonWithRules> {
     let all: [(bool, &str, &'static [&'static str]); 3] = [
         (drawbacks.apart, "anti-affinity with a role on this node", &["wsfc:W-PLC-09", "wsfc:W-PLC-11"]),
         (drawbacks.parted, "affinity with a role on another node", &["wsfc:W-PLC-11"]),
@@ -189,7 +191,7 @@ fn drawback_reasons(drawbacks: Drawbacks) -> Vec<ReasonWithRules> {
     all.into_iter().filter(|(holds, ..)| *holds).map(|(_, text, rules)| (text.to_owned(), rules)).collect()
 }
 
-fn describe_exclusion(estate: &Estate, exclusion: Exclusion) -> String {
+fn describe_node_exclusion(estate: &Estate, exclusion: Exclusion) -> String {
     match exclusion {
         Exclusion::NotAMember => "it is not a member of the cluster".to_owned(),
         Exclusion::InQuarantine => "it is in quarantine".to_owned(),

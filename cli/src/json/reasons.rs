@@ -1,4 +1,4 @@
-//! The machine-readable reasons for a verdict.
+//! The machine-readable reasons for the verdict on whether a cluster survives a fault or change.
 
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
@@ -7,12 +7,13 @@ use callboard_sim::model::object::Object;
 use callboard_sim::record_text::object_name;
 use callboard_sim::verdict::{
     Assessment, ClusterStop, CommandFailure, FailedCommand, MissingEvidence, OfflineCause, SettingInfluence,
-    UnreadSetting,
+    UnknownSetting,
 };
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// One reason for a verdict. Only the fields that its kind needs are present.
+/// One reason for the verdict on whether a cluster survives a fault or change. Only the fields that its kind
+/// needs are present.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "ReasonV1")]
 pub struct VerdictReasonV1 {
@@ -60,11 +61,12 @@ pub enum VerdictReasonKind {
     AccessLost,
     /// The load of a node exceeds its capacity.
     Overload,
-    /// The result depends on a random choice: `placement` or `tie-breaker-vote`.
+    /// The result depends on a random choice: of a role's new node (`placement`), or of the node that loses
+    /// its vote to avoid a tie (`tie-breaker-vote`).
     RandomChoice,
     /// The result depends on a fact that is missing from the estate.
     MissingFact,
-    /// A part of the result is not simulated.
+    /// The result depends on something that the simulation did not cover.
     NotSimulated,
     /// An assumed value influenced the result.
     Assumption,
@@ -113,18 +115,18 @@ impl VerdictReasonV1 {
                 }));
             };
         match effects.cluster_stop {
-            Some(ClusterStop::Lasting) => add(ClusterStops, Some("lasting"), &[]),
-            Some(ClusterStop::Until(_)) => add(ClusterStops, Some("temporary"), &[]),
+            Some(ClusterStop::StillDownAtEnd) => add(ClusterStops, Some("lasting"), &[]),
+            Some(ClusterStop::DownUntil(_)) => add(ClusterStops, Some("temporary"), &[]),
             None => {}
         }
-        for loss in effects.availability.failovers_with_data_loss() {
+        for loss in effects.availability_group_effects.failovers_with_data_loss() {
             add(
                 DataLoss,
-                Some(loss.loss.name()),
-                &[resource_object(loss.availability_group), node_object(loss.to)],
+                Some(loss.data_loss.name()),
+                &[resource_object(loss.availability_group), node_object(loss.new_primary_node)],
             );
         }
-        for lost in &effects.lost_roles {
+        for lost in &effects.roles_left_offline {
             add(
                 RoleOffline,
                 lost.cause.as_ref().map(offline_cause_keyword),
@@ -134,15 +136,18 @@ impl VerdictReasonV1 {
         for (service, (on, effective)) in &effects.aftermath.wrong_starts {
             add(WrongConfiguration, Some(effective.name()), &[resource_object(*service), node_object(*on)]);
         }
-        for (detail, objects) in effects.failed_commands.iter().map(describe_failed_order) {
+        for (detail, objects) in effects.failed_commands.iter().map(describe_failed_command) {
             add(OrderFailed, Some(detail), &objects);
         }
-        for answer in
-            effects.lost_access.iter().chain(&effects.requests).filter(|one| one.verdict.is_refusal())
+        for answer in effects
+            .new_client_refusals
+            .iter()
+            .chain(&effects.client_request_answers)
+            .filter(|one| one.verdict.is_refusal())
         {
             add(AccessLost, Some(answer.verdict.name()), &[Object::Client(answer.client)]);
         }
-        for change in effects.broken_chains() {
+        for change in effects.broken_call_chains() {
             let owner = change.placement.owner(change.moved_roles[0]).map(node_object);
             add(
                 ChainBroken,
@@ -156,17 +161,21 @@ impl VerdictReasonV1 {
         for (_, overload) in &effects.aftermath.overloads {
             add(Overload, Some(overload.unit), &[node_object(overload.node)]);
         }
-        match &assessment.deciding_choice {
-            Some(chance) if chance.choice_point == ChoicePoint::Placement && !chance.roles.is_empty() => {
-                chance.roles.iter().for_each(|one| {
-                    add(RandomChoice, Some(chance.choice_point.name()), &[role_object(*one)])
+        match &assessment.deciding_random_choice {
+            Some(chance)
+                if chance.choice_point == ChoicePoint::Placement && !chance.affected_roles.is_empty() =>
+            {
+                chance.affected_roles.iter().for_each(|one| {
+                    add(RandomChoice, Some(chance.choice_point.name()), &[role_object(*one)]);
                 });
             }
             Some(chance) => add(RandomChoice, Some(chance.choice_point.name()), &[]),
             None => {}
         }
-        for UnreadSetting { fact, .. } in
-            assessment.unread_settings.iter().filter(|one| one.influence < SettingInfluence::Detail)
+        for UnknownSetting { object_and_key: fact, .. } in assessment
+            .unknown_settings
+            .iter()
+            .filter(|one| one.influence < SettingInfluence::AffectsOnlyDetails)
         {
             add(MissingFact, Some(fact.key), &[fact.of]);
         }
@@ -175,7 +184,7 @@ impl VerdictReasonV1 {
         }
         assessment.assumptions.iter().for_each(|one| add(Assumption, Some(one.name()), &[]));
         let chains = all.iter_mut().filter(|reason| reason.kind == ChainBroken);
-        for (reason, change) in chains.zip(effects.broken_chains()) {
+        for (reason, change) in chains.zip(effects.broken_call_chains()) {
             reason.object = Some(change.route.path().collect::<Vec<_>>().join(" > "));
         }
         let orders = all.iter_mut().filter(|reason| reason.kind == OrderFailed);
@@ -200,45 +209,47 @@ pub(super) fn offline_cause_keyword(cause: &OfflineCause) -> &'static str {
     match cause {
         OfflineCause::NoQuorum => "no-quorum",
         OfflineCause::NoPossibleOwner(_) => "no-possible-owner",
-        OfflineCause::CandidatesPaused(_) => "nodes-paused",
-        OfflineCause::AntiAffinity => "anti-affinity",
-        OfflineCause::Hung(_) => "hung",
+        OfflineCause::CandidateNodesPaused(_) => "nodes-paused",
+        OfflineCause::BlockedByAntiAffinity => "anti-affinity",
+        OfflineCause::ResourceHung(_) => "hung",
         OfflineCause::NoAddressInSubnet(_) => "no-address-in-subnet",
-        OfflineCause::FailoverThreshold { .. } => "failover-threshold",
-        OfflineCause::Failed { .. } => "resource-failed",
-        OfflineCause::StoppedBySetting(..) => "stopped-by-setting",
-        OfflineCause::AvailabilityGroup(outage) => outage.cause_name(),
-        OfflineCause::State(_) => "other",
+        OfflineCause::FailoverThresholdReached { .. } => "failover-threshold",
+        OfflineCause::ResourcesFailed { .. } => "resource-failed",
+        OfflineCause::StoppedByPropertyChange(..) => "stopped-by-setting",
+        OfflineCause::AvailabilityGroupDown(outage) => outage.cause_name(),
+        OfflineCause::DerivedFromFinalState(_) => "other",
     }
 }
 
-fn describe_failed_order(order: &FailedCommand) -> (&'static str, Vec<Object>) {
+fn describe_failed_command(order: &FailedCommand) -> (&'static str, Vec<Object>) {
     match order.failure {
         CommandFailure::Refused(_, object) => ("refused", vec![object]),
         CommandFailure::DrainFailed(one) => ("drain-failed", vec![role_object(one)]),
-        CommandFailure::NotOnlineOn(one, on) | CommandFailure::DoesNotStay(one, on) => {
+        CommandFailure::NotOnlineOnTarget(one, on) | CommandFailure::RoleLeavesTarget(one, on) => {
             ("move-failed", vec![role_object(one), node_object(on)])
         }
         CommandFailure::RoleNotOnline(one) => ("not-online", vec![role_object(one)]),
         CommandFailure::ResourceNotOnline(one) => ("not-online", vec![resource_object(one)]),
-        CommandFailure::DoesNotJoin(one) => ("does-not-join", vec![node_object(one)]),
+        CommandFailure::NodeDoesNotJoin(one) => ("does-not-join", vec![node_object(one)]),
     }
 }
 
 fn describe_missing_evidence(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
     match *missing {
-        MissingEvidence::Unfinished => ("unfinished", vec![]),
-        MissingEvidence::WitnessShareSite => ("share-site", vec![]),
-        MissingEvidence::TooManyOutcomes => ("too-many-outcomes", vec![]),
-        MissingEvidence::Configuration(service, _) => ("configuration", vec![resource_object(service)]),
-        MissingEvidence::Request(client) => ("request", vec![Object::Client(client)]),
-        MissingEvidence::DcomAccess(on) => ("dcom-access", vec![node_object(on)]),
-        MissingEvidence::Resources(one) => ("resources", vec![role_object(one)]),
-        MissingEvidence::Registration(name) => ("dns-registration", vec![resource_object(name)]),
-        MissingEvidence::SettingNotSimulated(of) => ("setting-not-simulated", vec![of]),
-        MissingEvidence::NewError => ("new-error", vec![]),
-        MissingEvidence::Chain(one) => ("chain", vec![role_object(one)]),
-        MissingEvidence::Replicas(group) => ("replicas", vec![resource_object(group)]),
-        MissingEvidence::Suspect(one, on) => ("finding", vec![role_object(one), node_object(on)]),
+        MissingEvidence::RunUnfinished => ("unfinished", vec![]),
+        MissingEvidence::UnknownWitnessShareSite => ("share-site", vec![]),
+        MissingEvidence::TooManyRandomOutcomes => ("too-many-outcomes", vec![]),
+        MissingEvidence::UnknownSsisConfiguration(service, _) => {
+            ("configuration", vec![resource_object(service)])
+        }
+        MissingEvidence::UnknownRequestResult(client) => ("request", vec![Object::Client(client)]),
+        MissingEvidence::UnknownDcomAccess(on) => ("dcom-access", vec![node_object(on)]),
+        MissingEvidence::RoleResourcesNotImported(one) => ("resources", vec![role_object(one)]),
+        MissingEvidence::AddressNotRegisteredInDns(name) => ("dns-registration", vec![resource_object(name)]),
+        MissingEvidence::SettingChangeNotSimulated(of) => ("setting-not-simulated", vec![of]),
+        MissingEvidence::NewValidationError => ("new-error", vec![]),
+        MissingEvidence::UnknownCallChainResult(one) => ("chain", vec![role_object(one)]),
+        MissingEvidence::UnknownReplicaNodes(group) => ("replicas", vec![resource_object(group)]),
+        MissingEvidence::RoleMayFailOnNode(one, on) => ("finding", vec![role_object(one), node_object(on)]),
     }
 }

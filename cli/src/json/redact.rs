@@ -9,9 +9,9 @@ use serde::Serialize;
 pub(crate) struct RedactV1 {
     /// The format identifier, always `redact/1`.
     pub(crate) schema: &'static str,
-    /// The folder of the copy.
+    /// The folder of the redacted copy.
     pub(crate) folder: String,
-    /// The names of the files in the copy.
+    /// The names of the files in the redacted copy.
     pub(crate) files: Vec<String>,
     /// The path of the private file that maps the replacement names back to the originals.
     pub(crate) private_list: String,
@@ -19,7 +19,7 @@ pub(crate) struct RedactV1 {
     pub(crate) replaced: usize,
     /// The number of findings in the original estate.
     pub(crate) findings: usize,
-    /// The rules whose findings differ in the copy.
+    /// The validation rules whose findings differ between the original estate and the redacted copy.
     pub(crate) rules_that_differ: Vec<&'static str>,
     /// Whether the new names sort like the original ones. That order breaks ties in a simulation.
     pub(crate) same_order: bool,

@@ -73,9 +73,9 @@ pub struct RunV1<'a> {
     pub trace: Vec<RecordV1>,
     /// The topics that the simulation does not cover.
     pub not_modelled: Vec<String>,
-    /// For each SSIS resource, how its intended configuration was determined.
+    /// For each SSIS resource, how callboard determined which configuration it is supposed to load.
     pub intended: BTreeMap<String, String>,
-    /// The scenario's short id.
+    /// The short id that the scenario file gives itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<&'a str>,
     /// The note in the scenario file on what the scenario teaches.
@@ -314,7 +314,7 @@ impl<'a> RunV1<'a> {
                 .collect(),
             lost_work: run
                 .lost_work()
-                .map(|(record, package, since)| lost_work_to_json(estate, record, package, since.0))
+                .map(|(record, package, since)| aborted_package_to_json(estate, record, package, since.0))
                 .collect(),
             assumptions: run
                 .assumptions
@@ -396,7 +396,12 @@ fn account_seen_by_store(estate: &Estate, answer: &Answer) -> Option<String> {
     })
 }
 
-fn lost_work_to_json(estate: &Estate, record: &Record, package: PackageId, started_ms: u64) -> LostWorkV1 {
+fn aborted_package_to_json(
+    estate: &Estate,
+    record: &Record,
+    package: PackageId,
+    started_ms: u64,
+) -> LostWorkV1 {
     LostWorkV1 {
         package: estate.packages[package].clone(),
         node: record.node.map(|node| estate.cluster.nodes[node].name.clone()),

@@ -82,10 +82,10 @@ pub struct RareV1 {
     pub seed: u64,
     /// The total number of failure-and-repair cycles.
     pub cycles: u64,
-    /// The number of cycles with raised failure rates that had an outage.
+    /// The number of failure-and-repair cycles with raised failure rates that had an outage.
     pub hits: u64,
-    /// The number of cycles that were aborted because they did not end. Unless it is 0, the figures are
-    /// unreliable.
+    /// The number of failure-and-repair cycles that were aborted because they did not end. Unless it is 0,
+    /// the estimates are unreliable.
     pub given_up: u64,
     /// The fraction of time in which the measured roles or resources are available.
     pub availability: IntervalV1,
@@ -103,9 +103,13 @@ impl RareV1 {
         tally: &RareTally,
         complete: bool,
     ) -> Option<RareV1> {
-        let (mean, error) = tally.share(study.parts)?;
+        let (mean, error) = tally.unavailability(study.parts)?;
         // Seeing no outage does not prove that there is none, so the interval is unbounded.
-        let half = if tally.hits == 0 { 1.0 } else { confidence.student(tally.runs as f64 - 1.0) * error };
+        let half = if tally.hits == 0 {
+            1.0
+        } else {
+            confidence.student_critical_value(tally.runs as f64 - 1.0) * error
+        };
         let down = Interval { mean, low: (mean - half).max(0.0), high: (mean + half).min(1.0) };
         Some(RareV1 {
             schema: "rare/1",
@@ -149,7 +153,7 @@ pub struct SingleRunV1 {
     pub packages: Vec<SingleRunPackageV1>,
     /// Every event of the run, in order.
     pub trace: Vec<RecordV1>,
-    /// Whether the run reached its end. If it was interrupted or had too many records, `length_ms` is the
+    /// Whether the run reached its end. If it was interrupted or its trace grew too long, `length_ms` is the
     /// time that it reached.
     pub complete: bool,
 }
@@ -323,7 +327,7 @@ impl SampleV1 {
 }
 
 fn interval_to_json(found: Interval, confidence: Confidence) -> IntervalV1 {
-    IntervalV1 { mean: found.mean, low: found.low, high: found.high, confidence: confidence.share() }
+    IntervalV1 { mean: found.mean, low: found.low, high: found.high, confidence: confidence.as_fraction() }
 }
 
 /// Converts an interval of unavailability to the complementary interval of availability.

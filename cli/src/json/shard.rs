@@ -9,7 +9,7 @@ use callboard_sim::sample::tally::{Tally, WorkTally};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The format identifier in the `schema` field of a shard.
+/// The format identifier in the `schema` field of a shard, which is one process's part of a sample.
 pub const SCHEMA: &str = "shard/1";
 
 /// The totals of one part of a sample that is split over several processes.
@@ -51,7 +51,7 @@ pub struct ShardV1 {
 #[doc(hidden)]
 pub use self::PackageTotalsV1 as WorkLineV1;
 
-/// The totals for one recurring SSIS package.
+/// The totals of one recurring SSIS package, over the runs of one part (shard) of a sample.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "WorkLineV1")]
@@ -83,13 +83,13 @@ impl PackageTotalsV1 {
         Some(WorkTally {
             started: self.started.parse().ok()?,
             refused: self.refused.parse().ok()?,
-            lost: parse_moments(&self.lost, &self.lost_squares)?,
+            lost: parse_sum_and_squares(&self.lost, &self.lost_squares)?,
             lost_time: self.lost_time.parse().ok()?,
         })
     }
 }
 
-fn parse_moments(sum: &str, squares: &str) -> Option<Moments> {
+fn parse_sum_and_squares(sum: &str, squares: &str) -> Option<Moments> {
     Some(Moments { sum: sum.parse().ok()?, squares: squares.parse().ok()? })
 }
 
@@ -98,7 +98,7 @@ fn parse_moments(sum: &str, squares: &str) -> Option<Moments> {
 #[doc(hidden)]
 pub use self::SampleParametersV1 as StudyV1;
 
-/// The parameters of a sample, which all its shards share.
+/// The parameters of a Monte Carlo sample, which all its parts (shards) share.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "StudyV1")]
@@ -111,7 +111,7 @@ pub struct SampleParametersV1 {
     pub fingerprint: String,
     /// The roles or resources whose availability is measured.
     pub of: String,
-    /// The number of runs in all shards together.
+    /// The number of runs in the whole sample, over all its parts (shards).
     pub runs: u64,
     /// The length of a run in milliseconds.
     pub length_ms: u64,
@@ -121,7 +121,7 @@ pub struct SampleParametersV1 {
     pub confidence: u32,
     /// The number of components that downtime is summed over: the node count with `--of nodes`, otherwise 1.
     pub parts: u16,
-    /// The names of the possible failures, in the order of `causes`.
+    /// The names of the possible failures, in the order in which a shard's `causes` lists their outages.
     pub failures: Vec<String>,
     /// Each recurring SSIS package, with the resource or service that runs it.
     pub packages: Vec<[String; 2]>,
@@ -140,7 +140,7 @@ impl SampleParametersV1 {
 
 /// Converts a confidence level to thousandths.
 pub fn per_mille(confidence: Confidence) -> u32 {
-    (confidence.share() * 1000.0).round() as u32
+    (confidence.as_fraction() * 1000.0).round() as u32
 }
 
 impl ShardV1 {
@@ -164,7 +164,8 @@ impl ShardV1 {
         }
     }
 
-    /// Parses the totals. Returns `None` if the fields are malformed or inconsistent.
+    /// Parses the shard's counts and sums for merging. Returns `None` if its fields are malformed or
+    /// inconsistent.
     pub fn tally(&self) -> Option<Tally> {
         let causes = self.causes.iter().map(|(count, together)| Some((*count, together.parse().ok()?)));
         let fits = self.schema == SCHEMA
@@ -175,7 +176,7 @@ impl ShardV1 {
         fits.then_some(Tally {
             lives: self.lives,
             flawless: self.flawless,
-            down: parse_moments(&self.down, &self.down_squares)?,
+            down: parse_sum_and_squares(&self.down, &self.down_squares)?,
             looked_well: self.looked_well.parse().ok()?,
             outages: Histogram::of(self.outages.iter().copied(), Millis(self.longest))?,
             causes: causes.collect::<Option<Vec<_>>>()?,

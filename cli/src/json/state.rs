@@ -14,7 +14,7 @@ use super::due::PendingEventV1;
 use super::graded::{GradedRuleV1, grade_rules};
 use super::runs::{RecordV1, record};
 
-/// The states of all nodes, roles and resources with one name, and the reasons for them.
+/// The states of all nodes, roles and resources that have the requested name, and the reasons for them.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct StatesV1 {
     /// The format identifier, always `state/1`.
@@ -40,7 +40,7 @@ pub struct StateV1 {
     pub due: Vec<PendingEventV1>,
     /// The most recent events that concern the object, oldest first.
     pub facts: Vec<RecordV1>,
-    /// One sentence for each event in `facts`, for text output.
+    /// One sentence for each of the object's recent events, for text output.
     #[serde(skip)]
     pub told: Vec<String>,
 }
@@ -95,8 +95,8 @@ fn explain_state(estate: &Estate, run: &Run, subject: Subject) -> StateV1 {
     }
 }
 
-/// Returns the objects whose events concern a subject: the subject itself, a resource's role and services,
-/// and a role's resources.
+/// Returns the objects whose events matter to a node, role or resource: itself, a resource's role and
+/// services, and a role's resources.
 fn related_objects(estate: &Estate, subject: Subject) -> Vec<Object> {
     match subject {
         Subject::Node(node) => vec![Object::Node(node)],

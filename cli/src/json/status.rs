@@ -7,7 +7,7 @@ use callboard_sim::model::ids::*;
 use callboard_sim::model::ssis::FolderStore;
 use callboard_sim::quorum;
 use callboard_sim::status::GroupStatus;
-use callboard_sim::world::{Loaded, World};
+use callboard_sim::world::{LoadedSsisConfig, World};
 use callboard_sim::{record_text, ssis};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -151,9 +151,9 @@ fn resource_status<'a>(estate: &'a Estate, world: &World, resource: ResourceId) 
         state: world.resources[resource].state.name(),
         node: node_name(estate, world.owner_of(estate, resource)),
         status: if estate.resources[resource].locked { vec!["locked"] } else { Vec::new() },
-        effective: ssis::effective(estate, world, resource).map(ssis::EffectiveConfig::name),
-        stale: ssis::stale(estate, world, resource),
-        in_force: ssis::running(estate, world, resource)
+        effective: ssis::effective_config(estate, world, resource).map(ssis::EffectiveConfig::name),
+        stale: ssis::is_loaded_config_stale(estate, world, resource),
+        in_force: ssis::running_service_and_config(estate, world, resource)
             .map(|(_, loaded)| loaded_configuration(estate, loaded)),
     }
 }
@@ -166,7 +166,7 @@ fn node_status(world: &World, node: NodeId) -> NodeV1 {
     }
 }
 
-fn loaded_configuration(estate: &Estate, loaded: Loaded) -> LoadedConfigurationV1<'_> {
+fn loaded_configuration(estate: &Estate, loaded: LoadedSsisConfig) -> LoadedConfigurationV1<'_> {
     let folders = &estate.configuration(loaded.content).folders;
     let server_names = folders.iter().filter_map(|folder| match &folder.store {
         FolderStore::SqlServer { server_name, .. } => Some(server_name.as_str()),

@@ -15,7 +15,8 @@ use super::chains::BrokenChainV1;
 use super::runs::{NOT_MODELLED, RecordV1, record};
 use crate::analysis::sweep::SweepResult;
 
-/// The weak points and broken promises that `sweep` found.
+/// The result of `sweep`: the faults that cause outages, and the recovery promises that fault sequences
+/// break.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SweepV1 {
     /// The format identifier, always `sweep/1`.
@@ -26,7 +27,7 @@ pub struct SweepV1 {
     pub faults: usize,
     /// When further faults were injected: `settled` (after recovery), `stormy` (during recovery) or `both`.
     pub mode: &'static str,
-    /// Whether only typical times and choices were used.
+    /// Whether only typical durations and choices were simulated, instead of every random outcome.
     pub textbook: bool,
     /// The classes of faults that were tried.
     pub classes: Vec<&'static str>,
@@ -39,7 +40,7 @@ pub struct SweepV1 {
     pub courses: u64,
     /// The number of distinct states in which faults were injected.
     pub states: usize,
-    /// The number of times that an already visited state was reached again.
+    /// The number of times that a fault sequence led to a cluster state that the search had already visited.
     pub merged: u64,
     /// The number of faults that were skipped because an equivalent one was tried.
     pub folded: u64,
@@ -49,21 +50,24 @@ pub struct SweepV1 {
     pub complete: bool,
     /// Descriptions of the parts of the search that were skipped.
     pub not_visited: Vec<String>,
-    /// The interdependent roles whose random outcomes had too many combinations.
+    /// The roles that affect each other, and had too many combinations of random outcomes to simulate them
+    /// all.
     pub coupled_roles: Vec<String>,
-    /// The result for each promise of the estate.
+    /// The test result for each recovery promise that the estate states.
     pub promises: Vec<PromiseV1>,
     /// The outages that single faults cause, the worst first.
     pub points_of_failure: Vec<PointOfFailureV1>,
     /// The cases in which availability groups with replicas stay down, those with a single fault first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub availability_groups: Vec<AvailabilityGroupDowntimeV1>,
-    /// The chains of calls that work today, and are broken or unknown after a failover.
+    /// The chains of calls (client to service to service) that work with the current owner nodes, but fail or
+    /// have an unknown result after a failover.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub broken_chains: Vec<BrokenChainV1>,
     /// The assumptions that influenced the sweep.
     pub assumptions: Vec<&'static str>,
-    /// The assumptions for which another value changes a promise's result; null without `--assumptions`.
+    /// The assumed values for which another value changes whether a recovery promise is kept; null without
+    /// `--assumptions`.
     pub assumptions_that_matter: Option<Vec<&'static str>>,
     /// How many combinations of assumptions were simulated and skipped; null without `--assumptions`.
     pub combinations: Option<CombinationsV1>,
@@ -71,7 +75,7 @@ pub struct SweepV1 {
     pub not_modelled: Vec<String>,
 }
 
-/// A recovery promise of the estate, with its test result.
+/// A recovery promise of the estate (what must work again, and how soon, after faults), with its test result.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct PromiseV1 {
     /// The text of the promise.
@@ -84,7 +88,7 @@ pub struct PromiseV1 {
     pub counterexample: Option<CounterExampleV1>,
 }
 
-/// A fault sequence that breaks a promise.
+/// A fault sequence that breaks a recovery promise of the estate.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct CounterExampleV1 {
     /// The injected faults, in order.
@@ -99,7 +103,7 @@ pub struct CounterExampleV1 {
     pub scenario: String,
 }
 
-/// One fault of a counter-example.
+/// One fault in a sequence that breaks a recovery promise.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct FaultV1 {
     /// The simulated time at which the fault is injected.
@@ -125,7 +129,8 @@ pub struct PointOfFailureV1 {
     pub resource: String,
     /// The longest outage; null if the resource does not recover.
     pub outage_ms: Option<u64>,
-    /// If `outage_ms` is null, the outage until a later retry restores the resource; null if none does.
+    /// For a resource that does not recover at first (`outage_ms` is null), the outage until a later retry
+    /// restores it; null if none does.
     pub until_retry_ms: Option<u64>,
     /// The wrong configuration that the resource comes online with, if any: `wrong-file`, `wrong-values`,
     /// `defaults` or `default-file`.
@@ -139,9 +144,9 @@ pub struct PointOfFailureV1 {
 /// The numbers of simulated and skipped combinations of assumption values in a sweep.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct CombinationsV1 {
-    /// The number of combinations that were simulated.
+    /// The number of combinations of assumed values that were simulated.
     pub played: usize,
-    /// The number of combinations that were skipped.
+    /// The number of combinations of assumed values that were skipped.
     pub left_out: usize,
 }
 
@@ -153,7 +158,7 @@ impl SweepV1 {
             schema: "sweep/1",
             path: sweep.path.clone(),
             faults: sweep.settings.faults,
-            mode: mode_name(sweep.settings.mode),
+            mode: fault_timing_name(sweep.settings.mode),
             textbook: sweep.settings.textbook,
             classes: sweep.classes.iter().map(|class| class.name()).collect(),
             vocabulary: sweep.vocabulary.script.len() + sweep.skipped_path_faults,
@@ -173,12 +178,12 @@ impl SweepV1 {
             promises: (0..sweep.vocabulary.estate.promises.len())
                 .map(|index| promise_to_json(sweep, index))
                 .collect(),
-            points_of_failure: weak_points_to_json(sweep),
+            points_of_failure: points_of_failure_to_json(sweep),
             broken_chains: sweep
                 .chains
-                .breaks
+                .broken_chains
                 .iter()
-                .map(|one| BrokenChainV1::from_break(&sweep.vocabulary.estate, one))
+                .map(|one| BrokenChainV1::from_broken_chain(&sweep.vocabulary.estate, one))
                 .collect(),
             availability_groups: sweep
                 .availability_groups
@@ -200,7 +205,7 @@ impl SweepV1 {
     }
 }
 
-fn mode_name(mode: Mode) -> &'static str {
+fn fault_timing_name(mode: Mode) -> &'static str {
     match mode {
         Mode::Settled => "settled",
         Mode::Stormy => "stormy",
@@ -221,8 +226,8 @@ fn describe_skipped_search(sweep: &SweepResult) -> Vec<String> {
     items.chain(interrupted).collect()
 }
 
-/// Returns the length of the longest fault sequences that a promise was tested with; 0 if none of the tried
-/// faults applies to it.
+/// Returns the length of the longest fault sequences that a recovery promise was tested with; 0 if none of
+/// the tried faults applies to it.
 fn max_faults_tried(sweep: &SweepResult, promise: &Promise) -> usize {
     let covered = sweep.vocabulary.script.iter().any(|step| match FaultClass::of(&step.action) {
         Some(FaultClass::Sites) => promise.after.is_site_loss,
@@ -277,8 +282,8 @@ fn counter_example_to_json(example: &CounterExample, scenario: &str) -> CounterE
 #[doc(hidden)]
 pub use self::counter_example_events as facts;
 
-/// Returns the trace records of a counter-example from the first fault until the promise is broken. Only
-/// records that cite a rule are included, and not the injected faults themselves.
+/// Returns the trace records from the first fault of a sequence until it breaks a recovery promise. Only
+/// records that cite a rule of cluster behavior are included, and not the injected faults themselves.
 pub fn counter_example_events(example: &CounterExample) -> impl Iterator<Item = &Record> {
     let first = example.scenario.script.first().map(|step| step.at);
     let is_shown = move |record: &&Record| {
@@ -290,7 +295,7 @@ pub fn counter_example_events(example: &CounterExample) -> impl Iterator<Item = 
     example.run.trace.iter().filter(is_shown)
 }
 
-fn weak_points_to_json(sweep: &SweepResult) -> Vec<PointOfFailureV1> {
+fn points_of_failure_to_json(sweep: &SweepResult) -> Vec<PointOfFailureV1> {
     let estate = &sweep.vocabulary.estate;
     let items = sweep.found.weak_points.iter().map(|point| {
         let action = &sweep.vocabulary.script[usize::from(point.fault)].action;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use callboard_validator::recorded::{CaseTable, Difference, Mismatch, Tally, Verified};
+use callboard_validator::recorded::{CaseTable, Difference, Mismatch, Tally, VerificationReport};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -48,7 +48,7 @@ struct CaseMismatchV1 {
     step: &'static str,
     /// The reason why the deciding exchange was refused, if it was.
     why: Option<&'static str>,
-    /// The ids of the rules that decided the exchange in `step`.
+    /// The ids of the rules behind the protocol exchange that decided the simulated result.
     rules: Vec<&'static str>,
     /// The path of the file that contains the case.
     path: String,
@@ -60,8 +60,8 @@ struct CaseMismatchV1 {
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "DifferenceV1")]
 struct CaseDifferenceV1 {
-    /// The detail that differs: `outcome`, `mechanism`, `failed step`, `error`, `ntstatus`, `sql_sees`,
-    /// `steps`, or a step and its part.
+    /// The name of the detail in which simulation and record differ: `outcome`, `mechanism`, `failed step`,
+    /// `error`, `ntstatus`, `sql_sees`, `steps`, or one field of a protocol step.
     what: String,
     /// The value in the recorded case.
     expected: String,
@@ -71,7 +71,7 @@ struct CaseDifferenceV1 {
 
 impl VerifyV1 {
     /// Converts the result of verifying a table of recorded cases to JSON.
-    pub fn of(table: &CaseTable, verified: &Verified) -> VerifyV1 {
+    pub fn of(table: &CaseTable, verified: &VerificationReport) -> VerifyV1 {
         VerifyV1 {
             schema: "verify/1",
             modes: verified.modes.iter().map(|(mode, tally)| (mode.name(), tally_to_json(*tally))).collect(),

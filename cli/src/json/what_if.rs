@@ -1,6 +1,6 @@
 //! `what-if/1`: the JSON output of `what-if`.
 
-use callboard_sim::chain::{Chain, ChainOutcome, Start};
+use callboard_sim::chain::{BatchStartTime, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::due;
 use callboard_sim::quiescence::Quiescence;
 use callboard_validator::asked::RequestedAction;
@@ -50,7 +50,7 @@ pub struct RequestedActionV1 {
     pub once_settled: bool,
 }
 
-/// The end of a `what-if` simulation.
+/// The time at which a `what-if` simulation ended, and what was still pending then.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct EndV1 {
     /// The time of the last event.
@@ -63,13 +63,13 @@ pub struct EndV1 {
 }
 
 impl<'a> WhatIfV1<'a> {
-    /// Converts a what-if and its result to JSON. With `differences`, the two states keep only the entries
-    /// that differ.
+    /// Converts a `what-if` request and its result to JSON. With `differences`, the cluster states before and
+    /// after keep only the entries that differ.
     pub fn of(
         path: &str,
         asked: &[RequestedAction],
-        chain: &'a Chain,
-        outcome: &ChainOutcome,
+        chain: &'a WhatIfSequence,
+        outcome: &WhatIfSequenceOutcome,
         differences: bool,
     ) -> Self {
         let scenario = &chain.scenario;
@@ -99,19 +99,19 @@ pub use requested_actions as asked;
 /// Pairs each requested action with the time at which it was simulated.
 pub fn requested_actions(
     asked: &[RequestedAction],
-    chain: &Chain,
-    outcome: &ChainOutcome,
+    chain: &WhatIfSequence,
+    outcome: &WhatIfSequenceOutcome,
 ) -> Vec<RequestedActionV1> {
     let turns = asked.iter().zip(&chain.turns).enumerate();
     let actions = turns.map(|(index, (asked, turn))| RequestedActionV1 {
         text: quoted_words(&asked.words),
         at_ms: outcome.starts.get(index).map(|at| at.0),
-        once_settled: turn.start == Start::Settled,
+        once_settled: turn.start == BatchStartTime::Settled,
     });
     actions.collect()
 }
 
-fn end_summary(chain: &Chain, outcome: &ChainOutcome) -> EndV1 {
+fn end_summary(chain: &WhatIfSequence, outcome: &WhatIfSequenceOutcome) -> EndV1 {
     let estate = chain.scenario.estate_version(outcome.run.last.estate);
     let due = due::all(estate, &outcome.run.last);
     EndV1 {

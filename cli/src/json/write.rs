@@ -5,19 +5,19 @@ use std::io::{self, BufWriter, Write};
 use serde::Serialize;
 
 use crate::error::Error;
-use crate::text::{is_build_command_at, is_unprintable};
+use crate::text::{is_ci_log_command_at, is_unprintable};
 
 /// Writes a value as pretty-printed JSON.
 pub fn write_json(value: &impl Serialize, out: &mut dyn Write) -> Result<(), Error> {
-    write_document(out, &|out| serde_json::to_writer_pretty(out, value))
+    write_escaped_json(out, &|out| serde_json::to_writer_pretty(out, value))
 }
 
 /// Writes a value as one line of JSON.
 pub(crate) fn write_json_line(value: &impl Serialize, out: &mut dyn Write) -> Result<(), Error> {
-    write_document(out, &|out| serde_json::to_writer(out, value))
+    write_escaped_json(out, &|out| serde_json::to_writer(out, value))
 }
 
-fn write_document(
+fn write_escaped_json(
     out: &mut dyn Write,
     write: &dyn Fn(&mut dyn Write) -> serde_json::Result<()>,
 ) -> Result<(), Error> {
@@ -37,7 +37,7 @@ impl<W: Write> Write for EscapingWriter<W> {
         if bytes.iter().any(|byte| *byte == b'#' || *byte > b'~') {
             let text = str::from_utf8(bytes).map_err(io::Error::other)?;
             for (at, c) in
-                text.char_indices().filter(|(at, c)| is_unprintable(*c) || is_build_command_at(text, *at))
+                text.char_indices().filter(|(at, c)| is_unprintable(*c) || is_ci_log_command_at(text, *at))
             {
                 self.0.write_all(&bytes[done..at])?;
                 c.encode_utf16(&mut [0; 2]).iter().try_for_each(|unit| write!(self.0, "\\u{unit:04x}"))?;

@@ -10,7 +10,7 @@ use crate::text::printable;
 
 /// The instructions of Microsoft's SSIS procedure, by step number. They are for Cluster Administrator, the
 /// predecessor of Failover Cluster Manager.
-const MICROSOFT_STEPS: [(&str, &str); 6] = [
+const MICROSOFT_SSIS_STEPS: [(&str, &str); 6] = [
     (
         "B1",
         "in **Cluster Administrator**, **Groups**, the role, then **File**, **New**, **Resource**. In \
@@ -117,7 +117,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
 }
 
 fn risk_lines(plan: &PlanV1) -> Vec<String> {
-    let accepted = plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned());
+    let accepted = plan.safety_override_notice().into_iter().chain(plan.gate.objections.iter().cloned());
     let older = plan.older_errors.iter().map(|error| format!("Older error {}", error.to_line()));
     let warnings =
         plan.warnings.iter().map(PlanWarningV1::to_line).chain(older).map(|line| line.replace('`', "\""));
@@ -130,7 +130,7 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
     if lines.is_empty() && plan.steps.iter().all(|step| step.simulated) {
         lines.push("The rehearsal has no warning.".to_owned());
     }
-    lines.extend(plan.not_simulated_line());
+    lines.extend(plan.unsimulated_steps_notice());
     lines.push("Each step below says what follows if its command or its node fails.".to_owned());
     lines
 }
@@ -158,7 +158,7 @@ pub(crate) fn undo_notes(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn fact_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<String> {
+fn condition_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<String> {
     facts.iter().map(|fact| format!("{label}{}: {}", fact.what, fact.is)).collect()
 }
 
@@ -170,14 +170,14 @@ fn step_section(step: &RehearsedStepV1) -> Vec<String> {
         bullet_list(
             "[ ] ",
             [
-                fact_lines("Check first. ", &step.requires),
+                condition_lines("Check first. ", &step.requires),
                 changes,
-                fact_lines("Check afterwards. ", &step.results),
+                condition_lines("Check afterwards. ", &step.results),
             ]
             .concat(),
         ),
     ];
-    let on_the_page = MICROSOFT_STEPS.iter().filter(|(number, _)| step.documented.contains(number));
+    let on_the_page = MICROSOFT_SSIS_STEPS.iter().filter(|(number, _)| step.documented.contains(number));
     blocks.extend(
         on_the_page.map(|(_, words)| format!("Microsoft's page ({}): {words}", step.documented.join(", "))),
     );
@@ -205,7 +205,7 @@ fn undo_section(step: &RehearsedStepV1) -> Vec<String> {
         vec![format!("### Undo step {}: {}", step.id, escape_markdown(&step.undo))],
         Vec::from_iter(
             (!step.undo_requires.is_empty())
-                .then(|| bullet_list("[ ] ", fact_lines("Check first. ", &step.undo_requires))),
+                .then(|| bullet_list("[ ] ", condition_lines("Check first. ", &step.undo_requires))),
         ),
         manual_instructions(&changes.flat_map(|change| &change.undo_by_hand).collect::<Vec<_>>()),
     ]

@@ -1,17 +1,17 @@
 //! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
 use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1, ScriptConditionV1};
-use crate::text::powershell::{escape_comment, script_literal};
+use crate::text::powershell::{escape_comment, string_literal_for_script};
 
-const RUNNER_TEMPLATE: &str = include_str!("../../powershell/apply/runner.ps1");
+const APPLY_SCRIPT_TEMPLATE: &str = include_str!("../../powershell/apply/runner.ps1");
 const SETTINGS_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
     let mut lines = script_help_header(plan);
-    for line in RUNNER_TEMPLATE.lines() {
+    for line in APPLY_SCRIPT_TEMPLATE.lines() {
         match line {
-            "#PLAN#" => lines.extend(plan_literal(plan)),
+            "#PLAN#" => lines.extend(plan_to_powershell(plan)),
             "#SETTINGS#" => lines.push(SETTINGS_FUNCTIONS.to_owned()),
             _ => lines.push(line.to_owned()),
         }
@@ -22,7 +22,7 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
 
 pub(crate) fn render_ansible_task(plan: &PlanV1) -> String {
     let comments =
-        [plan.title.clone(), format!("Plan {}", plan.hash)].into_iter().chain(plan.override_line());
+        [plan.title.clone(), format!("Plan {}", plan.hash)].into_iter().chain(plan.safety_override_notice());
     comments.map(|line| format!("# {}\n", escape_comment(&line))).chain([ANSIBLE_TASK.to_owned()]).collect()
 }
 
@@ -42,7 +42,7 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
     };
     section(
         "OVERRIDE",
-        plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned()).collect(),
+        plan.safety_override_notice().into_iter().chain(plan.gate.objections.iter().cloned()).collect(),
     );
     section("WHAT CHANGES", plan.steps.iter().map(|step| format!("{}. {}", step.id, step.title)).collect());
     section("WHAT IS INTERRUPTED", plan.interruption_lines());
@@ -71,7 +71,7 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn plan_literal(plan: &PlanV1) -> Vec<String> {
+fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
     let mut lines = vec!["$Plan = @{".to_owned()];
     let texts = [
         ("Id", &plan.hash),
@@ -84,63 +84,65 @@ fn plan_literal(plan: &PlanV1) -> Vec<String> {
         texts
             .into_iter()
             .chain(plan.gate.overridden.iter().map(|reason| ("Override", reason)))
-            .map(|(key, text)| format!("    {key:9} = {}", script_literal(text))),
+            .map(|(key, text)| format!("    {key:9} = {}", string_literal_for_script(text))),
     );
     lines.push(format!(
         "    NotOn     = @({})",
-        plan.not_on.iter().map(|node| script_literal(node)).collect::<Vec<_>>().join(", ")
+        plan.not_on.iter().map(|node| string_literal_for_script(node)).collect::<Vec<_>>().join(", ")
     ));
     for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)] {
         lines.push(format!("    {key:9} = @("));
-        lines.extend(facts.iter().map(fact_literal));
+        lines.extend(facts.iter().map(condition_to_powershell));
         lines.push("    )".to_owned());
     }
     lines.push("}\n\n$Steps = @(".to_owned());
-    lines.extend(plan.steps.iter().flat_map(step_literal));
+    lines.extend(plan.steps.iter().flat_map(step_to_powershell));
     lines.push(")".to_owned());
     lines
 }
 
-fn fact_literal(fact: &ScriptConditionV1) -> String {
+fn condition_to_powershell(fact: &ScriptConditionV1) -> String {
     format!(
         "        @{{ What = {}; Is = {}; Read = {{ {} }}{} }}",
-        script_literal(&fact.what),
-        script_literal(&fact.is),
+        string_literal_for_script(&fact.what),
+        string_literal_for_script(&fact.is),
         fact.read,
         if fact.only_at_start { "; OnlyAtStart = $true" } else { "" }
     )
 }
 
-fn step_literal(step: &RehearsedStepV1) -> Vec<String> {
+fn step_to_powershell(step: &RehearsedStepV1) -> Vec<String> {
     let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
     let texts = [("Title", step.title.as_str()), ("Now", &step.now), ("Risk", step.risk)];
     lines.extend(
         texts
             .into_iter()
             .chain(step.no_way_back.as_deref().map(|why| ("NoWayBack", why)))
-            .map(|(key, text)| format!("        {key} = {}", script_literal(text))),
+            .map(|(key, text)| format!("        {key} = {}", string_literal_for_script(text))),
     );
     for (key, facts) in
         [("Requires", &step.requires), ("UndoRequires", &step.undo_requires), ("Results", &step.results)]
     {
         if !facts.is_empty() {
             lines.push(format!("        {key} = @("));
-            lines.extend(facts.iter().map(|fact| format!("    {}", fact_literal(fact))));
+            lines.extend(facts.iter().map(|fact| format!("    {}", condition_to_powershell(fact))));
             lines.push("        )".to_owned());
         }
     }
     lines.push("        Changes = @(".to_owned());
-    lines.extend(step.changes.iter().map(change_literal));
+    lines.extend(step.changes.iter().map(change_to_powershell));
     lines.push("        )\n    }".to_owned());
     lines
 }
 
-fn change_literal(change: &PlanChangeV1) -> String {
+fn change_to_powershell(change: &PlanChangeV1) -> String {
     let values = [("From", &change.from), ("To", &change.to)]
         .into_iter()
-        .filter_map(|(key, text)| Some(format!("{key} = {}", script_literal(text.as_ref()?))));
-    let mut lines =
-        vec![format!("What = {}", script_literal(&change.what)), values.collect::<Vec<_>>().join("; ")];
+        .filter_map(|(key, text)| Some(format!("{key} = {}", string_literal_for_script(text.as_ref()?))));
+    let mut lines = vec![
+        format!("What = {}", string_literal_for_script(&change.what)),
+        values.collect::<Vec<_>>().join("; "),
+    ];
     let calls = [("Read", Some(&change.read)), ("Do", change.make.as_ref()), ("Undo", change.undo.as_ref())];
     lines.extend(calls.into_iter().filter_map(|(key, call)| Some(format!("{key:4} = {{ {} }}", call?))));
     let also: Vec<String> = change
@@ -149,9 +151,9 @@ fn change_literal(change: &PlanChangeV1) -> String {
         .map(|effect| {
             format!(
                 "@{{ What = {}; From = {}; To = {} }}",
-                script_literal(&effect.what),
-                script_literal(&effect.from),
-                script_literal(&effect.to)
+                string_literal_for_script(&effect.what),
+                string_literal_for_script(&effect.from),
+                string_literal_for_script(&effect.to)
             )
         })
         .collect();

@@ -18,8 +18,8 @@ use crate::text::sha256;
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum PlanFileError {
     NotAPlan,
-    NoEstates,
-    Edited,
+    NoEmbeddedEstates,
+    EditedAfterPlanning,
 }
 
 /// The fields of `plan/1` that are read back from a file of any version.
@@ -29,13 +29,13 @@ pub(crate) struct StoredPlan {
     /// The version of callboard that wrote the plan. Missing before 0.1.2.
     pub(crate) version: Option<String>,
     pub(crate) origin: PlanInputsV1,
-    pub(crate) gate: StoredGate,
+    pub(crate) gate: StoredSafetyGate,
     pub(crate) interruptions: Vec<StoredInterruption>,
     steps: Vec<StoredStep>,
 }
 
 #[derive(Deserialize)]
-pub(crate) struct StoredGate {
+pub(crate) struct StoredSafetyGate {
     pub(crate) open: bool,
     pub(crate) objections: Vec<String>,
 }
@@ -62,20 +62,20 @@ struct StoredChange {
 
 /// A `do` or `undo` command of a plan, with the step that it belongs to.
 pub(crate) struct PlanCommand<'a> {
-    pub(crate) step: usize,
-    pub(crate) title: &'a str,
+    pub(crate) step_number: usize,
+    pub(crate) step_title: &'a str,
     pub(crate) is_undo: bool,
     /// Whether the command may contain a password.
-    pub(crate) sensitive: bool,
+    pub(crate) may_contain_password: bool,
     pub(crate) call: &'a PowerShellCall,
-    read: &'a PowerShellCall,
+    read_back_call: &'a PowerShellCall,
 }
 
-/// The first command that differs between a stored plan and its new rehearsal. `None` means that this plan
-/// has no further command.
+/// The first command that differs between a stored plan and the plan that is built again from its estates.
+/// `None` means that this plan has no further command.
 pub(crate) struct CommandMismatch<'a> {
-    pub(crate) stored: Option<PlanCommand<'a>>,
-    pub(crate) planned: Option<PlanCommand<'a>>,
+    pub(crate) stored_command: Option<PlanCommand<'a>>,
+    pub(crate) replanned_command: Option<PlanCommand<'a>>,
 }
 
 impl StoredPlan {
@@ -84,8 +84,8 @@ impl StoredPlan {
         if file["schema"] != "plan/1" {
             return Err(PlanFileError::NotAPlan);
         }
-        PlanInputsV1::deserialize(&file["origin"]).map_err(|_| PlanFileError::NoEstates)?;
-        let stored = StoredPlan::deserialize(&file).map_err(|_| PlanFileError::Edited)?;
+        PlanInputsV1::deserialize(&file["origin"]).map_err(|_| PlanFileError::NoEmbeddedEstates)?;
+        let stored = StoredPlan::deserialize(&file).map_err(|_| PlanFileError::EditedAfterPlanning)?;
         // Plans before 0.1.2 have no answer hash. That is safe, because the stored answer is never used.
         let is_answer_intact = file["answer"].is_null()
             || file["answer_hash"]
@@ -93,7 +93,11 @@ impl StoredPlan {
                 .is_none_or(|hash| hash == hash_answer(&file["answer"], &stored.hash));
         let is_content_intact =
             stored.hash == hash_plan(file) || Some(&stored.hash) == hash_in_file_order(text).as_ref();
-        if is_answer_intact && is_content_intact { Ok(stored) } else { Err(PlanFileError::Edited) }
+        if is_answer_intact && is_content_intact {
+            Ok(stored)
+        } else {
+            Err(PlanFileError::EditedAfterPlanning)
+        }
     }
 
     /// Returns the first command in which the stored plan and a newly built plan differ. Titles and the
@@ -120,7 +124,9 @@ impl StoredPlan {
             match (of_stored.next(), of_planned.next()) {
                 (None, None) => return None,
                 (Some(one), Some(other)) if one.comparison_key() == other.comparison_key() => {}
-                (stored, planned) => return Some(CommandMismatch { stored, planned }),
+                (stored, planned) => {
+                    return Some(CommandMismatch { stored_command: stored, replanned_command: planned });
+                }
             }
         }
     }
@@ -134,7 +140,14 @@ fn change_commands<'a>(
     calls: [&'a Option<PowerShellCall>; 2],
 ) -> impl Iterator<Item = PlanCommand<'a>> {
     [false, true].into_iter().zip(calls).filter_map(move |(is_undo, call)| {
-        Some(PlanCommand { step, title, is_undo, sensitive, call: call.as_ref()?, read })
+        Some(PlanCommand {
+            step_number: step,
+            step_title: title,
+            is_undo,
+            may_contain_password: sensitive,
+            call: call.as_ref()?,
+            read_back_call: read,
+        })
     })
 }
 
@@ -144,7 +157,7 @@ impl PlanCommand<'_> {
     fn comparison_key(&self) -> (bool, Json) {
         let mut call = to_json(self.call);
         if self.call.manual_instruction().is_some() {
-            let read = &to_json(self.read)["parameters"];
+            let read = &to_json(self.read_back_call)["parameters"];
             call["parameters"]["Task"] =
                 ["Node", "Name", "Service"].iter().map(|key| read[key].clone()).collect();
         }

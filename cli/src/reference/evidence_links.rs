@@ -6,7 +6,7 @@ use crate::text::count_with_noun;
 /// the repository.
 ///
 /// A link to several files points to the folder that holds most of them.
-pub(super) fn format_links(paths: impl Iterator<Item = String>) -> Vec<String> {
+pub(super) fn format_links_by_file_kind(paths: impl Iterator<Item = String>) -> Vec<String> {
     let mut kinds: [(&str, Vec<String>); 3] = ["scenario", "lesson", "test"].map(|kind| (kind, Vec::new()));
     for path in paths {
         let kind = match path.strip_prefix("scenarios/") {

@@ -2,12 +2,15 @@
 
 /// The title of Microsoft's page on clustering SSIS (`seed:001`).
 pub const TITLE: &str = "Configure the Integration Services Service as a Cluster Resource";
+
 /// The asset id of Microsoft's page on clustering SSIS (`seed:004`).
 pub const ASSET: &str = "367835aa-9855-4791-a989-b3d08402ad4c";
+
 /// The technology tag of Microsoft's page on clustering SSIS (`seed:003`).
 pub const TECHNOLOGY: &str = "integration-services";
+
 /// The topic type of Microsoft's page on clustering SSIS (`seed:003`).
 pub const TOPIC: &str = "article";
-/// The product tag of Microsoft's page on clustering SSIS, whose paths are those of an older release
-/// (`seed:002`).
+/// The product tag of Microsoft's page on clustering SSIS, although the page gives the paths of an older
+/// release (`seed:002`).
 pub const PRODUCT: &str = "SQL Server 2016";

@@ -7,10 +7,10 @@ use callboard_validator::rules::RULES;
 
 use crate::reference::{citations, source_page};
 
-const GRADES: [Grade; 5] =
+const EVIDENCE_GRADES: [Grade; 5] =
     [Grade::Documented, Grade::Observed, Grade::Derived, Grade::Secondary, Grade::Assumed];
 
-const SOURCE_PREFIXES: [(&str, &str); 7] = [
+const SOURCE_ID_PREFIXES: [(&str, &str); 7] = [
     ("seed", "the numbered statements of that Microsoft page"),
     ("tension", "conflicts in that page, and what callboard does about them (rules --coverage)"),
     ("ssis", "requirements of that page (S-), facts from other pages (D-) and from practice (F-)"),
@@ -37,12 +37,12 @@ pub fn render(out: &mut dyn Write) -> io::Result<()> {
          each release"
     )?;
     writeln!(out, "\nsources")?;
-    for (prefix, what) in SOURCE_PREFIXES {
+    for (prefix, what) in SOURCE_ID_PREFIXES {
         writeln!(out, "  {prefix:<12} {what}")?;
     }
     writeln!(out, "\ngrades")?;
-    for grade in GRADES {
-        let meaning = citations::describe_grade(grade);
+    for grade in EVIDENCE_GRADES {
+        let meaning = citations::describe_evidence_grade(grade);
         let count = RULES.iter().filter(|rule| rule.grade == grade).count();
         writeln!(out, "  {:<12} {count:>3} rules: {meaning}", grade.name())?;
     }

@@ -4,28 +4,34 @@ use std::io::{self, Write};
 
 use clap::builder::styling::{AnsiColor, Style};
 
-use super::layout::Layout;
+use super::layout::LayoutWriter;
 use crate::json::answer::{AnswerV1, TableV1, Verdict};
 use crate::text::count_with_noun;
 use crate::text::phrases::truncate_chars;
 
-const MAX_UNKNOWN_FACTS: usize = 3;
-/// The number of lines that an answer should fit into. Table rows are dropped to get there.
+const MAX_LISTED_MISSING_FACTS: usize = 3;
+/// The number of lines that a command's short answer should fit into. Table rows are dropped to get there.
 const MAX_ANSWER_LINES: usize = 25;
 const MIN_TABLE_ROWS: usize = 6;
-const MAX_BRIEF_LINES: usize = 30;
-const MAX_BRIEF_CHARACTERS: usize = 2_000;
+const MAX_BRIEF_FORMAT_LINES: usize = 30;
+const MAX_BRIEF_FORMAT_CHARACTERS: usize = 2_000;
 
 /// Prints a command's short answer: its sentences, advice, table and footer. `sections` are the names to
 /// suggest for `--show`.
-pub(crate) fn print_answer(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_>) -> io::Result<()> {
-    print_sentences(answer, layout)?;
+pub(crate) fn print_answer(
+    answer: &AnswerV1,
+    sections: &[&str],
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
+    print_answer_sentences(answer, layout)?;
     print_advice(answer, layout)?;
     if !answer.table.rows.is_empty() {
         // The 6 other lines are two empty ones, the headings, the count of further rows, and two closing
         // lines.
-        let other_lines =
-            answer.sentences.len() + answer.to_do.len() + answer.unknown.len().min(MAX_UNKNOWN_FACTS) + 6;
+        let other_lines = answer.sentences.len()
+            + answer.to_do.len()
+            + answer.unknown.len().min(MAX_LISTED_MISSING_FACTS)
+            + 6;
         writeln!(layout.out)?;
         print_table(&answer.table, MAX_ANSWER_LINES.saturating_sub(other_lines).max(MIN_TABLE_ROWS), layout)?;
     }
@@ -33,7 +39,7 @@ pub(crate) fn print_answer(answer: &AnswerV1, sections: &[&str], layout: &mut La
     print_footer(answer, sections, layout)
 }
 
-pub(super) fn print_sentences(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Result<()> {
+pub(super) fn print_answer_sentences(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     let color = answer.verdict.map(|verdict| match verdict {
         Verdict::Yes => AnsiColor::Green,
         Verdict::YesIf | Verdict::Unknown => AnsiColor::Yellow,
@@ -46,19 +52,19 @@ pub(super) fn print_sentences(answer: &AnswerV1, layout: &mut Layout<'_>) -> io:
         .try_for_each(|sentence| layout.print_paragraph("", std::mem::take(&mut style), sentence))
 }
 
-/// Prints the "To do" lines of an answer, and the first few unknown facts.
-pub(super) fn print_advice(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Result<()> {
+/// Prints the "To do" lines of an answer, and the first few facts that the estate lacks.
+pub(super) fn print_advice(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     for (at, step) in answer.to_do.iter().enumerate() {
         layout.print_paragraph(if at == 0 { "To do: " } else { "       " }, Style::new().bold(), step)?;
     }
     answer
         .unknown
         .iter()
-        .take(MAX_UNKNOWN_FACTS)
+        .take(MAX_LISTED_MISSING_FACTS)
         .try_for_each(|fact| layout.print_paragraph("Unknown: ", AnsiColor::Yellow.on_default(), fact))
 }
 
-pub(super) fn print_table(table: &TableV1, max_rows: usize, layout: &mut Layout<'_>) -> io::Result<()> {
+pub(super) fn print_table(table: &TableV1, max_rows: usize, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     let shown = TableV1 { columns: table.columns.clone(), ..TableV1::of(&[], table.rows.clone(), max_rows) };
     if !shown.rows.is_empty() {
         layout.print_table(&shown)?;
@@ -69,10 +75,14 @@ pub(super) fn print_table(table: &TableV1, max_rows: usize, layout: &mut Layout<
     }
 }
 
-pub(super) fn print_footer(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_>) -> io::Result<()> {
+pub(super) fn print_footer(
+    answer: &AnswerV1,
+    sections: &[&str],
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
     let counts = [
         ("Assumed", answer.assumed.len(), "value"),
-        ("Unknown", answer.unknown.len().saturating_sub(MAX_UNKNOWN_FACTS), "more fact"),
+        ("Unknown", answer.unknown.len().saturating_sub(MAX_LISTED_MISSING_FACTS), "more fact"),
     ];
     let counts: String = counts
         .into_iter()
@@ -91,25 +101,32 @@ pub(super) fn print_footer(answer: &AnswerV1, sections: &[&str], layout: &mut La
 
 /// Prints an answer in `--format brief`, with its verdict in front. To fit the size limits, it drops table
 /// rows and then truncates long lines.
-pub(crate) fn print_brief(answer: &AnswerV1, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_in_brief_format(answer: &AnswerV1, out: &mut dyn Write) -> io::Result<()> {
     let mut answer = answer.clone();
     if let Some(verdict) = answer.verdict {
         answer.sentences[0].insert_str(0, &format!("{}: ", verdict.name()));
     }
     let mut rows = answer.table.rows.len();
-    let mut longest = MAX_BRIEF_CHARACTERS;
+    let mut longest = MAX_BRIEF_FORMAT_CHARACTERS;
     loop {
         let mut text = Vec::new();
-        let layout = &mut Layout::without_wrapping(&mut text);
-        print_sentences(&answer, layout)?;
+        let layout = &mut LayoutWriter::without_wrapping(&mut text);
+        print_answer_sentences(&answer, layout)?;
         print_table(&answer.table, rows, layout)?;
         print_advice(&answer, layout)?;
         print_footer(&answer, &[], layout)?;
         let text = String::from_utf8_lossy(&text);
         let lines: Vec<&str> = text.lines().collect();
-        let short: String =
-            lines.iter().take(MAX_BRIEF_LINES).map(|line| truncate_chars(line, longest) + "\n").collect();
-        match (lines.len() <= MAX_BRIEF_LINES, short.chars().count() <= MAX_BRIEF_CHARACTERS, rows) {
+        let short: String = lines
+            .iter()
+            .take(MAX_BRIEF_FORMAT_LINES)
+            .map(|line| truncate_chars(line, longest) + "\n")
+            .collect();
+        match (
+            lines.len() <= MAX_BRIEF_FORMAT_LINES,
+            short.chars().count() <= MAX_BRIEF_FORMAT_CHARACTERS,
+            rows,
+        ) {
             (true, true, _) | (false, true, 0) => return out.write_all(short.as_bytes()),
             (.., 0) => longest -= longest / 4,
             _ => rows -= 1,

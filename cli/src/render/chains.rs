@@ -6,8 +6,8 @@ use callboard_sim::call_chain::ChainVerdict;
 use clap::builder::styling::Style;
 
 use super::format_rule_ids;
-use super::layout::Layout;
-use crate::answer::chains::{chain_summary, describe_fix, describe_placement, hop_table, rank_worst_first};
+use super::layout::LayoutWriter;
+use crate::answer::chains::{chain_summary, describe_fix, describe_owner_nodes, hop_table, rank_worst_first};
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
 use crate::json::chains::wording::format_chain_path;
@@ -20,10 +20,10 @@ pub(crate) fn print_answer(
     answer: &AnswerV1,
     chains: &[ChainV1],
     sections: &[&str],
-    layout: &mut Layout<'_>,
+    layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     let ranked = rank_worst_first(chains);
-    super::answer::print_sentences(answer, layout)?;
+    super::answer::print_answer_sentences(answer, layout)?;
     print_fix_steps("To do: ", &answer.to_do, ranked.first().copied(), layout)?;
     super::answer::print_advice(
         &AnswerV1 { unknown: answer.unknown.clone(), ..AnswerV1::default() },
@@ -37,7 +37,7 @@ pub(crate) fn print_answer(
         writeln!(layout.out)?;
         super::answer::print_table(&answer.table, answer.table.rows.len(), layout)?;
         writeln!(layout.out)?;
-        print_message_and_assumptions(
+        print_error_and_assumptions(
             worst,
             if worst.causes.is_empty() { &answer.assumed } else { &worst.assumed },
             layout,
@@ -49,12 +49,12 @@ pub(crate) fn print_answer(
 /// Prints the `--show` section `chains`, `fixes` or `exchanges` for each call chain. Other names print
 /// nothing.
 pub(crate) fn print_section(chains: &[ChainV1], name: &str, out: &mut dyn Write) -> io::Result<()> {
-    let layout = &mut Layout::without_wrapping(out);
+    let layout = &mut LayoutWriter::without_wrapping(out);
     for chain in chains {
         match name {
             "chains" => print_chain_details(chain, layout)?,
             "fixes" if !chain.fixes.is_empty() => print_fixes(chain, layout)?,
-            "exchanges" => print_exchanges(chain, layout.out)?,
+            "exchanges" => print_auth_exchanges(chain, layout.out)?,
             _ => continue,
         }
         writeln!(layout.out)?;
@@ -63,19 +63,19 @@ pub(crate) fn print_section(chains: &[ChainV1], name: &str, out: &mut dyn Write)
 }
 
 fn format_chain_title(chain: &ChainV1) -> String {
-    let placement = describe_placement(chain).map(|placement| format!(", with {placement}"));
+    let placement = describe_owner_nodes(chain).map(|placement| format!(", with {placement}"));
     format_chain_path(chain.path.iter().map(String::as_str)) + &placement.unwrap_or_default()
 }
 
-fn print_chain_details(chain: &ChainV1, layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_chain_details(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     for sentence in [&chain_summary(chain)].into_iter().chain(&chain.causes) {
         layout.print_paragraph("", Style::new(), sentence)?;
     }
     layout.print_table(&hop_table(chain))?;
-    print_message_and_assumptions(chain, &chain.assumed, layout)
+    print_error_and_assumptions(chain, &chain.assumed, layout)
 }
 
-fn print_fixes(chain: &ChainV1, layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_fixes(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     layout.print_paragraph(
         "",
         Style::new(),
@@ -88,7 +88,7 @@ fn print_fixes(chain: &ChainV1, layout: &mut Layout<'_>) -> io::Result<()> {
     Ok(())
 }
 
-fn print_exchanges(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_auth_exchanges(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "Exchanges of {}", format_chain_title(chain))?;
     for (number, hop) in (1..).zip(&chain.hops) {
         let line = format!("hop {number}: {} to {}{}", hop.from, hop.to, format_rule_ids(&hop.rules));
@@ -107,7 +107,7 @@ fn print_fix_steps(
     label: &str,
     lines: &[String],
     chain: Option<&ChainV1>,
-    layout: &mut Layout<'_>,
+    layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     let fixes = || chain.iter().flat_map(|chain| &chain.fixes);
     for (at, line) in lines.iter().enumerate() {
@@ -120,12 +120,12 @@ fn print_fix_steps(
     Ok(())
 }
 
-fn print_message_and_assumptions(
+fn print_error_and_assumptions(
     chain: &ChainV1,
     assumed: &[String],
-    layout: &mut Layout<'_>,
+    layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
-    const MAX_ASSUMED: usize = 8;
+    const MAX_LISTED_ASSUMPTIONS: usize = 8;
     if let Some(message) = &chain.message {
         let is_conditional = chain.arrival == ChainVerdict::AsService;
         let label = if is_conditional { "If it has no access: " } else { "You would see: " };
@@ -134,7 +134,7 @@ fn print_message_and_assumptions(
     if assumed.is_empty() {
         return Ok(());
     }
-    let (shown, rest) = assumed.split_at(assumed.len().min(MAX_ASSUMED));
+    let (shown, rest) = assumed.split_at(assumed.len().min(MAX_LISTED_ASSUMPTIONS));
     let more = if rest.is_empty() { String::new() } else { format!("; and {} more", rest.len()) };
     layout.print_paragraph("Assumed: ", Style::new().bold(), &format!("{}{more}.", shown.join("; ")))
 }

@@ -1,4 +1,4 @@
-//! Renders the detailed measurements behind each cell of `compare`.
+//! Renders the detailed measurements behind each cell of the table that `callboard compare` prints.
 
 use std::io::{self, Write};
 
@@ -9,7 +9,7 @@ use crate::text::phrases::display_duration;
 use crate::text::printable;
 
 /// Maximum number of measurements printed per run. The rest are only in the JSON.
-const MAX_MEASUREMENTS: usize = 16;
+const MAX_PRINTED_MEASUREMENTS: usize = 16;
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["measurements", "limits"];
@@ -52,16 +52,16 @@ fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()
         let when = &parts[0].when;
         let parts: Vec<String> = parts
             .chunk_by(|one, next| one.what == next.what)
-            .take(MAX_MEASUREMENTS)
+            .take(MAX_PRINTED_MEASUREMENTS)
             .map(|parts| format_measurement(parts, &mut printed))
-            .chain((parts.len() > MAX_MEASUREMENTS).then(|| "more with `--format json`".to_owned()))
+            .chain((parts.len() > MAX_PRINTED_MEASUREMENTS).then(|| "more with `--format json`".to_owned()))
             .collect();
         writeln!(out, "              {}: {}", printable(when), printable(&parts.join("; ")))?;
     }
     for condition in &cell.conditions {
         writeln!(out, "    - {}", printable(condition))?;
     }
-    let inputs: Vec<String> = cell.inputs.iter().map(format_input).collect();
+    let inputs: Vec<String> = cell.inputs.iter().map(format_input_parameter).collect();
     if !inputs.is_empty() {
         writeln!(out, "    made with {}", printable(&inputs.join("; ")))?;
     }
@@ -79,12 +79,13 @@ fn format_measurement<'a>(parts: &'a [PartV1], printed: &mut Vec<&'a str>) -> St
     format!("{} {}{detail}", parts[0].what, values.join(", "))
 }
 
-fn format_input(input: &InputV1) -> String {
+fn format_input_parameter(input: &InputV1) -> String {
     let assumed = if input.assumed { " (assumed)" } else { "" };
     format!("{} = {}{assumed}", input.name, input.value)
 }
 
-/// Formats the value of a comparison cell, and marks it if it depends on assumed inputs.
+/// Formats the value of a cell in the table of `callboard compare`, and marks it if it depends on assumed
+/// parameters.
 fn format_cell_value(cell: &CellV1) -> String {
     let assumed = if cell.assumed { " (assumed)" } else { "" };
     format!("{}{assumed}", format_value(&cell.value, None, cell.unit))

@@ -4,14 +4,14 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
 
-use crate::answer::diff::describe_setting;
+use crate::answer::diff::describe_changed_setting;
 use crate::answer::wording::spell_out_states;
 use crate::json::diff::{ChangeV1, DiffV1, DifferenceV1, OutageChangeV1};
 use crate::text::phrases::display_duration;
 use crate::text::{count_with_noun, printable};
 
 /// Prints the details of `callboard diff`: the items that only one input has, every difference, and the
-/// number of equal cases.
+/// number of compared cases in which both inputs behave alike.
 pub fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "a  {}\nb  {}", printable(&answer.a), printable(&answer.b))?;
     for (side, names) in [("a", &answer.only_in_a), ("b", &answer.only_in_b)] {
@@ -26,10 +26,9 @@ pub fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
 
 /// Prints every setting in which two estates differ.
 pub(crate) fn print_changed_settings(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
-    answer
-        .settings
-        .iter()
-        .try_for_each(|changed| writeln!(out, "{}", printable(&describe_setting(changed, usize::MAX))))
+    answer.settings.iter().try_for_each(|changed| {
+        writeln!(out, "{}", printable(&describe_changed_setting(changed, usize::MAX)))
+    })
 }
 
 fn print_difference(kind: &str, difference: &DifferenceV1, out: &mut dyn Write) -> io::Result<()> {
@@ -46,8 +45,8 @@ fn print_difference(kind: &str, difference: &DifferenceV1, out: &mut dyn Write) 
             "  {:14}  {} {} -> {}",
             "outage",
             printable(object),
-            format_outage(*a_ms),
-            format_outage(*b_ms)
+            format_outage_duration(*a_ms),
+            format_outage_duration(*b_ms)
         )?;
     }
     Ok(())
@@ -65,6 +64,6 @@ fn print_changes(label: &str, changes: &[ChangeV1], out: &mut dyn Write) -> io::
     })
 }
 
-fn format_outage(ms: Option<u64>) -> String {
+fn format_outage_duration(ms: Option<u64>) -> String {
     ms.map_or("to the end".to_owned(), |ms| display_duration(Millis(ms)))
 }

@@ -8,11 +8,11 @@ use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::source::{Place, Source};
 use clap::builder::styling::{AnsiColor, Style};
 
-use super::layout::Layout;
+use super::layout::LayoutWriter;
 use crate::answer::findings::{self as short, ListedFinding, severity_label, sorted_findings};
 use crate::io::Io;
 use crate::text::printable;
-use crate::text::{escape_build_commands, is_unprintable};
+use crate::text::{escape_ci_log_commands, is_unprintable};
 
 /// Maximum length of a source line in a snippet. For longer lines only the position is printed.
 const MAX_SNIPPET_LINE_BYTES: usize = 2000;
@@ -23,9 +23,10 @@ pub(crate) const SECTIONS: &[&str] = &["sources", "skipped"];
 
 /// Prints the result of validation: the totals, then each finding with its fix, the most severe first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    let (answer, layout) = (short::validation_answer(names, reports), &mut Layout::for_output(io));
-    super::answer::print_sentences(&answer, layout)?;
-    for (number, ListedFinding { place, finding, omitted_summary: more }) in
+    let (answer, layout) =
+        (short::validation_answer(names, reports), &mut LayoutWriter::for_standard_output(io));
+    super::answer::print_answer_sentences(&answer, layout)?;
+    for (number, ListedFinding { file_location: place, finding, omitted_findings_summary: more }) in
         short::listed_findings(reports).into_iter().enumerate()
     {
         let color = match finding.severity {
@@ -88,7 +89,7 @@ pub fn diagnostics(report: &Report, from: Severity, colour: bool, out: &mut dyn 
 
 fn print_diagnostic(finding: &Finding, report: &Report, colour: bool, out: &mut dyn Write) -> io::Result<()> {
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() }.term_width(DIAGNOSTIC_WIDTH);
-    writeln!(out, "{}\n", escape_build_commands(&renderer.render(&build_diagnostic(finding, report))))
+    writeln!(out, "{}\n", escape_ci_log_commands(&renderer.render(&build_diagnostic(finding, report))))
 }
 
 fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'a>> {
@@ -119,7 +120,7 @@ fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'
 }
 
 /// Maximum distance in bytes between two locations that share a snippet.
-const MAX_SNIPPET_DISTANCE: usize = 16 * 1024;
+const MAX_BYTE_DISTANCE_IN_SNIPPET: usize = 16 * 1024;
 
 /// Returns one source location for each snippet of a finding. Nearby locations share a snippet.
 fn snippet_locations(finding: &Finding) -> Vec<Place> {
@@ -134,7 +135,7 @@ fn snippet_locations(finding: &Finding) -> Vec<Place> {
 
 fn is_in_same_snippet(one: Place, other: Place) -> bool {
     let apart = one.start.abs_diff(other.start).max(one.end.abs_diff(other.end));
-    one.source == other.source && apart as usize <= MAX_SNIPPET_DISTANCE
+    one.source == other.source && apart as usize <= MAX_BYTE_DISTANCE_IN_SNIPPET
 }
 
 fn position_without_snippet<'a>(source: &'a Source, place: Place) -> Origin<'a> {

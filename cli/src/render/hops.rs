@@ -1,5 +1,5 @@
-//! Renders the detailed sections of `hop`: which client can open which SSIS package store. Role placements
-//! with the same result are shown together.
+//! Renders the detailed sections of `hop`: which client can open which SSIS package store. Assignments of
+//! roles to nodes that have the same result are shown together.
 
 use std::io::{self, Write};
 
@@ -13,7 +13,7 @@ pub(crate) const SECTIONS: &[&str] = &["chains", "fixes", "exchanges", "conditio
 /// The `--show` sections that have content for an estate without call chains.
 pub(crate) const SSIS_SECTIONS: &[&str] = SECTIONS.split_at(2).1;
 /// The `--show` sections that have content for an estate without SSIS.
-pub(crate) const CHAIN_SECTIONS: &[&str] = SECTIONS.split_at(3).0;
+pub(crate) const CALL_CHAIN_SECTIONS: &[&str] = SECTIONS.split_at(3).0;
 
 const NOT_SIMULATED_NOTE: &str =
     "not simulated: forest trusts (delegation:D-09), Kerberos ticket lifetimes (delegation:D-66)";
@@ -30,12 +30,12 @@ pub(crate) fn print_section(hops: &HopsV1, name: &str, out: &mut dyn Write) -> i
         "limits" if hops.hops.is_empty() => writeln!(out, "{NOT_SIMULATED_NOTE}"),
         "exchanges" => merge_equal_hops(&hops.hops)
             .chunk_by(|(one, _), (other, _)| has_same_client_and_store(one, other))
-            .try_for_each(|results| print_store_access(results, hops.mode, out)),
+            .try_for_each(|results| print_package_store_access(results, hops.mode, out)),
         "conditions" => {
             hops.conditions.iter().try_for_each(|conditions| print_double_hop_conditions(conditions, out))
         }
         "dcom" => print_dcom_access(hops, out),
-        _ => print_limits(hops, out),
+        _ => print_simulation_limits(hops, out),
     }
 }
 
@@ -50,7 +50,7 @@ fn print_dcom_access(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn print_limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_simulation_limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
     if !hops.assumed.is_empty() {
         writeln!(out, "assumed about the domain, because the estate does not state it:")?;
     }
@@ -68,9 +68,13 @@ fn has_same_client_and_store(one: &HopV1, other: &HopV1) -> bool {
     (&one.client, &one.target) == (&other.client, &other.target)
 }
 
-/// Prints one client's access to one package store: the result for each placement of the roles, then the
-/// fixes.
-fn print_store_access(results: &[(HopV1, Vec<&str>)], mode: &str, out: &mut dyn Write) -> io::Result<()> {
+/// Prints one client's access to one package store: the result for each assignment of roles to nodes, then
+/// the fixes.
+fn print_package_store_access(
+    results: &[(HopV1, Vec<&str>)],
+    mode: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let Some((first, _)) = results.first() else { return Ok(()) };
     let (client, user, computer) =
         (printable(&first.client), printable(&first.user), printable(&first.computer));
@@ -121,7 +125,8 @@ fn print_double_hop_conditions(conditions: &ConditionsV1, out: &mut dyn Write) -
     Ok(())
 }
 
-/// Merges the results that differ only in the nodes that own the roles, and returns each with its placements.
+/// Merges the double-hop results that differ only in which nodes own the roles. Returns each with the
+/// assignments of roles to nodes that lead to it.
 fn merge_equal_hops(hops: &[HopV1]) -> Vec<(HopV1, Vec<&str>)> {
     let mut merged: Vec<(HopV1, Vec<&str>)> = Vec::new();
     for hop in hops {

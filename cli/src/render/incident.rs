@@ -6,30 +6,30 @@ use std::io;
 use callboard_validator::logs::Cause;
 use clap::builder::styling::Style;
 
-use super::layout::Layout;
+use super::layout::LayoutWriter;
 use crate::json::answer::TableV1;
 use crate::json::incident::{IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
 use crate::text::count_with_noun;
 
 /// Maximum incidents that are printed in full without `-v`. More are shown as a list.
-const MAX_FULL_INCIDENTS: usize = 3;
+const MAX_DETAILED_INCIDENTS: usize = 3;
 /// Maximum rows of a timeline or a list of incidents without `-v`.
-const MAX_ROWS: usize = 10;
+const MAX_TIMELINE_OR_LIST_ROWS: usize = 10;
 
 /// Prints the incidents found in logs, with the options that control the level of detail.
 #[derive(Clone, Copy)]
 pub(crate) struct IncidentPrinter {
     pub(crate) is_verbose: bool,
-    pub(crate) has_several_files: bool,
+    pub(crate) has_several_log_files: bool,
 }
 
 impl IncidentPrinter {
     /// Prints the incidents found in the logs, or a sentence that there are none.
-    pub(crate) fn render(self, logs: &LogAnalysisV1, layout: &mut Layout<'_>) -> io::Result<()> {
+    pub(crate) fn render(self, logs: &LogAnalysisV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
         let mut shown: Vec<&IncidentV1> = logs.incidents.iter().collect();
         // The first line must name a cause if any log shows one.
         shown.sort_by_key(|incident| incident.cause == Cause::Unknown.name());
-        let is_list = shown.len() > MAX_FULL_INCIDENTS && !self.is_verbose;
+        let is_list = shown.len() > MAX_DETAILED_INCIDENTS && !self.is_verbose;
         if is_list {
             let latest = shown.iter().rfind(|incident| incident.is_fault).copied().or(logs.incidents.last());
             shown = latest.into_iter().collect();
@@ -58,7 +58,7 @@ impl IncidentPrinter {
         layout.print_paragraph("", Style::new().dimmed(), &basis)
     }
 
-    fn print_incident(self, incident: &IncidentV1, layout: &mut Layout<'_>) -> io::Result<()> {
+    fn print_incident(self, incident: &IncidentV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
         layout.print_paragraph(
             "",
             Style::new().bold(),
@@ -66,7 +66,7 @@ impl IncidentPrinter {
         )?;
         layout.print_paragraph("", Style::new(), &incident.date)?;
         self.print_timeline(&incident.timeline, |place| place.time_of_day.clone(), layout)?;
-        let subject = if self.has_several_files { "These logs" } else { "This log" };
+        let subject = if self.has_several_log_files { "These logs" } else { "This log" };
         for question in &incident.cannot_tell {
             layout.print_paragraph("", Style::new(), &format!("{subject} can't tell {question}."))?;
         }
@@ -83,9 +83,9 @@ impl IncidentPrinter {
         self,
         records: &[LogRecordV1],
         time: fn(&LogPositionV1) -> String,
-        layout: &mut Layout<'_>,
+        layout: &mut LayoutWriter<'_>,
     ) -> io::Result<()> {
-        let limit = if self.is_verbose { records.len() } else { MAX_ROWS };
+        let limit = if self.is_verbose { records.len() } else { MAX_TIMELINE_OR_LIST_ROWS };
         let mut kept: Vec<(usize, &LogRecordV1)> = records.iter().enumerate().collect();
         kept.sort_by_key(|(position, record)| !record.is_sign && *position > 0);
         kept.truncate(limit);
@@ -102,8 +102,8 @@ impl IncidentPrinter {
         }
     }
 
-    fn print_incident_list(self, incidents: &[IncidentV1], layout: &mut Layout<'_>) -> io::Result<()> {
-        let latest = &incidents[incidents.len().saturating_sub(MAX_ROWS)..];
+    fn print_incident_list(self, incidents: &[IncidentV1], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+        let latest = &incidents[incidents.len().saturating_sub(MAX_TIMELINE_OR_LIST_ROWS)..];
         let which = if latest.len() < incidents.len() { "the latest" } else { "oldest first" };
         writeln!(
             layout.out,
@@ -118,12 +118,12 @@ impl IncidentPrinter {
                 incident.summary.clone(),
             ]
         };
-        layout.print_table(&TableV1::of(&[], latest.iter().map(row).collect(), MAX_ROWS))
+        layout.print_table(&TableV1::of(&[], latest.iter().map(row).collect(), MAX_TIMELINE_OR_LIST_ROWS))
     }
 
     fn format_log_position(self, place: &LogPositionV1) -> String {
         match &place.file {
-            Some(file) if self.has_several_files => format!("{file} line {}", place.line),
+            Some(file) if self.has_several_log_files => format!("{file} line {}", place.line),
             _ => format!("line {}", place.line),
         }
     }

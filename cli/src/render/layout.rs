@@ -16,23 +16,23 @@ const MIN_COLUMN_WIDTH: usize = 12;
 const COLUMN_GAP: &str = "  ";
 
 /// A writer that knows the terminal's width and color support, and escapes all text that it prints.
-pub(crate) struct Layout<'a> {
+pub(crate) struct LayoutWriter<'a> {
     pub(crate) out: &'a mut dyn Write,
-    width: Option<usize>,
-    color: bool,
+    terminal_width: Option<usize>,
+    use_color: bool,
 }
 
-impl<'a> Layout<'a> {
-    pub(crate) fn for_output(io: &'a mut Io<'_>) -> Self {
-        Layout { out: io.out, width: io.width, color: io.colour }
+impl<'a> LayoutWriter<'a> {
+    pub(crate) fn for_standard_output(io: &'a mut Io<'_>) -> Self {
+        LayoutWriter { out: io.out, terminal_width: io.width, use_color: io.colour }
     }
 
     pub(crate) fn without_wrapping(out: &'a mut dyn Write) -> Self {
-        Layout { out, width: None, color: false }
+        LayoutWriter { out, terminal_width: None, use_color: false }
     }
 
     fn style_if_colored(&self, style: Style) -> Style {
-        if self.color { style } else { Style::new() }
+        if self.use_color { style } else { Style::new() }
     }
 
     /// Prints a label followed by wrapped text with a hanging indent. The style applies to the label, or to
@@ -40,7 +40,7 @@ impl<'a> Layout<'a> {
     pub(crate) fn print_paragraph(&mut self, label: &str, style: Style, text: &str) -> io::Result<()> {
         let (style, indent) = (self.style_if_colored(style), label.width());
         for (at, line) in
-            wrap_to_width(&printable(text), self.width.map(|width| width.saturating_sub(indent)))
+            wrap_to_width(&printable(text), self.terminal_width.map(|width| width.saturating_sub(indent)))
                 .iter()
                 .enumerate()
         {
@@ -100,7 +100,7 @@ impl<'a> Layout<'a> {
             .map(|width| width + COLUMN_GAP.len())
             .sum::<usize>()
             .saturating_sub(COLUMN_GAP.len());
-        for _ in self.width.unwrap_or(total)..total {
+        for _ in self.terminal_width.unwrap_or(total)..total {
             if let Some((widest, _)) =
                 widths.iter_mut().zip(min_widths).filter(|(width, min)| **width > **min).max()
             {
@@ -131,7 +131,7 @@ mod tests {
         );
         let shown = |width, color| {
             let mut out = Vec::new();
-            let mut layout = Layout { out: &mut out, width, color };
+            let mut layout = LayoutWriter { out: &mut out, terminal_width: width, use_color: color };
             layout.print_table(&table).unwrap();
             layout.print_paragraph("To do: ", Style::new().bold(), "make another node an owner").unwrap();
             String::from_utf8(out).unwrap()

@@ -26,8 +26,13 @@ pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>, out: &mut 
     writeln!(out, "For the lab in a browser: callboard lesson double-hop --format html -o lab.html")
 }
 
+/// Former name of [`print_introduction`].
+#[deprecated(note = "renamed: `print_introduction`")]
+#[doc(hidden)]
+pub use self::print_introduction as opening;
+
 /// Writes the beginning of a lesson: its title, introduction and glossary.
-pub fn opening(lesson: &Lesson, out: &mut dyn Write) -> io::Result<()> {
+pub fn print_introduction(lesson: &Lesson, out: &mut dyn Write) -> io::Result<()> {
     LessonWriter::new(out, None).write_introduction(lesson)
 }
 
@@ -73,10 +78,9 @@ impl<'a> LessonWriter<'a> {
         self.write_paragraph(&lesson.about)?;
         writeln!(self.out, "\nTerms")?;
         let column = lesson.terms.iter().map(|(name, _)| name.chars().count()).max().unwrap_or_default() + 2;
-        lesson
-            .terms
-            .iter()
-            .try_for_each(|(name, definition)| self.write_labeled(&format!("{name:column$}"), definition))
+        lesson.terms.iter().try_for_each(|(name, definition)| {
+            self.write_labeled_paragraph(&format!("{name:column$}"), definition)
+        })
     }
 
     pub(crate) fn write_step(&mut self, number: usize, step: &LessonStep) -> io::Result<()> {
@@ -95,37 +99,37 @@ impl<'a> LessonWriter<'a> {
     pub(crate) fn write_question(&mut self, question: &Question, situation: &Situation) -> io::Result<()> {
         writeln!(self.out, "\n{:INDENT_WIDTH$}Setup:", "")?;
         for part in &situation.parts {
-            self.write_labeled("  ", &printable(part))?;
+            self.write_labeled_paragraph("  ", &printable(part))?;
         }
         if !situation.done.is_empty() {
             writeln!(self.out, "\n{:INDENT_WIDTH$}Actions:", "")?;
         }
         for fact in &situation.done {
-            self.write_labeled(&format!("  {:>12}  ", fact.at), &format_event_with_node(fact))?;
+            self.write_labeled_paragraph(&format!("  {:>12}  ", fact.at), &format_event_with_node(fact))?;
         }
         writeln!(self.out)?;
-        self.write_labeled("", &format!("Question: {}", question.text))?;
+        self.write_labeled_paragraph("", &format!("Question: {}", question.text))?;
         for (number, choice) in question.choices.iter().enumerate() {
-            self.write_labeled(&format!("  {}) ", letter(number)), &choice.text)?;
+            self.write_labeled_paragraph(&format!("  {}) ", letter(number)), &choice.text)?;
         }
         Ok(())
     }
 
     pub(crate) fn write_answer(&mut self, question: &Question, answer: &Answer) -> io::Result<()> {
-        self.write_labeled(
+        self.write_labeled_paragraph(
             "",
             &format!("{}) {}", letter(answer.choice), question.choices[answer.choice].text),
         )?;
         writeln!(self.out)?;
-        self.write_labeled(
+        self.write_labeled_paragraph(
             "file    ",
             &printable(&format!("{} ({})", shipped_name(&answer.played), answer.title)),
         )?;
-        self.write_labeled("result  ", &printable(&answer.result))?;
+        self.write_labeled_paragraph("result  ", &printable(&answer.result))?;
         writeln!(self.out)?;
         self.write_timeline(&answer.timeline)?;
         writeln!(self.out)?;
-        self.write_labeled("", &answer.because)?;
+        self.write_labeled_paragraph("", &answer.because)?;
         writeln!(self.out)?;
         for id in &question.rules {
             let statement = find_citation(id).map_or(String::new(), |cited| match cited.grade {
@@ -134,11 +138,11 @@ impl<'a> LessonWriter<'a> {
             });
             // Readers can look up the code of a rule. The id of a source is only in JSON.
             let code = if id.contains(':') { String::new() } else { format!("{id}: ") };
-            self.write_labeled("rule    ", &format!("{code}{statement}"))?;
+            self.write_labeled_paragraph("rule    ", &format!("{code}{statement}"))?;
         }
         for page in citations::for_sources(question.rules.iter().map(String::as_str)) {
             let address = page.address;
-            self.write_labeled("source  ", &Citation { address: None, ..page }.to_string())?;
+            self.write_labeled_paragraph("source  ", &Citation { address: None, ..page }.to_string())?;
             // An address is not wrapped, so that a terminal can open it.
             if let Some(address) = address {
                 writeln!(self.out, "{:INDENT_WIDTH$}        {address}", "")?;
@@ -196,7 +200,7 @@ impl<'a> LessonWriter<'a> {
     }
 
     /// Writes wrapped text with a hanging indent, and a label before its first line.
-    fn write_labeled(&mut self, label: &str, text: &str) -> io::Result<()> {
+    fn write_labeled_paragraph(&mut self, label: &str, text: &str) -> io::Result<()> {
         let column = label.chars().count();
         for (number, line) in
             wrapped(text, self.width.saturating_sub(INDENT_WIDTH + column)).iter().enumerate()

@@ -5,8 +5,8 @@ use std::io::{self, Write};
 
 use callboard_validator::rules::by_code;
 
-use super::layout::Layout;
-use crate::reference::messages::find::SearchResult;
+use super::layout::LayoutWriter;
+use crate::reference::messages::find::MessageSearchResult;
 use crate::reference::messages::heading::choose_heading;
 use crate::reference::messages::{Code, Entry, SECTIONS};
 use crate::reference::{EXAMPLE_COMMANDS_NOTE, citations};
@@ -18,42 +18,42 @@ use clap::builder::styling::Style;
 const LABEL_WIDTH: usize = 10;
 
 /// Maximum message texts that one explanation quotes.
-const MAX_QUOTED_TEXTS: usize = 6;
+const MAX_QUOTED_MESSAGE_TEXTS: usize = 6;
 const MAX_QUOTED_TEXT_LENGTH: usize = 200;
 
 /// Prints the known messages that explain a query, in the given order.
 pub fn render(query: &str, entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
-    print_entries(query, entries, &mut Layout::without_wrapping(out))
+    print_known_messages(query, entries, &mut LayoutWriter::without_wrapping(out))
 }
 
-/// Prints the result of a message search: its matches, the specific meanings of a general message, or its
-/// guesses.
+/// Prints the result of a message search: its matches, all meanings of an ambiguous message, or similar
+/// messages if none matches.
 pub(crate) fn print_search_result(
     query: &str,
-    found: &SearchResult,
-    layout: &mut Layout<'_>,
+    found: &MessageSearchResult,
+    layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     match found.matches.split_first() {
-        Some((general, _)) if found.lacks_context => {
+        Some((general, _)) if found.is_ambiguous_message => {
             let (contexts, others): (Vec<&Entry>, Vec<&Entry>) =
                 found.matches.iter().partition(|entry| entry.refines.contains(&general.id));
-            print_entries(query, &others, layout)?;
+            print_known_messages(query, &others, layout)?;
             print_titles(
                 "\nIn a known context the answer is more exact. Give one of these ids to `callboard explain`:",
                 &contexts,
                 layout,
             )
         }
-        Some(_) => print_entries(query, &found.matches, layout),
+        Some(_) => print_known_messages(query, &found.matches, layout),
         None => print_titles(
             "No known message matches. These are only guesses, and may be unrelated:",
-            &found.guesses,
+            &found.similar_messages,
             layout,
         ),
     }
 }
 
-fn print_titles(heading: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_titles(heading: &str, entries: &[&Entry], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     if !entries.is_empty() {
         writeln!(layout.out, "{heading}")?;
     }
@@ -70,7 +70,7 @@ fn format_title(entry: &Entry, query: &str) -> String {
     }
 }
 
-fn print_entries(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_known_messages(query: &str, entries: &[&Entry], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     if entries.len() > 1 {
         let asked = query.trim().lines().next().unwrap_or_default();
         let more = if asked.len() < query.trim().len() { " ..." } else { "" };
@@ -85,7 +85,7 @@ fn print_entries(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io
         if position > 0 {
             writeln!(layout.out)?;
         }
-        print_entry(query, entry, layout)?;
+        print_known_message(query, entry, layout)?;
     }
     Ok(())
 }
@@ -95,38 +95,42 @@ fn print_entries(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io
 pub(crate) fn print_messages_in_log(
     log: &str,
     entries: &[&Entry],
-    layout: &mut Layout<'_>,
+    layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     let Some((best, others)) = entries.split_first() else { return Ok(()) };
     writeln!(layout.out, "\nKnown messages in these lines:\n\n{}", format_title(best, log))?;
-    print_labeled("cause", [best.cause.to_owned()], layout)?;
-    print_labeled("fix", [best.fix.to_owned()], layout)?;
+    print_labeled_paragraphs("cause", [best.cause.to_owned()], layout)?;
+    print_labeled_paragraphs("fix", [best.fix.to_owned()], layout)?;
     print_titles("\nAlso:", others, layout)
 }
 
-fn print_entry(query: &str, entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
+fn print_known_message(query: &str, entry: &Entry, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     writeln!(layout.out, "{}\n", format_title(entry, query))?;
     print_cause_and_fix(entry, layout)?;
-    print_labeled(
+    print_labeled_paragraphs(
         "message",
-        entry.texts.iter().take(MAX_QUOTED_TEXTS).map(|text| truncate_chars(text, MAX_QUOTED_TEXT_LENGTH)),
+        entry
+            .texts
+            .iter()
+            .take(MAX_QUOTED_MESSAGE_TEXTS)
+            .map(|text| truncate_chars(text, MAX_QUOTED_TEXT_LENGTH)),
         layout,
     )?;
     let codes: Vec<String> = entry.codes.iter().map(|code| describe_code(*code)).collect();
-    print_labeled("codes", (!codes.is_empty()).then(|| codes.join(", ")), layout)?;
+    print_labeled_paragraphs("codes", (!codes.is_empty()).then(|| codes.join(", ")), layout)?;
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
-    print_labeled("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), layout)?;
+    print_labeled_paragraphs("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), layout)?;
     let pages: Vec<String> =
         citations::for_sources(entry.sources.iter().copied()).iter().map(ToString::to_string).collect();
     let pages = if pages.is_empty() { "none published".to_owned() } else { pages.join("\n") };
-    print_labeled("sources", [format!("{pages} ({})", entry.grade.name())], layout)
+    print_labeled_paragraphs("sources", [format!("{pages} ({})", entry.grade.name())], layout)
 }
 
 /// Prints the cause and the fix of a known message, with its commands. Commands are never wrapped, so that
 /// they can be pasted.
-pub(super) fn print_cause_and_fix(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
-    print_labeled("cause", [entry.cause.to_owned()], layout)?;
-    print_labeled("fix", [entry.fix.to_owned()], layout)?;
+pub(super) fn print_cause_and_fix(entry: &Entry, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    print_labeled_paragraphs("cause", [entry.cause.to_owned()], layout)?;
+    print_labeled_paragraphs("fix", [entry.fix.to_owned()], layout)?;
     for (label, command) in [("check", entry.check), ("rehearse", entry.rehearse)] {
         if !command.is_empty() {
             writeln!(layout.out, "{label:LABEL_WIDTH$}{command}")?;
@@ -135,14 +139,18 @@ pub(super) fn print_cause_and_fix(entry: &Entry, layout: &mut Layout<'_>) -> io:
     for block in entry.powershell {
         let mut lines = block.lines();
         writeln!(layout.out)?;
-        print_labeled("", lines.next().map(|caption| caption.trim_start_matches("# ").to_owned()), layout)?;
+        print_labeled_paragraphs(
+            "",
+            lines.next().map(|caption| caption.trim_start_matches("# ").to_owned()),
+            layout,
+        )?;
         for command in lines {
             writeln!(layout.out, "{:LABEL_WIDTH$}    {command}", "")?;
         }
     }
     if !entry.powershell.is_empty() {
         writeln!(layout.out)?;
-        print_labeled("note", [EXAMPLE_COMMANDS_NOTE.to_owned()], layout)?;
+        print_labeled_paragraphs("note", [EXAMPLE_COMMANDS_NOTE.to_owned()], layout)?;
     }
     Ok(())
 }
@@ -161,10 +169,10 @@ fn describe_code(code: Code) -> String {
 }
 
 /// Prints paragraphs, with a label before the first line.
-fn print_labeled(
+fn print_labeled_paragraphs(
     mut label: &str,
     paragraphs: impl IntoIterator<Item = String>,
-    layout: &mut Layout<'_>,
+    layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     for paragraph in paragraphs {
         for line in paragraph.lines() {

@@ -2,24 +2,24 @@
 
 use std::io::{self, Write};
 
-use callboard_validator::rule::{Harm, Rule};
+use callboard_validator::rule::{HarmDemonstration, Rule};
 
 use crate::reference::{EXAMPLE_COMMANDS_NOTE, source_page};
 
 /// The heading that follows the fix and its commands on a rule's page.
-const HEADING_AFTER_FIX: &str = "**What people see.**";
+const HEADING_AFTER_FIX_SECTION: &str = "**What people see.**";
 
 /// Prints the documentation page of a validation rule, followed by its summary and severity.
 pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     for line in rule.page.trim_end().lines() {
-        if line.starts_with(HEADING_AFTER_FIX) && rule.page.contains("```powershell") {
+        if line.starts_with(HEADING_AFTER_FIX_SECTION) && rule.page.contains("```powershell") {
             writeln!(out, "{EXAMPLE_COMMANDS_NOTE}\n")?;
         }
         writeln!(out, "{}", strip_test_directives(line))?;
     }
     writeln!(out, "\nrule      {}", rule.summary)?;
     writeln!(out, "severity  {}", rule.severity.name())?;
-    if let Harm::Scenario(_) = rule.harm {
+    if let HarmDemonstration::Scenario(_) = rule.harm {
         writeln!(out, "\n`callboard validate --show-harm {}` simulates what goes wrong.", rule.code)?;
     }
     Ok(())

@@ -9,16 +9,16 @@ use crate::json::graded::format_graded_rules;
 use crate::json::placement::{AlternativeMoveV1, NodeEvaluationV1, PlacementV1};
 use crate::text::printable;
 
-/// Prints the candidate owner nodes of a role in order, the next owner in other cases, and the role's moves
-/// so far.
+/// Prints the candidate owner nodes of a role in order, its next owner for other causes of a move, and the
+/// role's moves so far.
 pub fn render(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()> {
     let (group, state) = (printable(&answer.group), spell_out_states(&printable(&answer.state)));
     writeln!(out, "{group} at {}: {state}", SimTime(answer.at_ms).human_readable())?;
     writeln!(out, "\nnext owner when {}{}", answer.cause, format_graded_rules(&answer.order))?;
     answer.nodes.iter().try_for_each(|node| print_candidate_node(node, out))?;
-    print_choice_note(answer, out)?;
+    print_no_owner_or_tie_note(answer, out)?;
     writeln!(out, "\nnext owner in other cases")?;
-    answer.otherwise.iter().try_for_each(|other| print_other_case(other, out))?;
+    answer.otherwise.iter().try_for_each(|other| print_owner_for_other_cause(other, out))?;
     if answer.moves.is_empty() {
         return Ok(());
     }
@@ -48,7 +48,7 @@ fn print_candidate_node(node: &NodeEvaluationV1, out: &mut dyn Write) -> io::Res
     writeln!(out, "  {name:8} {verdict}{}{}", printable(&reasons), format_graded_rules(&node.rules))
 }
 
-fn print_choice_note(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_no_owner_or_tie_note(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()> {
     let has_no_candidate = answer.nodes.iter().all(|node| node.place.is_none());
     match (answer.blocked, has_no_candidate, answer.drawn_from) {
         (true, ..) => {
@@ -65,7 +65,7 @@ fn print_choice_note(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()
     }
 }
 
-fn print_other_case(other: &AlternativeMoveV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_owner_for_other_cause(other: &AlternativeMoveV1, out: &mut dyn Write) -> io::Result<()> {
     let node = other.node.as_deref().unwrap_or("none");
     let drawn = if other.drawn { ", or an equally good node at random" } else { "" };
     writeln!(out, "  {:8} when {}{drawn}{}", printable(node), other.cause, format_graded_rules(&other.order))

@@ -27,8 +27,8 @@ pub fn render(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
 pub(crate) fn print_section(sample: &SampleV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
     match name {
         "statistics" => print_statistics(sample, out),
-        "causes" => print_causes(sample, out),
-        "packages" => print_packages(sample, out),
+        "causes" => print_downtime_causes(sample, out),
+        "packages" => print_package_run_statistics(sample, out),
         "limits" => super::print_not_simulated(&sample.not_modelled, out),
         _ => Ok(()),
     }
@@ -65,8 +65,13 @@ fn print_statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     print_outages(sample, out)
 }
 
-/// Prints the statistics of `sample --rare`.
-pub fn rare(rare: &RareV1, out: &mut dyn Write) -> io::Result<()> {
+/// Former name of [`print_rare_outage_statistics`].
+#[deprecated(note = "renamed: `print_rare_outage_statistics`")]
+#[doc(hidden)]
+pub use self::print_rare_outage_statistics as rare;
+
+/// Prints the availability that `sample --rare` estimates for a cluster whose outages are rare.
+pub fn print_rare_outage_statistics(rare: &RareV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&rare.estate), printable(&rare.path), printable(&rare.of))?;
     writeln!(
         out,
@@ -131,7 +136,7 @@ fn print_outages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     )
 }
 
-fn print_causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_downtime_causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     if sample.causes.is_empty() {
         return Ok(());
     }
@@ -149,7 +154,7 @@ fn print_causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn print_packages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_package_run_statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     if sample.packages.is_empty() {
         return Ok(());
     }

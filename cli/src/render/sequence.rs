@@ -15,7 +15,7 @@ pub fn render(hop: &HopV1, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Writes the authentication exchanges of a call chain as a Mermaid diagram.
-pub(crate) fn render_chain(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render_call_chain(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
     let steps: Vec<StepV1> = chain.hops.iter().flat_map(|hop| hop.steps.iter().cloned()).collect();
     write_diagram(&steps, std::slice::from_ref(&chain.summary), out)
 }
@@ -49,9 +49,9 @@ const KDC_PRINCIPAL: &str = "krbtgt";
 /// Returns the diagram participant that receives an authentication step's message. Ticket requests go to the
 /// KDC, not to the target service.
 fn message_recipient(step: &StepV1) -> &str {
-    const FOR_TICKETS: [&str; 6] =
+    const TICKET_REQUEST_STEPS: [&str; 6] =
         ["client-tgs", "client-forward", "forwarded-tgs", "front-tgs", "s4u2self", "s4u2proxy"];
-    if FOR_TICKETS.contains(&step.step) { KDC_PRINCIPAL } else { &step.to }
+    if TICKET_REQUEST_STEPS.contains(&step.step) { KDC_PRINCIPAL } else { &step.to }
 }
 
 fn format_arrow_label(step: &StepV1) -> String {

@@ -2,17 +2,18 @@
 
 use std::io::{self, Write};
 
-use super::layout::Layout;
+use super::layout::LayoutWriter;
 use super::message::print_cause_and_fix;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
 
-/// Prints a cited statement, any advice on it, its published sources, and the validation rules that cite it.
+/// Prints a documented statement that findings cite, any advice on it, its published sources, and the
+/// validation rules that cite it.
 pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n\n{}.", source.id, source.says.trim_end_matches('.'))?;
     if let Some(entry) = entries().find(|entry| entry.id == source.id) {
         writeln!(out)?;
-        print_cause_and_fix(entry, &mut Layout::without_wrapping(out))?;
+        print_cause_and_fix(entry, &mut LayoutWriter::without_wrapping(out))?;
     }
     if let Some(decided) = source.decided {
         writeln!(out, "\ndecided   {decided}")?;

@@ -13,7 +13,8 @@ use callboard_sim::{record_text, ssis};
 use crate::answer::wording::spell_out_states;
 use crate::text::printable;
 
-/// Prints the estate's name and releases, and the intended configuration of each SSIS service.
+/// Prints the estate's name and software releases, and the configuration that each SSIS service is meant to
+/// run with.
 pub(super) fn print_estate_summary(estate: &Estate, out: &mut dyn Write) -> io::Result<()> {
     let sql = estate.sql_server.map_or(String::new(), |version| format!(", SQL Server {version}"));
     writeln!(out, "estate {}: Windows Server {}{sql}", printable(&estate.name), estate.cluster.windows)?;
@@ -53,7 +54,7 @@ pub(super) fn print_cluster_status(estate: &Estate, world: &World, out: &mut dyn
         )?;
     }
     for intended in &estate.intended {
-        print_service(estate, world, intended.resource, out)?;
+        print_ssis_service(estate, world, intended.resource, out)?;
     }
     Ok(())
 }
@@ -73,7 +74,7 @@ fn format_resources_not_online(estate: &Estate, world: &World, group: GroupId) -
 }
 
 /// Prints an SSIS service's state and its loaded configuration, which the resource state does not show.
-fn print_service(
+fn print_ssis_service(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
@@ -81,14 +82,15 @@ fn print_service(
 ) -> io::Result<()> {
     let name = printable(&estate.resources[resource].name).into_owned();
     let state = spell_out_states(&printable(&state_text(estate, world, Subject::Resource(resource))));
-    let stale = if ssis::stale(estate, world, resource) == Some(true) {
+    let stale = if ssis::is_loaded_config_stale(estate, world, resource) == Some(true) {
         "; a restart loads a different configuration"
     } else {
         ""
     };
-    let in_force = ssis::running(estate, world, resource).map_or(String::new(), |(_, loaded)| {
-        let values = record_text::values_text(estate.configuration(loaded.content));
-        format!(", {}: {values}", record_text::source_text(estate, loaded))
-    });
+    let in_force =
+        ssis::running_service_and_config(estate, world, resource).map_or(String::new(), |(_, loaded)| {
+            let values = record_text::values_text(estate.configuration(loaded.content));
+            format!(", {}: {values}", record_text::source_text(estate, loaded))
+        });
     writeln!(out, "  service {name} {state}{}{stale}", printable(&in_force))
 }

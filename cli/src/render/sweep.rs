@@ -38,7 +38,7 @@ pub(crate) fn print_section(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     match name {
-        "promises" => print_promises(sweep, result, out),
+        "promises" => print_availability_promises(sweep, result, out),
         "outages" => print_outages_by_fault(result, out),
         "groups" => {
             writeln!(out, "\navailability groups")?;
@@ -56,14 +56,14 @@ pub(crate) fn print_section(
     }
 }
 
-fn print_promises(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_availability_promises(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\npromises")?;
     if answer.promises.is_empty() {
         writeln!(out, "  no promises to test: add [[promise]] to the file")?;
     }
     let mut examples = sweep.examples.iter();
     for promise in &answer.promises {
-        writeln!(out, "  {} {}", promise_label(promise), printable(&promise.promise))?;
+        writeln!(out, "  {} {}", promise_verdict_label(promise), printable(&promise.promise))?;
         if let Some(counterexample) = &promise.counterexample {
             let example = examples.next().expect("there is one for each broken promise");
             print_counterexample(counterexample, example, out)?;
@@ -96,7 +96,7 @@ fn print_search_statistics(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn 
     }
 }
 
-fn promise_label(promise: &PromiseV1) -> String {
+fn promise_verdict_label(promise: &PromiseV1) -> String {
     match (promise.held, promise.tried) {
         (Some(true), _) => "kept  ".to_owned(),
         (Some(false), _) => "BROKEN".to_owned(),
@@ -105,8 +105,8 @@ fn promise_label(promise: &PromiseV1) -> String {
     }
 }
 
-/// Prints the timeline of the faults that break a promise. Each line has a time, an event, and the rules
-/// behind it.
+/// Prints the timeline of the faults that break an availability promise of the estate. Each line has a time,
+/// an event, and the rules behind it.
 fn print_counterexample(
     found: &CounterExampleV1,
     example: &CounterExample,
@@ -185,8 +185,8 @@ fn print_assumptions(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write)
     writeln!(out, "  {} of assumptions tried{left_out}", count_with_noun(combinations.played, "combination"))
 }
 
-/// Prints `sweep --format lines`: one line of `key=value` pairs per promise, fault and single point of
-/// failure.
+/// Prints `sweep --format lines`: one line of `key=value` pairs per availability promise, fault and single
+/// point of failure.
 pub fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
     let answer = SweepV1::of(sweep);
     for promise in &answer.promises {

@@ -11,13 +11,13 @@ use crate::text::printable;
 
 /// Prints the trace of a simulation run in order, with related records merged into one line.
 pub(super) fn render(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
-    group_records(trace).into_iter().try_for_each(|facts| print_timeline_line(estate, facts, out))
+    group_records_by_line(trace).into_iter().try_for_each(|facts| print_timeline_line(estate, facts, out))
 }
 
 /// Groups the trace records that share a timeline line: the same change of several resources for the same
 /// reason. A service start is dropped if the next record says that it read its configuration.
-fn group_records(trace: &[Record]) -> Vec<&[Record]> {
-    let mut lines: Vec<&[Record]> = trace.chunk_by(is_same_change).collect();
+fn group_records_by_line(trace: &[Record]) -> Vec<&[Record]> {
+    let mut lines: Vec<&[Record]> = trace.chunk_by(is_same_state_change).collect();
     let starts = |facts: &[Record]| matches!(facts, [Record { what: RecordKind::ServiceStarted { .. }, .. }]);
     let reads =
         |facts: &[Record]| matches!(facts, [Record { what: RecordKind::ConfigurationRead { .. }, .. }]);
@@ -29,7 +29,7 @@ fn group_records(trace: &[Record]) -> Vec<&[Record]> {
     lines
 }
 
-fn is_same_change(a: &Record, b: &Record) -> bool {
+fn is_same_state_change(a: &Record, b: &Record) -> bool {
     match (&a.what, &b.what) {
         (
             RecordKind::ResourceStateChanged { from, to, .. },

@@ -3,13 +3,18 @@
 use std::io::{self, Write};
 
 use callboard_sim::delegation::mode::KdcMode;
-use callboard_validator::recorded::{CaseTable, Mismatch, Tally, Verified};
+use callboard_validator::recorded::{CaseTable, Mismatch, Tally, VerificationReport};
 use callboard_validator::syntax::Complaint;
 
 use crate::text::printable;
 
-/// Prints the notes and errors from reading a file of recorded cases, each with its position.
-pub fn complaints(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {
+/// Former name of [`print_case_file_problems`].
+#[deprecated(note = "renamed: `print_case_file_problems`")]
+#[doc(hidden)]
+pub use self::print_case_file_problems as complaints;
+
+/// Prints the notes and errors from reading a file of recorded Kerberos test cases, each with its position.
+pub fn print_case_file_problems(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {
     let mut print = |severity: &str, complaint: &Complaint| {
         let position = table.sources.position(complaint.place);
         let name = printable(&table.sources.get(complaint.place.source).name);
@@ -21,9 +26,9 @@ pub fn complaints(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {
     table.complaints.iter().try_for_each(|complaint| print("error", complaint))
 }
 
-/// Prints every mismatch between simulated and recorded results, the counts for each KDC mode, and the
-/// totals.
-pub fn render(table: &CaseTable, verified: &Verified, out: &mut dyn Write) -> io::Result<()> {
+/// Prints every mismatch between simulated Kerberos results and those recorded from real domain controllers,
+/// the counts for each KDC mode, and the totals.
+pub fn render(table: &CaseTable, verified: &VerificationReport, out: &mut dyn Write) -> io::Result<()> {
     let Tally { passed, failed, unknown } = verified.total();
     match (passed, failed) {
         (0, 0) => {}

@@ -3,7 +3,7 @@
 
 use std::io::{self, Write};
 
-use callboard_sim::chain::{Chain, ChainOutcome};
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::due;
 use callboard_sim::judge::state_text;
 use callboard_sim::model::estate::Estate;
@@ -26,16 +26,16 @@ pub(crate) const SECTIONS: &[&str] = &["before", "timeline", "after", "risks", "
 
 /// Prints all detailed sections of `callboard what-if`.
 pub fn render(
-    chain: &Chain,
+    chain: &WhatIfSequence,
     asked: &[RequestedActionV1],
-    outcome: &ChainOutcome,
+    outcome: &WhatIfSequenceOutcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     super::print_sections(SECTIONS, &|name, out| print_section((chain, asked, outcome), &[], name, out), out)
 }
 
 pub(crate) fn print_section(
-    (chain, asked, outcome): (&Chain, &[RequestedActionV1], &ChainOutcome),
+    (chain, asked, outcome): (&WhatIfSequence, &[RequestedActionV1], &WhatIfSequenceOutcome),
     risks: &[RiskV1],
     name: &str,
     out: &mut dyn Write,
@@ -44,14 +44,14 @@ pub(crate) fn print_section(
         print_simulation_section(&chain.scenario, &outcome.before, &outcome.run, name, out)
     };
     match name {
-        "risks" => risks.iter().try_for_each(|risk| print_risk(risk, out)),
-        "timeline" => print_steps(asked, out).and_then(|()| shared(out)),
+        "risks" => risks.iter().try_for_each(|risk| print_fault_risk(risk, out)),
+        "timeline" => print_requested_actions(asked, out).and_then(|()| shared(out)),
         "after" => shared(out).and_then(|()| print_end_state(chain, outcome, out)),
         _ => shared(out),
     }
 }
 
-fn print_risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_fault_risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
     let parts =
         [("without", &risk.while_away), ("offline:", &risk.offline), ("wrong configuration:", &risk.wrong)];
     let parts: String = parts
@@ -64,15 +64,15 @@ fn print_risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
 
 /// Prints `what-if --diff`: only the states that differ between before and after.
 pub fn differences(
-    chain: &Chain,
+    chain: &WhatIfSequence,
     asked: &[RequestedActionV1],
-    outcome: &ChainOutcome,
+    outcome: &WhatIfSequenceOutcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let (scenario, run) = (&chain.scenario, &outcome.run);
     let (first, last) =
         (scenario.estate_version(outcome.before.estate), scenario.estate_version(run.last.estate));
-    print_steps(asked, out)?;
+    print_requested_actions(asked, out)?;
     writeln!(out, "\nwhat differs")?;
     let is_same = print_changed_states(first, &outcome.before, last, &run.last, out)?;
     if is_same {
@@ -82,7 +82,7 @@ pub fn differences(
     print_end_state(chain, outcome, out)
 }
 
-fn print_steps(asked: &[RequestedActionV1], out: &mut dyn Write) -> io::Result<()> {
+fn print_requested_actions(asked: &[RequestedActionV1], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nsteps")?;
     for asked in asked {
         let at = asked.at_ms.map_or("skipped".to_owned(), |at| SimTime(at).human_readable());
@@ -131,7 +131,11 @@ fn print_changed_states(
 }
 
 /// Prints whether the cluster is stable at the end, and the events that are still pending.
-fn print_end_state(chain: &Chain, outcome: &ChainOutcome, out: &mut dyn Write) -> io::Result<()> {
+fn print_end_state(
+    chain: &WhatIfSequence,
+    outcome: &WhatIfSequenceOutcome,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let (estate, run) = (chain.scenario.estate_version(outcome.run.last.estate), &outcome.run);
     let due = due::all(estate, &run.last);
     match outcome.rest {
@@ -143,7 +147,7 @@ fn print_end_state(chain: &Chain, outcome: &ChainOutcome, out: &mut dyn Write) -
             )?;
         }
         Quiescence::UnderWay => {
-            writeln!(out, "\nstill changing at {}", chain.scenario.horizon.human_readable())?
+            writeln!(out, "\nstill changing at {}", chain.scenario.horizon.human_readable())?;
         }
         Quiescence::Waiting => writeln!(out, "\nstable after {}; next:", run.last.now.human_readable())?,
         Quiescence::Settled => return writeln!(out, "\nstable after {}", run.last.now.human_readable()),

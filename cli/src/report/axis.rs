@@ -8,9 +8,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 /// The longest gap between two events that the time axis draws to scale, in milliseconds.
-const LONG_WAIT_MS: u64 = 45_000;
+const MAX_GAP_TO_SCALE_MS: u64 = 45_000;
 /// The length at which the time axis draws a long gap between two events, in milliseconds.
-const SHORTENED_WAIT_MS: u64 = 15_000;
+const COMPRESSED_GAP_MS: u64 = 15_000;
 /// The axis position of the first event. The margin before it shows the state before the run.
 const FIRST_EVENT_POSITION: u64 = 60;
 /// The axis position of the last event. The margin after it shows the state after the run.
@@ -20,16 +20,19 @@ pub(super) const AXIS_WIDTH: u64 = 1_000;
 /// Minimum distance between two time labels on the axis.
 const MIN_LABEL_GAP: u64 = 150;
 
-/// The time axis of a replay, with a position for each moment at which something happens.
+/// The time axis of a simulated failure's timeline, with a position for each moment at which something
+/// happens.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct AxisV1 {
-    points: Vec<AxisPointV1>,
+#[schemars(rename = "AxisV1")]
+pub(super) struct TimeAxisV1 {
+    points: Vec<TimeAxisPointV1>,
     /// Whether the axis draws a long gap between two events shorter than to scale.
     is_shortened: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
-struct AxisPointV1 {
+#[schemars(rename = "AxisPointV1")]
+struct TimeAxisPointV1 {
     at_ms: u64,
     /// The distance from the left edge of the axis, in thousandths of its width.
     position: u64,
@@ -37,11 +40,11 @@ struct AxisPointV1 {
     has_label: bool,
 }
 
-impl AxisV1 {
-    pub(super) fn from_times(moments: &BTreeSet<SimTime>) -> AxisV1 {
+impl TimeAxisV1 {
+    pub(super) fn from_times(moments: &BTreeSet<SimTime>) -> TimeAxisV1 {
         let times: Vec<u64> = moments.iter().map(|at| at.0).collect();
         let waits = || times.windows(2).map(|pair| pair[1] - pair[0]);
-        let drawn = |wait: u64| if wait > LONG_WAIT_MS { SHORTENED_WAIT_MS } else { wait };
+        let drawn = |wait: u64| if wait > MAX_GAP_TO_SCALE_MS { COMPRESSED_GAP_MS } else { wait };
         let total = waits().map(drawn).sum::<u64>().max(1);
         let (mut offset, mut next_label, mut points) = (0, 0, Vec::new());
         for (at_ms, wait) in times.iter().copied().zip([0].into_iter().chain(waits())) {
@@ -53,9 +56,9 @@ impl AxisV1 {
             if has_label {
                 next_label = position + MIN_LABEL_GAP;
             }
-            points.push(AxisPointV1 { at_ms, position, has_label });
+            points.push(TimeAxisPointV1 { at_ms, position, has_label });
         }
-        AxisV1 { points, is_shortened: waits().any(|wait| wait > LONG_WAIT_MS) }
+        TimeAxisV1 { points, is_shortened: waits().any(|wait| wait > MAX_GAP_TO_SCALE_MS) }
     }
 
     /// Returns the axis position of a time, which must be one of those that the axis was built from.
@@ -71,7 +74,7 @@ mod tests {
     #[test]
     fn an_hour_of_waiting_takes_no_more_room_than_15_seconds() {
         let moments = [0, 15_000, 3_615_000].map(SimTime);
-        let axis = AxisV1::from_times(&moments.into());
+        let axis = TimeAxisV1::from_times(&moments.into());
         assert_eq!(
             moments.map(|at| axis.position_at(at)),
             [FIRST_EVENT_POSITION, (FIRST_EVENT_POSITION + LAST_EVENT_POSITION) / 2, LAST_EVENT_POSITION]

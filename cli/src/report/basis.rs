@@ -1,4 +1,4 @@
-//! The promises of an estate, and the facts and assumptions that a report rests on.
+//! The availability promises of an estate, and the facts and assumptions that a report rests on.
 
 use std::collections::BTreeMap;
 
@@ -13,22 +13,22 @@ use crate::json::sweep::SweepV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::to_sentence;
 
-/// Maximum entries in each list of the report's limits.
-const MAX_LISTED: usize = 20;
+/// Maximum entries in each of the report's lists of skipped checks and of things that are not simulated.
+const MAX_LISTED_CAVEATS: usize = 20;
 
 /// An availability promise of the estate, with the verdict of `sweep` on it.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct PromiseResultV1 {
-    /// The promise in words, with its time limit.
+    /// The availability promise in words, with its time limit.
     text: String,
-    /// Whether the promise is kept; null if that is unknown.
+    /// Whether the cluster keeps the availability promise; null if that is unknown.
     pub(super) held: Option<bool>,
     /// The faults that break the promise, such as `not if N1 loses power`.
     broken_by: Option<String>,
 }
 
 impl PromiseResultV1 {
-    /// Returns the verdict on each promise, in the order in which the estate lists them.
+    /// Returns the verdict on each availability promise, in the order in which the estate lists them.
     pub(super) fn from_sweep(swept: &SweepResult, result: &SweepV1) -> Vec<PromiseResultV1> {
         let estate = &swept.vocabulary.estate;
         let mut breaches: BTreeMap<usize, String> = answer::sweep::describe_broken_promises(swept).collect();
@@ -53,7 +53,7 @@ pub(super) struct ReportLimitsV1 {
     not_simulated: Vec<String>,
     assumptions: Vec<AssumptionV1>,
     /// The resource types whose start time is built in, because the estate states none.
-    default_times: Vec<DefaultTimeV1>,
+    default_times: Vec<DefaultStartTimeV1>,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -64,7 +64,8 @@ struct AssumptionV1 {
 }
 
 #[derive(Serialize, JsonSchema)]
-struct DefaultTimeV1 {
+#[schemars(rename = "DefaultTimeV1")]
+struct DefaultStartTimeV1 {
     #[serde(rename = "type")]
     type_name: String,
     online_ms: u64,
@@ -99,8 +100,8 @@ impl ReportLimitsV1 {
                     meaning: to_sentence(one.info().meaning),
                 })
                 .collect(),
-            default_times: (times.into_iter().take(MAX_LISTED))
-                .map(|(type_name, online_ms)| DefaultTimeV1 { type_name: type_name.clone(), online_ms })
+            default_times: (times.into_iter().take(MAX_LISTED_CAVEATS))
+                .map(|(type_name, online_ms)| DefaultStartTimeV1 { type_name: type_name.clone(), online_ms })
                 .collect(),
         }
     }
@@ -108,8 +109,8 @@ impl ReportLimitsV1 {
 
 /// Replaces the end of an overlong list by a line that counts the omitted items.
 fn truncate_with_count(mut lines: Vec<String>) -> Vec<String> {
-    if lines.len() > MAX_LISTED {
-        let more = lines.split_off(MAX_LISTED - 1).len();
+    if lines.len() > MAX_LISTED_CAVEATS {
+        let more = lines.split_off(MAX_LISTED_CAVEATS - 1).len();
         lines.push(format!("{}; `callboard validate -v` lists them.", count_with_noun(more, "more item")));
     }
     lines

@@ -12,7 +12,8 @@ use crate::json::answer::AnswerV1;
 
 /// The report of an estate without a cluster: its connections and its findings.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct CallsReportV1 {
+#[schemars(rename = "CallsReportV1")]
+pub(crate) struct ServiceCallsReportV1 {
     name: String,
     /// The path of the estate file.
     pub(super) path: String,
@@ -20,9 +21,9 @@ pub(crate) struct CallsReportV1 {
     findings: FindingGroupsV1,
 }
 
-impl CallsReportV1 {
-    pub(crate) fn new(path: String, estate: &Estate, report: &Report) -> CallsReportV1 {
-        CallsReportV1 {
+impl ServiceCallsReportV1 {
+    pub(crate) fn new(path: String, estate: &Estate, report: &Report) -> ServiceCallsReportV1 {
+        ServiceCallsReportV1 {
             name: estate_display_name(estate, &path),
             connections: ConnectionsV1::from_estate(&path, estate),
             findings: FindingGroupsV1::from_validation(estate, report, &[]),

@@ -16,8 +16,8 @@ use crate::json::answer::TableV1;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopV1, HopsV1};
 
-const MAX_PATHS: usize = 12;
-const MAX_ASSUMPTIONS: usize = 40;
+const MAX_LISTED_CONNECTION_PATHS: usize = 12;
+const MAX_LISTED_ASSUMPTIONS: usize = 40;
 /// Maximum cluster size at which the report also tries a user who is logged on to each node.
 const MAX_NODES_AS_CLIENTS: usize = 8;
 
@@ -33,7 +33,8 @@ pub(super) struct ConnectionsV1 {
     more_paths: usize,
     /// The table of who can manage each SSIS package store, with one row for each client and node.
     stores: TableV1,
-    /// Missing facts, and connections that had too many combinations to try.
+    /// The reasons why some connections have no verdict: the estate lacks facts, or there are too many
+    /// combinations to simulate.
     pub(super) unknown: Vec<String>,
     /// The assumed default values that decide whether a connection works.
     assumed: Vec<String>,
@@ -45,8 +46,9 @@ impl ConnectionsV1 {
         connections.add_call_chains(estate);
         connections.add_package_stores(path, estate);
         connections.paths.sort_by_key(ConnectionPathV1::sort_key);
-        connections.more_paths = connections.paths.split_off(connections.paths.len().min(MAX_PATHS)).len();
-        connections.assumed.truncate(MAX_ASSUMPTIONS);
+        connections.more_paths =
+            connections.paths.split_off(connections.paths.len().min(MAX_LISTED_CONNECTION_PATHS)).len();
+        connections.assumed.truncate(MAX_LISTED_ASSUMPTIONS);
         connections
     }
 
@@ -55,10 +57,10 @@ impl ConnectionsV1 {
             call_chain::evaluate_chains(
                 estate,
                 ChainQuery {
-                    mode: KdcMode::Windows,
+                    kdc_mode: KdcMode::Windows,
                     stated_owners_only: as_stated,
-                    filter: None,
-                    baseline: None,
+                    route_filter: None,
+                    baseline_policy: None,
                 },
             )
         };
@@ -89,12 +91,12 @@ impl ConnectionsV1 {
         });
         let Some(rows) = rows.filter(|rows| !rows.is_empty()) else { return };
         let result = HopsV1::of(&estate, KdcMode::Windows, &rows);
-        let answer = hops::store_access_answer(path, &estate, &result);
+        let answer = hops::package_store_access_answer(path, &estate, &result);
         self.stores = answer.table;
         self.unknown.extend(answer.unknown);
         self.assumed.extend(answer.assumed);
         let pairs = result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target));
         let is_stated = |pair: &&[HopV1]| original.clients.iter().any(|client| client.name == pair[0].client);
-        self.paths.extend(pairs.filter(is_stated).map(ConnectionPathV1::from_store_access));
+        self.paths.extend(pairs.filter(is_stated).map(ConnectionPathV1::from_package_store_access));
     }
 }

@@ -6,13 +6,13 @@ use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
 
-use super::failures::{Component, Damage, worst_damage_and_outage};
+use super::failures::{FailingComponent, RoleDamageKind, worst_damage_and_outage};
 use super::roles;
 use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
 
 /// Describes the worst effect of the components' failures as a clause, such as `"Sales" stays offline until
 /// somebody acts`.
-pub(super) fn describe_consequence(estate: &Estate, parts: &[&Component<'_>]) -> String {
+pub(super) fn describe_worst_effect(estate: &Estate, parts: &[&FailingComponent<'_>]) -> String {
     let Some(damage) = parts.iter().filter_map(|part| worst_damage_and_outage(&part.role_damage).0).max()
     else {
         return "no role is interrupted".to_owned();
@@ -24,40 +24,46 @@ pub(super) fn describe_consequence(estate: &Estate, parts: &[&Component<'_>]) ->
     let [stay, run, are] = [("stays", "stay"), ("runs", "run"), ("is", "are")]
         .map(|(one, several)| singular_or_plural(count, one, several));
     let mut resources =
-        parts.iter().flat_map(|part| part.role_damage.values()).flat_map(|hit| &hit.resources);
+        parts.iter().flat_map(|part| part.role_damage.values()).flat_map(|hit| &hit.affected_resources);
     match damage {
-        Damage::Outage if resources.any(|one| estate.resources[*one].is_database()) => {
+        RoleDamageKind::Outage
+            if resources.any(|one| estate.resources[*one].is_sql_instance_or_availability_group()) =>
+        {
             format!("everything runs again within {longest}; databases may need longer to recover")
         }
-        Damage::Outage => format!("everything runs again within {longest}"),
-        Damage::UntilRetry => {
+        RoleDamageKind::Outage => format!("everything runs again within {longest}"),
+        RoleDamageKind::UntilRetry => {
             format!("{victims} {stay} offline for up to {longest}, until the cluster tries again")
         }
-        Damage::Wrong => format!(
+        RoleDamageKind::Wrong => format!(
             "everything looks fine again within {longest}, but {victims} {run} with the wrong configuration"
         ),
-        Damage::Offline if parts.iter().all(|part| is_shown_online(estate, part)) => {
+        RoleDamageKind::Offline if parts.iter().all(|part| leaves_role_unresponsive(estate, part)) => {
             format!("{victims} {are} unusable until somebody acts, yet shown as Online")
         }
-        Damage::Offline => format!("{victims} {stay} offline until somebody acts"),
+        RoleDamageKind::Offline => format!("{victims} {stay} offline until somebody acts"),
     }
 }
 
-fn is_shown_online(estate: &Estate, part: &Component<'_>) -> bool {
-    part.worst_replay().is_some_and(|one| {
-        part.role_damage.keys().any(|role| one.replay.ends_unresponsive(&estate.groups[*role].name))
+fn leaves_role_unresponsive(estate: &Estate, part: &FailingComponent<'_>) -> bool {
+    part.worst_what_if_result().is_some_and(|one| {
+        part.role_damage.keys().any(|role| one.timeline.role_ends_unresponsive(&estate.groups[*role].name))
     })
 }
 
-/// Names the roles that suffer the given damage, or a role's service if only that one does. Also returns the
-/// count that the following verb must agree with.
-fn describe_affected_roles(estate: &Estate, parts: &[&Component<'_>], damage: Damage) -> (String, usize) {
+/// Names the roles on which the failures have the effect `damage`, or a role's service if no other is
+/// affected. Also returns a count, to choose a singular or plural verb.
+fn describe_affected_roles(
+    estate: &Estate,
+    parts: &[&FailingComponent<'_>],
+    damage: RoleDamageKind,
+) -> (String, usize) {
     let mut by_role: BTreeMap<GroupId, BTreeSet<ResourceId>> = BTreeMap::new();
     let mut counts = Vec::new();
     for part in parts {
-        let hits = part.role_damage.iter().filter(|(_, hit)| hit.damage == damage);
+        let hits = part.role_damage.iter().filter(|(_, hit)| hit.kind == damage);
         counts.push(hits.clone().count());
-        hits.for_each(|(role, hit)| by_role.entry(*role).or_default().extend(&hit.resources));
+        hits.for_each(|(role, hit)| by_role.entry(*role).or_default().extend(&hit.affected_resources));
     }
     let only_service = |role: GroupId, resources: &BTreeSet<ResourceId>| {
         resources

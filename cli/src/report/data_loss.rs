@@ -2,21 +2,22 @@
 
 use callboard_sim::impact;
 use callboard_sim::model::availability_group::DataLoss;
-use callboard_sim::verdict::availability::GroupDowntime;
+use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::survival::SweepGaps;
+use super::survival::SweepUncertainty;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::availability::sweep::{describe_data_loss, describe_faults};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quoted_name};
 
-const MAX_LISTED_CASES: usize = 2;
+const MAX_LISTED_DATA_LOSS_CASES: usize = 2;
 
 /// The risk that a failover loses committed data.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct DataRiskV1 {
+#[schemars(rename = "DataRiskV1")]
+pub(super) struct DataLossRiskV1 {
     /// Whether committed data can be lost: `none`, `possible` or `unknown`.
     loss: &'static str,
     /// The cases in which a failover can lose data, the worst first, followed by what is unknown.
@@ -25,17 +26,17 @@ pub(super) struct DataRiskV1 {
     has_shared_disks: bool,
 }
 
-impl DataRiskV1 {
-    pub(super) fn from_sweep(swept: &SweepResult, doubts: &SweepGaps) -> DataRiskV1 {
+impl DataLossRiskV1 {
+    pub(super) fn from_sweep(swept: &SweepResult, doubts: &SweepUncertainty) -> DataLossRiskV1 {
         let estate = &swept.vocabulary.estate;
         let role = |group| quoted_name(&estate.groups[estate.resources[group].group].name);
-        let risky: Vec<&GroupDowntime> = swept
+        let risky: Vec<&AvailabilityGroupDowntime> = swept
             .availability_groups
             .downtimes
             .iter()
             .filter(|one| one.data_loss != DataLoss::None)
             .collect();
-        let case = |one: &&GroupDowntime| {
+        let case = |one: &&AvailabilityGroupDowntime| {
             format!(
                 "If {}: {} in {}.",
                 describe_faults(estate, one),
@@ -43,20 +44,20 @@ impl DataRiskV1 {
                 role(one.availability_group)
             )
         };
-        let mut sentences: Vec<String> = risky.iter().take(MAX_LISTED_CASES).map(case).collect();
-        if let more @ 1.. = risky.len().saturating_sub(MAX_LISTED_CASES) {
+        let mut sentences: Vec<String> = risky.iter().take(MAX_LISTED_DATA_LOSS_CASES).map(case).collect();
+        if let more @ 1.. = risky.len().saturating_sub(MAX_LISTED_DATA_LOSS_CASES) {
             sentences.push(format!(
                 "`callboard sweep --show groups` lists {}.",
                 count_with_noun(more, "more case")
             ));
         }
-        let unplaced = &estate.unplaced_availability_groups;
+        let unplaced = &estate.availability_groups_with_unknown_owners;
         let unknown = if !unplaced.is_empty() {
             let groups = join_list(unplaced.iter().copied().map(role), "and");
             Some(format!(
                 "It is unknown whether a failover of {groups} loses data: the estate states no replicas."
             ))
-        } else if doubts.affects_all_roles || swept.availability_groups.skipped_sequences > 0 {
+        } else if doubts.affects_all_roles || swept.availability_groups.skipped_sequence_count > 0 {
             let which = if risky.is_empty() { "a" } else { "any other" };
             Some(format!(
                 "It is unknown whether {which} failover loses data: facts are missing, or not everything was tried."
@@ -70,7 +71,7 @@ impl DataRiskV1 {
         if sentences.is_empty() {
             sentences.push("No failover after a single failure loses committed data.".to_owned());
         }
-        DataRiskV1 {
+        DataLossRiskV1 {
             loss: worst.unwrap_or(DataLoss::None).name(),
             sentences,
             has_shared_disks: estate

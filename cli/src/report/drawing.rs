@@ -10,15 +10,16 @@ use callboard_sim::world::World;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::lanes::{LabeledState, VisibleState};
+use super::lanes::{LabeledState, UserVisibleState};
 use super::roles;
 
 /// Maximum roles, and maximum replicas, that are drawn on one node.
-const MAX_PER_NODE: usize = 6;
+const MAX_DRAWN_ITEMS_PER_NODE: usize = 6;
 
 /// The diagram of a cluster at one moment: its sites, nodes, roles and witness.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct DrawingV1 {
+#[schemars(rename = "DrawingV1")]
+pub(super) struct ClusterDrawingV1 {
     /// The sites with their nodes. Nodes without a site are grouped in a site that has no name.
     sites: Vec<DrawnSiteV1>,
     /// The quorum witness; null if the estate states none.
@@ -77,8 +78,8 @@ struct DrawnWitnessV1 {
     status: LabeledState,
 }
 
-impl DrawingV1 {
-    pub(super) fn from_world(estate: &Estate, world: &World) -> DrawingV1 {
+impl ClusterDrawingV1 {
+    pub(super) fn from_cluster_state(estate: &Estate, world: &World) -> ClusterDrawingV1 {
         let (cluster, roles) = (&estate.cluster, roles::reported_roles(estate));
         let site = |name: Option<&String>, nodes: NodeSet| DrawnSiteV1 {
             name: name.cloned(),
@@ -89,7 +90,7 @@ impl DrawingV1 {
             .push((None, sites.iter().fold(cluster.all_nodes(), |rest, (_, nodes)| rest.difference(*nodes))));
         sites.retain(|(_, nodes)| !nodes.is_empty());
         sites.sort_by_key(|(_, nodes)| nodes.iter().next());
-        DrawingV1 {
+        ClusterDrawingV1 {
             sites: sites.into_iter().map(|(name, nodes)| site(name, nodes)).collect(),
             witness: cluster.witness.map(|witness| DrawnWitnessV1 {
                 kind: match witness.kind {
@@ -123,13 +124,18 @@ fn draw_node(estate: &Estate, world: &World, roles: &[GroupId], node: NodeId) ->
             is_automatic: world.replica(id).modes.is_automatic(),
         })
         .collect();
-    let more = owned.len().saturating_sub(MAX_PER_NODE) + replicas.len().saturating_sub(MAX_PER_NODE);
-    replicas.truncate(MAX_PER_NODE);
+    let more = owned.len().saturating_sub(MAX_DRAWN_ITEMS_PER_NODE)
+        + replicas.len().saturating_sub(MAX_DRAWN_ITEMS_PER_NODE);
+    replicas.truncate(MAX_DRAWN_ITEMS_PER_NODE);
     DrawnNodeV1 {
         name: estate.cluster.nodes[node].name.clone(),
         status: LabeledState::from_node(world, node),
         has_vote: estate.cluster.nodes[node].node_weight,
-        roles: owned.iter().take(MAX_PER_NODE).map(|role| draw_owned_role(estate, world, *role)).collect(),
+        roles: owned
+            .iter()
+            .take(MAX_DRAWN_ITEMS_PER_NODE)
+            .map(|role| draw_owned_role(estate, world, *role))
+            .collect(),
         replicas,
         more,
     }
@@ -139,9 +145,9 @@ fn draw_owned_role(estate: &Estate, world: &World, role: GroupId) -> OwnedRoleV1
     let services = impact::services(estate, role);
     let is_owner_unread = |fact: &UnknownFact| fact.key == "owner-node" && fact.role(estate) == Some(role);
     let status = if services.is_empty() && !estate.unknown.is_empty() {
-        LabeledState::new(VisibleState::Unknown, "resources not read")
+        LabeledState::new(UserVisibleState::Unknown, "resources not read")
     } else if estate.unknown.iter().any(is_owner_unread) {
-        LabeledState::new(VisibleState::Unknown, "owner not read")
+        LabeledState::new(UserVisibleState::Unknown, "owner not read")
     } else {
         LabeledState::from_role(estate, world, role, &services)
     };

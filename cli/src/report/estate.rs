@@ -16,17 +16,17 @@ use serde::Serialize;
 
 use super::basis::{PromiseResultV1, ReportLimitsV1};
 use super::connections::ConnectionsV1;
-use super::data_loss::DataRiskV1;
-use super::drawing::DrawingV1;
-use super::failures::{self, Component};
+use super::data_loss::DataLossRiskV1;
+use super::drawing::ClusterDrawingV1;
+use super::failures::{self, FailingComponent};
 use super::findings::FindingGroupsV1;
-use super::first_action::FirstActionV1;
+use super::first_action::MostUrgentActionV1;
 use super::roles::{self, RoleSummaryV1};
 use super::statements::{self, VerdictStatementV1};
-use super::survival::{Survival, SweepGaps};
+use super::survival::{SurvivalVerdict, SweepUncertainty};
 use super::table::FailureTableV1;
 use super::what_ifs;
-use crate::analysis::findings::suspect_roles;
+use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, unknown};
 use crate::json::answer::AnswerV1;
@@ -35,15 +35,15 @@ use crate::text::phrases::quoted_name;
 
 /// Maximum faults for which interchangeable components are simulated one by one, so that each gets its own
 /// table row.
-const MAX_INDIVIDUAL_FAULTS: usize = 1_500;
-const MAX_ROLES: usize = 40;
+const MAX_SEPARATELY_SIMULATED_FAULTS: usize = 1_500;
+const MAX_LISTED_ROLES: usize = 40;
 
 /// The results of `validate` and `sweep` for one estate.
 pub(crate) struct EstateAnalysis {
-    pub(crate) validation: Report,
+    pub(crate) validation_report: Report,
     pub(crate) sweep: SweepResult,
     pub(crate) sweep_json: SweepV1,
-    pub(crate) sweep_answer: AnswerV1,
+    pub(crate) sweep_summary: AnswerV1,
 }
 
 /// The report of one estate that has a cluster.
@@ -58,12 +58,12 @@ pub(crate) struct EstateReportV1 {
     role_count: usize,
     /// The statements that answer "Would we survive?".
     pub(super) verdict: Vec<VerdictStatementV1>,
-    data: DataRiskV1,
+    data: DataLossRiskV1,
     /// The most urgent action; null if nothing was found.
-    first: Option<FirstActionV1>,
+    first: Option<MostUrgentActionV1>,
     /// Missing facts that affect the result, each with a way to find it out.
     unknown: Vec<String>,
-    drawing: DrawingV1,
+    drawing: ClusterDrawingV1,
     /// Summaries of the cluster's roles. A long list is truncated.
     roles: Vec<RoleSummaryV1>,
     promises: Vec<PromiseResultV1>,
@@ -75,23 +75,27 @@ pub(crate) struct EstateReportV1 {
 
 impl EstateReportV1 {
     pub(crate) fn from_analysis(examined: &EstateAnalysis, stop: &AtomicBool) -> EstateReportV1 {
-        let EstateAnalysis { validation: report, sweep: swept, sweep_json: result, sweep_answer: answer } =
-            examined;
+        let EstateAnalysis {
+            validation_report: report,
+            sweep: swept,
+            sweep_json: result,
+            sweep_summary: answer,
+        } = examined;
         let estate = &swept.vocabulary.estate;
         let world = World::new(&Scenario::without_script(estate.clone()));
         let found = sweep_single_faults(swept, stop);
         let mut parts = failures::group_by_component(&swept.vocabulary, &found);
-        what_ifs::add_replays(&mut parts, swept, report);
+        what_ifs::simulate_worst_faults(&mut parts, swept, report);
         let mut verdict = describe_caveats(swept, &found, &world);
-        let doubts = find_sweep_gaps(examined, &found, &world);
+        let doubts = find_sweep_uncertainty(examined, &found, &world);
         let roles = roles::reported_roles(estate);
         verdict.extend(match roles.is_empty() {
             true => vec![VerdictStatementV1::new(
-                Survival::Unknown,
+                SurvivalVerdict::Unknown,
                 "Nothing to judge: the estate has no roles",
                 Vec::new(),
             )],
-            false => statements::build_verdict(estate, &parts, &doubts),
+            false => statements::build_survival_verdict(estate, &parts, &doubts),
         });
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
         let unknown = collect_unknown_facts(answer, &parts);
@@ -102,8 +106,8 @@ impl EstateReportV1 {
             sql_server: estate.sql_server.map(|release| release.year()),
             node_count: estate.cluster.nodes.len(),
             role_count: roles.len(),
-            data: DataRiskV1::from_sweep(swept, &doubts),
-            first: FirstActionV1::choose_most_urgent(
+            data: DataLossRiskV1::from_sweep(swept, &doubts),
+            first: MostUrgentActionV1::choose_most_urgent(
                 estate,
                 &findings,
                 unknown.first().filter(|_| doubts.affects_all_roles),
@@ -111,10 +115,10 @@ impl EstateReportV1 {
             ),
             verdict,
             unknown,
-            drawing: DrawingV1::from_world(estate, &world),
+            drawing: ClusterDrawingV1::from_cluster_state(estate, &world),
             roles: roles
                 .iter()
-                .take(MAX_ROLES)
+                .take(MAX_LISTED_ROLES)
                 .map(|role| RoleSummaryV1::new(estate, &world, *role, &parts, &doubts))
                 .collect(),
             promises: PromiseResultV1::from_sweep(swept, result),
@@ -134,7 +138,7 @@ impl EstateReportV1 {
             answer.sentences.extend(statement.details.iter().map(|detail| format!("- {detail}")));
         }
         answer.sentences.push(format!("Data: {}", self.data.sentences.join(" ")));
-        answer.to_do = self.first.as_ref().map(FirstActionV1::to_lines).unwrap_or_default();
+        answer.to_do = self.first.as_ref().map(MostUrgentActionV1::to_lines).unwrap_or_default();
         answer.unknown.clone_from(&self.unknown);
         answer
     }
@@ -143,7 +147,7 @@ impl EstateReportV1 {
 /// Returns the sweep's results for single faults. The sweep is repeated if it simulated only one of several
 /// interchangeable components, or if longer fault sequences made it incomplete.
 fn sweep_single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a, Exploration> {
-    let unfolds = swept.found.folded > 0 && swept.vocabulary.script.len() <= MAX_INDIVIDUAL_FAULTS;
+    let unfolds = swept.found.folded > 0 && swept.vocabulary.script.len() <= MAX_SEPARATELY_SIMULATED_FAULTS;
     if !unfolds && (swept.settings.faults == 1 || swept.found.is_complete()) {
         return Cow::Borrowed(&swept.found);
     }
@@ -154,26 +158,27 @@ fn sweep_single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a,
     ))
 }
 
-fn find_sweep_gaps(
-    EstateAnalysis { validation: report, sweep: swept, .. }: &EstateAnalysis,
+fn find_sweep_uncertainty(
+    EstateAnalysis { validation_report: report, sweep: swept, .. }: &EstateAnalysis,
     found: &Exploration,
     world: &World,
-) -> SweepGaps {
+) -> SweepUncertainty {
     let estate = &swept.vocabulary.estate;
     let services = estate.intended.iter().map(|intended| intended.resource);
     let at_risk = |one: &_| {
         !estate.clients.is_empty() || ssis::missing_information_on_any_owner(estate, world, *one).is_some()
     };
-    let resources = services.filter(at_risk).chain(estate.unplaced_availability_groups.iter().copied());
+    let resources =
+        services.filter(at_risk).chain(estate.availability_groups_with_unknown_owners.iter().copied());
     let called = estate.call_graph.services.iter().filter_map(|service| service.role);
-    SweepGaps {
-        affects_all_roles: swept.evidence.deciding_facts().next().is_some()
+    SweepUncertainty {
+        affects_all_roles: swept.evidence.decisive_unknown_settings().next().is_some()
             || !found.is_complete()
             || lacks_quorum(estate),
-        unverified_roles: resources
+        roles_needing_what_if: resources
             .map(|one| estate.resources[one].group)
             .chain(called)
-            .chain(suspect_roles(estate, &report.findings))
+            .chain(roles_with_unsimulated_problems(estate, &report.findings))
             .collect(),
     }
 }
@@ -184,12 +189,13 @@ fn describe_caveats(swept: &SweepResult, found: &Exploration, world: &World) -> 
     let mut all = Vec::new();
     let problems = answer::describe_existing_problems(estate, world);
     if !problems.is_empty() {
-        all.push(VerdictStatementV1::new(Survival::No, "Not everything works today", problems));
+        all.push(VerdictStatementV1::new(SurvivalVerdict::No, "Not everything works today", problems));
     }
-    if let Some(facts) = unknown::summarize_missing_facts(estate, swept.evidence.deciding_facts()) {
+    if let Some(facts) = unknown::summarize_missing_facts(estate, swept.evidence.decisive_unknown_settings())
+    {
         let detail = format!("The result depends on {facts}. What follows assumes the defaults of Windows.");
         all.push(VerdictStatementV1::new(
-            Survival::Unknown,
+            SurvivalVerdict::Unknown,
             "Unknown: facts about this cluster are missing",
             vec![detail],
         ));
@@ -199,7 +205,7 @@ fn describe_caveats(swept: &SweepResult, found: &Exploration, world: &World) -> 
             "The search reached its limit or was interrupted. `callboard sweep` says what it left out."
                 .to_owned();
         all.push(VerdictStatementV1::new(
-            Survival::Unknown,
+            SurvivalVerdict::Unknown,
             "Unknown: not every failure was simulated",
             vec![detail],
         ));
@@ -207,16 +213,18 @@ fn describe_caveats(swept: &SweepResult, found: &Exploration, world: &World) -> 
     all
 }
 
-/// Lists the facts that the sweep lacks, then those that leave the verdict of a replayed fault unknown.
-fn collect_unknown_facts(sweep_answer: &AnswerV1, parts: &[Component<'_>]) -> Vec<String> {
-    let replays = parts.iter().flat_map(|part| &part.cases).filter_map(|case| case.replay.as_ref());
+/// Lists the facts that are missing from the estate: first those that the fault sweep needs, then those that
+/// leave the `what-if` verdict on a fault unknown.
+fn collect_unknown_facts(sweep_answer: &AnswerV1, parts: &[FailingComponent<'_>]) -> Vec<String> {
+    let replays =
+        parts.iter().flat_map(|part| &part.faults_by_effect).filter_map(|case| case.what_if_result.as_ref());
     let open = replays.filter(|replayed| {
-        replayed.assessment.verdict == Verdict::Unknown && replayed.assessment.unread_settings.is_empty()
+        replayed.assessment.verdict == Verdict::Unknown && replayed.assessment.unknown_settings.is_empty()
     });
     // Both commands word a fact alike up to its first comma or semicolon.
     let subject = |fact: &String| fact.split([',', ';']).next().map(str::to_owned);
     let mut seen: BTreeSet<_> = sweep_answer.unknown.iter().map(subject).collect();
     let further =
-        open.flat_map(|replayed| &replayed.replay.answer.unknown).filter(|fact| seen.insert(subject(fact)));
+        open.flat_map(|replayed| &replayed.timeline.answer.unknown).filter(|fact| seen.insert(subject(fact)));
     sweep_answer.unknown.iter().chain(further).cloned().collect()
 }

@@ -18,7 +18,7 @@ use callboard_sim::verdict::Assessment;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::replay::ReplayV1;
+use super::replay::FailureTimelineV1;
 
 /// The kinds of components that can fail, in the order of the failure table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -45,7 +45,8 @@ impl ComponentKind {
 /// The effect of a fault on a role, from the mildest to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum Damage {
+#[schemars(rename = "Damage")]
+pub(super) enum RoleDamageKind {
     /// The role comes back online by itself.
     Outage,
     /// The role stays failed until the cluster's later retry succeeds.
@@ -59,88 +60,92 @@ pub(super) enum Damage {
 /// The worst effect that a sweep found for one fault on one role.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RoleDamage {
-    pub(super) damage: Damage,
+    pub(super) kind: RoleDamageKind,
     /// The longest outage of the role that ends by itself; zero if the role stays offline.
     pub(super) longest_outage: Millis,
     /// The role's resources that suffer the worst damage.
-    pub(super) resources: BTreeSet<ResourceId>,
+    pub(super) affected_resources: BTreeSet<ResourceId>,
 }
 
 pub(super) type DamageByRole = BTreeMap<GroupId, RoleDamage>;
 
 /// A group of faults of one component that have the same effect on the roles.
-pub(super) struct FaultCase<'a> {
+pub(super) struct SameEffectFaults<'a> {
     /// The first fault of the group, which represents the others.
-    pub(super) fault: &'a Action,
+    pub(super) representative_fault: &'a Action,
     pub(super) role_damage: DamageByRole,
-    pub(super) replay: Option<WhatIfResult>,
+    pub(super) what_if_result: Option<WhatIfResult>,
 }
 
 /// The result of simulating one fault with `what-if`.
 pub(super) struct WhatIfResult {
-    /// The number of this replay among those of the estate, counted from 1.
-    pub(super) number: usize,
+    /// The number by which the report refers to this simulation's timeline, counted from 1 in each estate.
+    pub(super) replay_number: usize,
     pub(super) assessment: Assessment,
-    pub(super) replay: ReplayV1,
+    pub(super) timeline: FailureTimelineV1,
 }
 
 /// A component that can fail, or several of one kind whose faults have the same worst effect.
-pub(super) struct Component<'a> {
+pub(super) struct FailingComponent<'a> {
     pub(super) kind: ComponentKind,
     pub(super) names: Vec<String>,
     /// The component's faults that interrupt a role, each with the number of interchangeable faults that it
     /// stands for.
-    pub(super) faults: Vec<(&'a Action, usize)>,
+    pub(super) interrupting_faults: Vec<(&'a Action, usize)>,
     /// The worst effect of any of the component's faults on each role.
     pub(super) role_damage: DamageByRole,
-    /// The faults of the first named component, grouped by effect, the worst first. Never empty.
-    pub(super) cases: Vec<FaultCase<'a>>,
+    /// The faults of the first component in `names`, grouped by effect, the worst first. Never empty.
+    pub(super) faults_by_effect: Vec<SameEffectFaults<'a>>,
 }
 
-impl<'a> Component<'a> {
+impl<'a> FailingComponent<'a> {
     fn new(kind: ComponentKind, name: &str) -> Self {
-        Component {
+        FailingComponent {
             kind,
             names: vec![name.to_owned()],
-            faults: Vec::new(),
+            interrupting_faults: Vec::new(),
             role_damage: DamageByRole::new(),
-            cases: Vec::new(),
+            faults_by_effect: Vec::new(),
         }
     }
 
     fn add_fault(&mut self, fault: &'a Action, equivalent_count: usize, hits: DamageByRole) {
-        self.faults.extend((!hits.is_empty()).then_some((fault, equivalent_count)));
-        hits.iter().for_each(|(role, hit)| hit.clone().merge_into(&mut self.role_damage, *role));
-        if self.cases.iter().all(|case| case.role_damage != hits) {
-            self.cases.push(FaultCase { fault, role_damage: hits, replay: None });
+        self.interrupting_faults.extend((!hits.is_empty()).then_some((fault, equivalent_count)));
+        hits.iter().for_each(|(role, hit)| hit.clone().merge_into_damage_map(&mut self.role_damage, *role));
+        if self.faults_by_effect.iter().all(|case| case.role_damage != hits) {
+            self.faults_by_effect.push(SameEffectFaults {
+                representative_fault: fault,
+                role_damage: hits,
+                what_if_result: None,
+            });
         }
     }
 
     /// Counts the component's faults that interrupt a role.
     pub(super) fn fault_count(&self) -> usize {
-        self.faults.iter().map(|(_, alike)| alike).sum()
+        self.interrupting_faults.iter().map(|(_, alike)| alike).sum()
     }
 }
 
 impl RoleDamage {
-    fn from_weak_point(point: &WeakPoint) -> RoleDamage {
+    fn from_sweep_outcome(point: &WeakPoint) -> RoleDamage {
         let damage = match (point.outage, point.until_retry, point.wrong) {
-            (None, None, _) => Damage::Offline,
-            (.., Some(_)) => Damage::Wrong,
-            (None, ..) => Damage::UntilRetry,
-            _ => Damage::Outage,
+            (None, None, _) => RoleDamageKind::Offline,
+            (.., Some(_)) => RoleDamageKind::Wrong,
+            (None, ..) => RoleDamageKind::UntilRetry,
+            _ => RoleDamageKind::Outage,
         };
         let longest = point.outage.or(point.until_retry).unwrap_or(Millis::ZERO);
-        RoleDamage { damage, longest_outage: longest, resources: [point.resource].into() }
+        RoleDamage { kind: damage, longest_outage: longest, affected_resources: [point.resource].into() }
     }
 
-    fn merge_into(mut self, hits: &mut DamageByRole, role: GroupId) {
+    fn merge_into_damage_map(mut self, hits: &mut DamageByRole, role: GroupId) {
         if let Some(known) = hits.remove(&role) {
-            let (lesser, mut worse) = if known.damage < self.damage { (known, self) } else { (self, known) };
-            if lesser.damage == worse.damage {
-                worse.resources.extend(lesser.resources);
+            let (lesser, mut worse) = if known.kind < self.kind { (known, self) } else { (self, known) };
+            if lesser.kind == worse.kind {
+                worse.affected_resources.extend(lesser.affected_resources);
             }
-            worse.longest_outage = if worse.damage == Damage::Offline {
+            worse.longest_outage = if worse.kind == RoleDamageKind::Offline {
                 Millis::ZERO
             } else {
                 worse.longest_outage.max(lesser.longest_outage)
@@ -152,14 +157,14 @@ impl RoleDamage {
 }
 
 /// Returns the worst damage and the longest outage of any role.
-pub(super) fn worst_damage_and_outage(hits: &DamageByRole) -> (Option<Damage>, Millis) {
+pub(super) fn worst_damage_and_outage(hits: &DamageByRole) -> (Option<RoleDamageKind>, Millis) {
     let longest = hits.values().map(|hit| hit.longest_outage).max().unwrap_or(Millis::ZERO);
-    (hits.values().map(|hit| hit.damage).max(), longest)
+    (hits.values().map(|hit| hit.kind).max(), longest)
 }
 
 /// Returns true if a role stays offline, waits for a later retry, or comes back with a wrong configuration.
 pub(super) fn has_lasting_damage(hits: &DamageByRole) -> bool {
-    worst_damage_and_outage(hits).0 > Some(Damage::Outage)
+    worst_damage_and_outage(hits).0 > Some(RoleDamageKind::Outage)
 }
 
 pub(super) fn is_power_loss(fault: &Action) -> bool {
@@ -168,26 +173,30 @@ pub(super) fn is_power_loss(fault: &Action) -> bool {
 
 /// Groups by component the faults that interrupt a role, and the loss of each node and site. The worst
 /// component of each kind comes first.
-pub(super) fn group_by_component<'a>(vocabulary: &'a Scenario, found: &Exploration) -> Vec<Component<'a>> {
+pub(super) fn group_by_component<'a>(
+    vocabulary: &'a Scenario,
+    found: &Exploration,
+) -> Vec<FailingComponent<'a>> {
     let estate = &vocabulary.estate;
     let mut by_fault: BTreeMap<usize, (usize, DamageByRole)> = BTreeMap::new();
     for point in found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
         let (_, hits) =
             by_fault.entry(usize::from(point.fault)).or_insert((point.alike, DamageByRole::new()));
-        RoleDamage::from_weak_point(point).merge_into(hits, estate.resources[point.resource].group);
+        RoleDamage::from_sweep_outcome(point)
+            .merge_into_damage_map(hits, estate.resources[point.resource].group);
     }
     // The sweep simulates only one of several interchangeable nodes. The others have no result, and must not
     // be reported as harmless.
     let nodes_are_folded = by_fault
         .iter()
         .any(|(line, (alike, _))| *alike > 1 && is_power_loss(&vocabulary.script[*line].action));
-    let mut by_part: BTreeMap<(ComponentKind, String), Component<'a>> = BTreeMap::new();
+    let mut by_part: BTreeMap<(ComponentKind, String), FailingComponent<'a>> = BTreeMap::new();
     for (line, ScriptStep { action: fault, .. }) in vocabulary.script.iter().enumerate() {
         let harmless = (is_power_loss(fault) && !nodes_are_folded).then(|| (0, DamageByRole::new()));
         let Some((alike, hits)) = by_fault.remove(&line).or(harmless) else { continue };
         let part = by_part
             .entry(failing_component(estate, fault))
-            .or_insert_with_key(|(kind, name)| Component::new(*kind, name));
+            .or_insert_with_key(|(kind, name)| FailingComponent::new(*kind, name));
         part.add_fault(fault, alike, hits);
     }
     let mut parts = merge_equivalent_components(by_part.into_values());
@@ -195,15 +204,17 @@ pub(super) fn group_by_component<'a>(vocabulary: &'a Scenario, found: &Explorati
     parts
 }
 
-/// Sorts the fault cases of each component, and merges components of one kind that have the same worst
+/// Sorts each component's groups of faults, and merges components of one kind that have the same worst
 /// effect. Servers and sites are never merged.
-fn merge_equivalent_components<'a>(separate: impl Iterator<Item = Component<'a>>) -> Vec<Component<'a>> {
-    let (mut parts, mut positions) = (Vec::<Component<'a>>::new(), BTreeMap::new());
+fn merge_equivalent_components<'a>(
+    separate: impl Iterator<Item = FailingComponent<'a>>,
+) -> Vec<FailingComponent<'a>> {
+    let (mut parts, mut positions) = (Vec::<FailingComponent<'a>>::new(), BTreeMap::new());
     for mut part in separate {
-        part.cases.sort_by_key(|case| {
+        part.faults_by_effect.sort_by_key(|case| {
             Reverse((
                 worst_damage_and_outage(&case.role_damage).0,
-                is_power_loss(case.fault),
+                is_power_loss(case.representative_fault),
                 worst_damage_and_outage(&case.role_damage).1,
             ))
         });
@@ -211,7 +222,7 @@ fn merge_equivalent_components<'a>(separate: impl Iterator<Item = Component<'a>>
         match parts.get_mut(first).filter(|_| !part.kind.is_server_or_site()) {
             Some(known) => {
                 known.names.append(&mut part.names);
-                known.faults.append(&mut part.faults);
+                known.interrupting_faults.append(&mut part.interrupting_faults);
             }
             None => parts.push(part),
         }

@@ -9,7 +9,7 @@ use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{Component, FaultCase};
+use super::failures::{FailingComponent, SameEffectFaults};
 use crate::analysis::findings::{concerns_roles, role_of_finding};
 use crate::answer::actions;
 use crate::answer::findings::{severity_label, sorted_findings};
@@ -23,7 +23,7 @@ const QUORUM_LOST_RULE: &str = "CLU007";
 const NO_FAILOVER_TARGET_RULES: [&str; 7] =
     ["CLU003", "CLU018", "CLU021", "CLU028", "CLU042", "CLU043", "CLU044"];
 /// Maximum findings of one rule that are listed.
-const MAX_LISTED: usize = 3;
+const MAX_LISTED_FINDINGS_PER_RULE: usize = 3;
 
 /// The validation findings of an estate, grouped by rule.
 #[derive(Serialize, JsonSchema)]
@@ -55,7 +55,7 @@ pub(super) struct FindingGroupV1 {
     /// The reason that the estate gives for accepting the finding.
     acknowledged: Option<String>,
     /// The loss of a server or site after which the role or service in the finding does not work.
-    pub(super) related_failure: Option<RelatedFailureV1>,
+    pub(super) related_failure: Option<FailureForFindingV1>,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -67,12 +67,13 @@ pub(super) struct LocatedFindingV1 {
 }
 
 #[derive(Serialize, JsonSchema)]
-pub(super) struct RelatedFailureV1 {
+#[schemars(rename = "RelatedFailureV1")]
+pub(super) struct FailureForFindingV1 {
     /// The role, service or cluster that does not work after the failure, as a noun phrase.
     pub(super) victim: String,
     /// The fault as a clause that can follow "if", such as `N1 loses power`.
     pub(super) fault: String,
-    /// The number of the replay that shows the failure.
+    /// The number that identifies the replay (simulated timeline) of the failure in the report.
     replay: usize,
 }
 
@@ -80,7 +81,7 @@ impl FindingGroupsV1 {
     pub(super) fn from_validation(
         estate: &Estate,
         report: &Report,
-        parts: &[Component<'_>],
+        parts: &[FailingComponent<'_>],
     ) -> FindingGroupsV1 {
         let mut by_rule: BTreeMap<_, Vec<(String, &Finding)>> = BTreeMap::new();
         for (place, finding, _) in sorted_findings(std::slice::from_ref(report)) {
@@ -106,7 +107,7 @@ impl FindingGroupV1 {
     fn from_findings(
         estate: &Estate,
         found: &[(String, &Finding)],
-        parts: &[Component<'_>],
+        parts: &[FailingComponent<'_>],
     ) -> FindingGroupV1 {
         let first = found[0].1;
         let placed = |(place, finding): &(String, &Finding)| LocatedFindingV1 {
@@ -114,13 +115,13 @@ impl FindingGroupV1 {
             place: place.clone(),
         };
         let mut cases =
-            parts.iter().filter(|part| part.kind.is_server_or_site()).flat_map(|part| &part.cases);
+            parts.iter().filter(|part| part.kind.is_server_or_site()).flat_map(|part| &part.faults_by_effect);
         FindingGroupV1 {
             rule: first.code,
             severity: severity_label(first.severity),
             is_urgent: first.severity > Severity::Info,
-            findings: found.iter().take(MAX_LISTED).map(placed).collect(),
-            more: found.len().saturating_sub(MAX_LISTED),
+            findings: found.iter().take(MAX_LISTED_FINDINGS_PER_RULE).map(placed).collect(),
+            more: found.len().saturating_sub(MAX_LISTED_FINDINGS_PER_RULE),
             fix: first
                 .help
                 .as_deref()
@@ -128,23 +129,23 @@ impl FindingGroupV1 {
                 .map(to_sentence),
             meaning: by_code(first.code).and_then(|rule| extract_rule_explanation(rule.page)),
             acknowledged: first.acknowledged.clone(),
-            related_failure: cases.find_map(|case| find_related_failure(estate, first, case)),
+            related_failure: cases.find_map(|case| find_failure_for_finding(estate, first, case)),
         }
     }
 }
 
-fn find_related_failure(
+fn find_failure_for_finding(
     estate: &Estate,
     finding: &Finding,
-    case: &FaultCase<'_>,
-) -> Option<RelatedFailureV1> {
-    let replayed = case.replay.as_ref()?;
+    case: &SameEffectFaults<'_>,
+) -> Option<FailureForFindingV1> {
+    let replayed = case.what_if_result.as_ref()?;
     let effects = &replayed.assessment.effects;
     let is_error = finding.severity == Severity::Error;
     let victim = if effects.cluster_stop.is_some() {
         (finding.code == QUORUM_LOST_RULE).then(|| "the cluster".to_owned())
     } else {
-        let mut lost = effects.lost_roles.iter().map(|lost| lost.impact.role);
+        let mut lost = effects.roles_left_offline.iter().map(|lost| lost.impact.role);
         let lost = lost.find(|role| {
             (is_error || NO_FAILOVER_TARGET_RULES.contains(&finding.code))
                 && role_of_finding(estate, finding) == Some(*role)
@@ -155,10 +156,10 @@ fn find_related_failure(
         lost.map(|role| quoted_name(&estate.groups[role].name))
             .or_else(|| wrong.map(|service| quoted_name(&service.name)))
     };
-    Some(RelatedFailureV1 {
+    Some(FailureForFindingV1 {
         victim: victim?,
-        fault: actions::describe_action(estate, case.fault),
-        replay: replayed.number,
+        fault: actions::describe_action(estate, case.representative_fault),
+        replay: replayed.replay_number,
     })
 }
 

@@ -4,13 +4,14 @@ use callboard_sim::model::estate::Estate;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{Component, ComponentKind};
+use super::failures::{ComponentKind, FailingComponent};
 use super::findings::{FindingGroupV1, FindingGroupsV1};
 use crate::answer::actions;
 
 /// The most urgent action that the report recommends.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct FirstActionV1 {
+#[schemars(rename = "FirstActionV1")]
+pub(super) struct MostUrgentActionV1 {
     /// The purpose of the action, in words that need no knowledge of clusters.
     goal: String,
     /// The problem that the action solves, if a validation rule found it.
@@ -18,63 +19,69 @@ pub(super) struct FirstActionV1 {
     action: String,
 }
 
-impl FirstActionV1 {
+impl MostUrgentActionV1 {
     /// Chooses the most urgent action. In order of priority, it addresses an error, a missing fact that
-    /// decides the verdict, a warning whose harm a replay shows, a server whose loss needs a person, any
-    /// other warning, or any other failure that needs a person.
+    /// decides the verdict, a warning whose harm a simulation shows, a server whose loss needs manual
+    /// recovery, any other warning, or any other failure that needs manual recovery.
     pub(super) fn choose_most_urgent(
         estate: &Estate,
         findings: &FindingGroupsV1,
         deciding_fact: Option<&String>,
-        parts: &[Component<'_>],
-    ) -> Option<FirstActionV1> {
+        parts: &[FailingComponent<'_>],
+    ) -> Option<MostUrgentActionV1> {
         let finding = |fits: fn(&FindingGroupV1) -> bool| {
             findings
                 .groups
                 .iter()
                 .filter(|group| group.is_urgent && fits(group))
-                .find_map(FirstActionV1::from_finding)
+                .find_map(MostUrgentActionV1::from_finding)
         };
         let failure = |fits: fn(ComponentKind) -> bool| {
             parts
                 .iter()
                 .filter(|part| fits(part.kind))
-                .find_map(|part| FirstActionV1::from_failure(estate, part))
+                .find_map(|part| MostUrgentActionV1::from_failure(estate, part))
         };
         finding(|group| group.severity == "error")
-            .or_else(|| deciding_fact.map(|fact| FirstActionV1::from_missing_fact(fact)))
+            .or_else(|| deciding_fact.map(|fact| MostUrgentActionV1::from_missing_fact(fact)))
             .or_else(|| finding(|group| group.related_failure.is_some()))
             .or_else(|| failure(|kind| kind == ComponentKind::Server))
             .or_else(|| finding(|_| true))
             .or_else(|| failure(|_| true))
     }
 
-    fn from_finding(group: &FindingGroupV1) -> Option<FirstActionV1> {
+    fn from_finding(group: &FindingGroupV1) -> Option<MostUrgentActionV1> {
         let goal = match &group.related_failure {
             Some(failure) => format!("Fix the setup of {}: it breaks if {}.", failure.victim, failure.fault),
             None if group.severity == "error" => "Fix an error in the setup.".to_owned(),
             None => "Decide about a warning on the setup.".to_owned(),
         };
-        Some(FirstActionV1 {
+        Some(MostUrgentActionV1 {
             goal,
             problem: Some(group.findings[0].message.clone()),
             action: group.fix.clone()?,
         })
     }
 
-    fn from_missing_fact(fact: &str) -> FirstActionV1 {
-        FirstActionV1 {
+    fn from_missing_fact(fact: &str) -> MostUrgentActionV1 {
+        MostUrgentActionV1 {
             goal: "Get the missing facts, and make this report again.".to_owned(),
             problem: None,
             action: format!("Begin with this one: {fact}"),
         }
     }
 
-    fn from_failure(estate: &Estate, part: &Component<'_>) -> Option<FirstActionV1> {
-        Some(FirstActionV1 {
-            goal: format!("Agree who acts if {}.", actions::describe_action(estate, part.cases[0].fault)),
+    fn from_failure(estate: &Estate, part: &FailingComponent<'_>) -> Option<MostUrgentActionV1> {
+        Some(MostUrgentActionV1 {
+            goal: format!(
+                "Agree who acts if {}.",
+                actions::describe_action(estate, part.faults_by_effect[0].representative_fault)
+            ),
             problem: None,
-            action: format!("The cluster does not recover from that by itself. {}", part.first_advice()?),
+            action: format!(
+                "The cluster does not recover from that by itself. {}",
+                part.first_recovery_advice()?
+            ),
         })
     }
 

@@ -17,9 +17,9 @@ use crate::text::phrases::{display_duration, join_list};
 use crate::text::{count_with_noun, printable_lines};
 
 /// The tag in `base.html` by which callboard recognizes its own pages.
-const GENERATOR_TAG: &[u8] = br#"<meta name="generator" content="callboard "#;
+const GENERATOR_META_TAG: &[u8] = br#"<meta name="generator" content="callboard "#;
 /// Maximum offset of the generator tag in an HTML page, in bytes.
-const MAX_TAG_OFFSET: usize = 512;
+const MAX_GENERATOR_TAG_OFFSET: usize = 512;
 
 const BASE_STYLE: &str = include_str!("assets/base.css");
 
@@ -73,8 +73,11 @@ impl PageTemplate {
 }
 
 /// Returns true if callboard generated this HTML page.
-pub(crate) fn is_own_page(bytes: &[u8]) -> bool {
-    bytes.windows(GENERATOR_TAG.len()).take(MAX_TAG_OFFSET).any(|window| window == GENERATOR_TAG)
+pub(crate) fn is_generated_by_callboard(bytes: &[u8]) -> bool {
+    bytes
+        .windows(GENERATOR_META_TAG.len())
+        .take(MAX_GENERATOR_TAG_OFFSET)
+        .any(|window| window == GENERATOR_META_TAG)
 }
 
 fn template_environment() -> Environment<'static> {
@@ -85,7 +88,7 @@ fn template_environment() -> Environment<'static> {
     environment.add_filter("duration", |ms: u64| display_duration(Millis(ms)));
     environment.add_filter("plural", |count: usize, noun: &str| count_with_noun(count, noun));
     environment.add_filter("listed", |items: Vec<String>, glue: &str| join_list(items, glue));
-    environment.add_filter("json", to_script_json);
+    environment.add_filter("json", to_script_safe_json);
     for (name, source) in SHARED_TEMPLATES {
         environment.add_template(name, source).expect("the built-in templates are well-formed");
     }
@@ -93,7 +96,7 @@ fn template_environment() -> Environment<'static> {
 }
 
 /// Serializes a value for a `<script type="application/json">`, so that no string can end the element.
-fn to_script_json(value: &Value) -> Value {
+fn to_script_safe_json(value: &Value) -> Value {
     let json = serde_json::to_string(value).expect("the data of a page is JSON");
     Value::from_safe_string(json.replace('<', r"\u003c").replace('>', r"\u003e").replace('&', r"\u0026"))
 }

@@ -1,4 +1,5 @@
-//! The lanes of a replay. Each follows the state of a node, a role or the witness through a simulation run.
+//! The lanes (rows) of a simulated failure's timeline. Each follows the state of a node, a role or the
+//! witness through a simulation run.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
@@ -11,16 +12,16 @@ use serde::Serialize;
 use crate::text::phrases::truncate_chars;
 
 /// Maximum state changes that a timeline lane records. A role that keeps failing can have thousands.
-const MAX_CHANGES: usize = 60;
+const MAX_STATE_CHANGES_PER_LANE: usize = 60;
 /// Maximum characters of a resource name in a label.
-const MAX_NAME_LENGTH: usize = 40;
+const MAX_RESOURCE_NAME_LENGTH: usize = 40;
 
 /// The state of a node, role or witness as users notice it, which can differ from the state that the cluster
 /// shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schemars(rename = "State")]
-pub(super) enum VisibleState {
+pub(super) enum UserVisibleState {
     Online,
     /// The cluster shows the role as Online or the node as Up, but it does not answer.
     Unresponsive,
@@ -35,7 +36,7 @@ pub(super) enum VisibleState {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "Status")]
 pub(super) struct LabeledState {
-    pub(super) state: VisibleState,
+    pub(super) state: UserVisibleState,
     pub(super) label: String,
     /// The owner node of a role; absent for a node or the witness.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -43,31 +44,31 @@ pub(super) struct LabeledState {
 }
 
 impl LabeledState {
-    pub(super) fn new(state: VisibleState, label: &str) -> LabeledState {
+    pub(super) fn new(state: UserVisibleState, label: &str) -> LabeledState {
         LabeledState { state, label: label.to_owned(), node: None }
     }
 
     pub(super) fn from_node(world: &World, node: NodeId) -> LabeledState {
         let answers = world.is_alive(node) && !world.nodes[node].cut_off;
         let (state, label) = match (world.node_state(node), world.nodes[node].machine) {
-            (NodeState::Up, _) if answers => (VisibleState::Online, "up"),
-            (NodeState::Paused, _) if answers => (VisibleState::Online, "paused"),
+            (NodeState::Up, _) if answers => (UserVisibleState::Online, "up"),
+            (NodeState::Paused, _) if answers => (UserVisibleState::Online, "paused"),
             (NodeState::Up | NodeState::Paused, _) if !world.working_members().is_empty() => {
-                (VisibleState::Unresponsive, "no answer")
+                (UserVisibleState::Unresponsive, "no answer")
             }
-            (NodeState::Joining, _) => (VisibleState::Starting, "joining"),
-            (_, Machine::Booting) => (VisibleState::Starting, "starting"),
-            (_, Machine::On) => (VisibleState::Offline, "not in the cluster"),
-            (_, Machine::Off) => (VisibleState::Offline, "down"),
+            (NodeState::Joining, _) => (UserVisibleState::Starting, "joining"),
+            (_, Machine::Booting) => (UserVisibleState::Starting, "starting"),
+            (_, Machine::On) => (UserVisibleState::Offline, "not in the cluster"),
+            (_, Machine::Off) => (UserVisibleState::Offline, "down"),
         };
         LabeledState::new(state, label)
     }
 
     pub(super) fn from_witness(world: &World) -> LabeledState {
         if world.witness_is_lost() {
-            LabeledState::new(VisibleState::Offline, "lost")
+            LabeledState::new(UserVisibleState::Offline, "lost")
         } else {
-            LabeledState::new(VisibleState::Online, "reachable")
+            LabeledState::new(UserVisibleState::Online, "reachable")
         }
     }
 
@@ -80,28 +81,28 @@ impl LabeledState {
     ) -> LabeledState {
         let shown_as = |resource: &ResourceId, state| world.resources[*resource].state == state;
         let is_wrong =
-            |one: &ResourceId| ssis::effective(estate, world, *one).is_some_and(|it| it.is_wrong());
+            |one: &ResourceId| ssis::effective_config(estate, world, *one).is_some_and(|it| it.is_wrong());
         let missing: Vec<ResourceId> =
             used.iter().copied().filter(|one| !world.serving(estate, *one)).collect();
         let (state, label) = if missing.is_empty() {
             if used.iter().any(is_wrong) {
-                (VisibleState::Wrong, "wrong configuration")
+                (UserVisibleState::Wrong, "wrong configuration")
             } else {
-                (VisibleState::Online, "online")
+                (UserVisibleState::Online, "online")
             }
         } else if missing.iter().all(|one| shown_as(one, ResourceState::Online))
             && !world.working_members().is_empty()
         {
-            (VisibleState::Unresponsive, "no answer")
+            (UserVisibleState::Unresponsive, "no answer")
         } else if estate.groups[role].resources.iter().any(|one| shown_as(one, ResourceState::OnlinePending))
         {
-            (VisibleState::Starting, "starting")
+            (UserVisibleState::Starting, "starting")
         } else {
-            (VisibleState::Offline, "offline")
+            (UserVisibleState::Offline, "offline")
         };
         let label = match missing[..] {
             [one] if used.len() > 1 => {
-                format!("{}: {label}", truncate_chars(&estate.resources[one].name, MAX_NAME_LENGTH))
+                format!("{}: {label}", truncate_chars(&estate.resources[one].name, MAX_RESOURCE_NAME_LENGTH))
             }
             _ => label.to_owned(),
         };
@@ -110,7 +111,7 @@ impl LabeledState {
 }
 
 /// The node, witness or role whose state a timeline lane shows.
-pub(super) enum LaneSubject {
+pub(super) enum TimelineLaneObject {
     Node(NodeId),
     Witness,
     /// A role, with the resources that clients use.
@@ -118,48 +119,53 @@ pub(super) enum LaneSubject {
 }
 
 /// The state changes of one node, role or witness during a simulation run.
-pub(super) struct Lane {
-    pub(super) subject: LaneSubject,
-    /// The state of the lane's subject before the first simulation step.
+pub(super) struct TimelineLane {
+    pub(super) tracked_object: TimelineLaneObject,
+    /// The state of the timeline lane's node, role or witness before the first simulation step.
     pub(super) initial_status: LabeledState,
     /// Each later state with the time at which it begins, at most one per point in time.
-    pub(super) changes: Vec<(SimTime, LabeledState)>,
+    pub(super) state_changes: Vec<(SimTime, LabeledState)>,
 }
 
-impl LaneSubject {
+impl TimelineLaneObject {
     fn current_status(&self, estate: &Estate, world: &World) -> LabeledState {
         match self {
-            LaneSubject::Node(node) => LabeledState::from_node(world, *node),
-            LaneSubject::Witness => LabeledState::from_witness(world),
-            LaneSubject::Role(role, used) => LabeledState::from_role(estate, world, *role, used),
+            TimelineLaneObject::Node(node) => LabeledState::from_node(world, *node),
+            TimelineLaneObject::Witness => LabeledState::from_witness(world),
+            TimelineLaneObject::Role(role, used) => LabeledState::from_role(estate, world, *role, used),
         }
     }
 }
 
-impl Lane {
-    pub(super) fn new(subject: LaneSubject, estate: &Estate, world: &World) -> Lane {
-        Lane { initial_status: subject.current_status(estate, world), subject, changes: Vec::new() }
+impl TimelineLane {
+    pub(super) fn new(subject: TimelineLaneObject, estate: &Estate, world: &World) -> TimelineLane {
+        TimelineLane {
+            initial_status: subject.current_status(estate, world),
+            tracked_object: subject,
+            state_changes: Vec::new(),
+        }
     }
 
-    /// Records the state of the lane's subject after one simulation step, if it has changed.
+    /// Records the state of the timeline lane's node, role or witness after one simulation step, if it has
+    /// changed.
     pub(super) fn record_status(&mut self, estate: &Estate, world: &World) {
-        if self.changes.len() > MAX_CHANGES {
+        if self.state_changes.len() > MAX_STATE_CHANGES_PER_LANE {
             return;
         }
-        self.changes.pop_if(|(at, _)| *at == world.now);
-        let status = self.subject.current_status(estate, world);
+        self.state_changes.pop_if(|(at, _)| *at == world.now);
+        let status = self.tracked_object.current_status(estate, world);
         if status != *self.last_status() {
-            let is_full = self.changes.len() == MAX_CHANGES;
+            let is_full = self.state_changes.len() == MAX_STATE_CHANGES_PER_LANE;
             let status = if is_full {
-                LabeledState::new(VisibleState::Unknown, "further changes are not shown")
+                LabeledState::new(UserVisibleState::Unknown, "further changes are not shown")
             } else {
                 status
             };
-            self.changes.push((world.now, status));
+            self.state_changes.push((world.now, status));
         }
     }
 
     pub(super) fn last_status(&self) -> &LabeledState {
-        self.changes.last().map_or(&self.initial_status, |(_, status)| status)
+        self.state_changes.last().map_or(&self.initial_status, |(_, status)| status)
     }
 }

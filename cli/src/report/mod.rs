@@ -29,35 +29,35 @@ mod what_ifs;
 
 use std::path::Path;
 
-use callboard_sim::chain::{Chain, ChainOutcome};
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::Assessment;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use self::calls::CallsReportV1;
-use self::drawing::DrawingV1;
+use self::calls::ServiceCallsReportV1;
+use self::drawing::ClusterDrawingV1;
 use self::estate::EstateReportV1;
 use self::html::PageTemplate;
 use self::plan::PlanReportV1;
-use self::replay::{ReplayV1, SimulatedRun};
+use self::replay::{FailureTimelineV1, WhatIfSimulation};
 use crate::answer::wording;
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::join_list;
 
-const REPORT_PAGE: PageTemplate = PageTemplate {
+const REPORT_PAGE_TEMPLATE: PageTemplate = PageTemplate {
     template: include_str!("templates/report.html"),
-    styles: &[CLUSTER_STYLE, include_str!("assets/report.css")],
-    scripts: &[REPLAY_SCRIPT, include_str!("assets/report.js")],
+    styles: &[CLUSTER_STYLESHEET, include_str!("assets/report.css")],
+    scripts: &[REPLAY_JAVASCRIPT, include_str!("assets/report.js")],
 };
-const WHAT_IF_PAGE: PageTemplate = PageTemplate {
+const WHAT_IF_PAGE_TEMPLATE: PageTemplate = PageTemplate {
     template: include_str!("templates/what-if.html"),
-    styles: &[CLUSTER_STYLE],
-    scripts: &[REPLAY_SCRIPT],
+    styles: &[CLUSTER_STYLESHEET],
+    scripts: &[REPLAY_JAVASCRIPT],
 };
 const DEFAULT_ESTATE_NAME: &str = "estate";
-const CLUSTER_STYLE: &str = include_str!("assets/cluster.css");
-const REPLAY_SCRIPT: &str = include_str!("assets/replay.js");
+const CLUSTER_STYLESHEET: &str = include_str!("assets/cluster.css");
+const REPLAY_JAVASCRIPT: &str = include_str!("assets/replay.js");
 
 /// All data that the HTML page of `callboard report` shows.
 #[derive(Serialize, JsonSchema)]
@@ -67,7 +67,7 @@ pub(crate) struct ReportV1 {
     /// One report for each estate with a cluster, in the order of the command line.
     pub(crate) estates: Vec<EstateReportV1>,
     /// One report for each estate that has only services and calls, and no cluster.
-    pub(crate) without_cluster: Vec<CallsReportV1>,
+    pub(crate) without_cluster: Vec<ServiceCallsReportV1>,
     /// The report of a change plan; null if the inputs are estates.
     pub(crate) plan: Option<PlanReportV1>,
 }
@@ -101,7 +101,7 @@ impl ReportV1 {
     }
 
     pub(crate) fn to_html(&self) -> String {
-        REPORT_PAGE.render(self)
+        REPORT_PAGE_TEMPLATE.render(self)
     }
 }
 
@@ -111,11 +111,12 @@ fn estate_display_name(estate: &Estate, path: &str) -> String {
     stem.map_or_else(|| estate.name.clone(), |stem| stem.to_string_lossy().into_owned())
 }
 
-/// Renders the HTML replay of a what-if. `seed` must be the seed that it was simulated with.
+/// Renders the timeline of a `what-if` simulation as an HTML page. `seed` must be the seed that it was
+/// simulated with.
 pub(crate) fn render_what_if_page(
     path: &str,
-    chain: &Chain,
-    played: &ChainOutcome,
+    chain: &WhatIfSequence,
+    played: &WhatIfSequenceOutcome,
     assessment: &Assessment,
     seed: Option<u64>,
     answer: AnswerV1,
@@ -123,13 +124,16 @@ pub(crate) fn render_what_if_page(
     #[derive(Serialize)]
     struct WhatIfPageData {
         name: String,
-        drawing: DrawingV1,
-        replay: ReplayV1,
+        drawing: ClusterDrawingV1,
+        replay: FailureTimelineV1,
     }
     let estate = chain.scenario.estate_version(played.before.estate);
-    WHAT_IF_PAGE.render(&WhatIfPageData {
+    WHAT_IF_PAGE_TEMPLATE.render(&WhatIfPageData {
         name: estate_display_name(estate, path),
-        drawing: DrawingV1::from_world(estate, &played.before),
-        replay: ReplayV1::from_run(&SimulatedRun { chain, outcome: played, assessment, seed }, answer),
+        drawing: ClusterDrawingV1::from_cluster_state(estate, &played.before),
+        replay: FailureTimelineV1::from_run(
+            &WhatIfSimulation { action_sequence: chain, outcome: played, assessment, seed },
+            answer,
+        ),
     })
 }

@@ -10,7 +10,7 @@ use crate::json::hops::HopV1;
 use crate::reference::citations;
 use crate::text::phrases::{display_host, to_sentence};
 
-const MAX_FIXES: usize = 3;
+const MAX_FIXES_PER_CONNECTION: usize = 3;
 
 /// Whether the user's credentials get through a hop or a whole path, from the worst result to the best.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -34,34 +34,37 @@ pub(super) struct ConnectionPathV1 {
     after_failover: bool,
     /// The result of the connection, as a sentence.
     pub(super) title: String,
-    start: EndpointV1,
-    hops: Vec<ArrowV1>,
+    start: HopEndpointV1,
+    hops: Vec<HopArrowV1>,
     /// The reason why the connection is refused.
     pub(super) reason: Option<String>,
     /// The error message that the user sees.
     message: Option<String>,
     /// Changes that make the connection work, each confirmed by a simulation.
-    pub(super) fixes: Vec<PathFixV1>,
+    pub(super) fixes: Vec<ConnectionFixV1>,
 }
 
 #[derive(Serialize, JsonSchema)]
-struct EndpointV1 {
+#[schemars(rename = "EndpointV1")]
+struct HopEndpointV1 {
     name: String,
     note: String,
 }
 
 #[derive(Serialize, JsonSchema)]
-struct ArrowV1 {
+#[schemars(rename = "ArrowV1")]
+struct HopArrowV1 {
     outcome: HopOutcome,
     /// The identity that arrives at the next server, such as `as CONTOSO\dba`.
     label: String,
-    to: EndpointV1,
+    to: HopEndpointV1,
 }
 
 #[derive(Serialize, JsonSchema)]
-pub(super) struct PathFixV1 {
+#[schemars(rename = "PathFixV1")]
+pub(super) struct ConnectionFixV1 {
     pub(super) change: String,
-    /// The effects of the change, with any warnings about it.
+    /// The effects of the change that fixes the connection, with any warnings about it.
     effect: String,
     powershell: Option<String>,
 }
@@ -82,20 +85,20 @@ impl ConnectionPathV1 {
             .failing_hop
             .map(|number| number - 1)
             .or_else(|| chain.hops.iter().position(|hop| hop.arrives_as.is_none()));
-        let arrow = |(index, hop): (usize, &ChainHopV1)| ArrowV1 {
+        let arrow = |(index, hop): (usize, &ChainHopV1)| HopArrowV1 {
             outcome: match stop {
                 Some(stop) if index > stop => HopOutcome::NotReached,
                 Some(stop) if index == stop => outcome,
                 _ => HopOutcome::Works,
             },
             label: hop.arrives_as.as_ref().map(|account| format!("as {account}")).unwrap_or_default(),
-            to: EndpointV1 { name: hop.to.clone(), note: format!("on {}", hop.to_computer) },
+            to: HopEndpointV1 { name: hop.to.clone(), note: format!("on {}", hop.to_computer) },
         };
         let fix = |fix: &ChainFixV1| {
             let warning = fix.weakens_security.then(|| "This weakens security.".to_owned());
             let effects: Vec<String> =
                 warning.into_iter().chain(fix.cautions.iter().chain(&fix.afterwards).cloned()).collect();
-            PathFixV1 {
+            ConnectionFixV1 {
                 change: fix.change.clone(),
                 effect: effects.join(" "),
                 powershell: fix.powershell.clone(),
@@ -105,20 +108,20 @@ impl ConnectionPathV1 {
             outcome,
             after_failover: chain.after_failover,
             title: chains::chain_summary(chain),
-            start: EndpointV1 {
+            start: HopEndpointV1 {
                 name: chain.path[0].clone(),
                 note: format!("on {}", chain.hops[0].from_computer),
             },
             hops: chain.hops.iter().enumerate().map(arrow).collect(),
             reason: (!chain.causes.is_empty()).then(|| chain.causes.join(" ")),
             message: chain.message.clone().filter(|_| outcome == HopOutcome::Refused),
-            fixes: chain.fixes.iter().take(MAX_FIXES).map(fix).collect(),
+            fixes: chain.fixes.iter().take(MAX_FIXES_PER_CONNECTION).map(fix).collect(),
         }
     }
 
-    /// Builds a client's path to a package store, for the first placement of the roles in which it fails, or
-    /// else for the placement that the estate states.
-    pub(super) fn from_store_access(placements: &[HopV1]) -> ConnectionPathV1 {
+    /// Builds a client's path to a package store, for the first assignment of roles to nodes in which it
+    /// fails, or else for the one that the estate states.
+    pub(super) fn from_package_store_access(placements: &[HopV1]) -> ConnectionPathV1 {
         let hop = placements.iter().find(|hop| !hops::is_access_allowed(hop)).unwrap_or(&placements[0]);
         let (client, store) = (format!("client {}", display_host(&hop.client)), &hop.target);
         let (outcome, title) = match (hops::is_access_allowed(hop), hops::is_access_allowed(&placements[0])) {
@@ -147,20 +150,20 @@ impl ConnectionPathV1 {
             .last()
             .filter(|_| outcome != HopOutcome::Works)
             .map_or(&hop.user, |step| &step.acting_as);
-        let first = ArrowV1 {
+        let first = HopArrowV1 {
             outcome: if reaches_service { HopOutcome::Works } else { outcome },
             label: format!("as {}", hop.user),
-            to: EndpointV1 {
+            to: HopEndpointV1 {
                 name: service.map_or("SSIS service", |step| &step.to).to_owned(),
                 note: String::new(),
             },
         };
-        let second = ArrowV1 {
+        let second = HopArrowV1 {
             outcome: if reaches_service { outcome } else { HopOutcome::NotReached },
             label: if reaches_service { format!("as {identity}") } else { String::new() },
-            to: EndpointV1 { name: store.clone(), note: String::new() },
+            to: HopEndpointV1 { name: store.clone(), note: String::new() },
         };
-        let fixes = hop.remedies.iter().map(|one| PathFixV1 {
+        let fixes = hop.remedies.iter().map(|one| ConnectionFixV1 {
             change: to_sentence(&one.change),
             effect: to_sentence(&citations::strip_source_ids(&one.effect)),
             powershell: None,
@@ -170,7 +173,7 @@ impl ConnectionPathV1 {
             outcome,
             after_failover: outcome != HopOutcome::Works && hops::is_access_allowed(&placements[0]),
             title: to_sentence(&title),
-            start: EndpointV1 { name: hop.client.clone(), note: format!("on {}", hop.computer) },
+            start: HopEndpointV1 { name: hop.client.clone(), note: format!("on {}", hop.computer) },
             hops: vec![first, second],
             reason: (fails && hop.verdict != "allowed").then(|| to_sentence(hop.detail)),
             message: hop.seen.first().filter(|_| fails).map(|seen| seen.text.clone()),

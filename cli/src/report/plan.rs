@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::drawing::DrawingV1;
+use super::drawing::ClusterDrawingV1;
 use super::estate::EstateReportV1;
 use super::statements::VerdictStatementV1;
 use crate::answer;
@@ -24,18 +24,19 @@ pub(crate) struct PlanReportV1 {
     answer: AnswerV1,
     /// The hash by which the plan is approved; null if the plan is blocked or changes nothing.
     hash: Option<String>,
-    /// The reasons why the plan's safety gate blocks it; empty if it does not.
+    /// The reasons why the safety checks block the plan; empty if they do not.
     closed_because: Vec<String>,
     /// The service interruptions that the plan causes, each as a sentence.
     outage: Vec<String>,
-    /// The harm that was accepted, and the failures that would cost more during the change than before it.
+    /// The plan's harmful effects that the user accepted, and the failures that would do more harm during the
+    /// change than before it.
     risks: Vec<String>,
     /// Warnings about the cluster after the change, and existing errors that the change does not fix.
     warnings: Vec<String>,
     way_back: Vec<String>,
     /// Manual work that must be done before the first step of the plan.
     preparations: Vec<String>,
-    /// Work that no step of the plan does.
+    /// Work that belongs to the change, but that no step of the plan does.
     not_included: Vec<String>,
     steps: Vec<PlanStepV1>,
     before: ClusterStateV1,
@@ -57,8 +58,8 @@ struct PlanStepV1 {
     no_way_back: Option<String>,
     /// The result of each failure that was simulated during the step, and of undoing the step.
     failures: Vec<String>,
-    /// The errors, broken promises and refused clients that the cluster has after this step, but not before
-    /// the plan.
+    /// The errors, broken availability promises and refused clients that the cluster has after this step, but
+    /// not before the plan.
     checks: Vec<String>,
     changes: Vec<SettingChangeV1>,
 }
@@ -73,7 +74,7 @@ struct SettingChangeV1 {
 
 #[derive(Serialize, JsonSchema)]
 struct ClusterStateV1 {
-    drawing: DrawingV1,
+    drawing: ClusterDrawingV1,
     /// The statements that answer "Would we survive?"; empty if the plan changes no setting.
     verdict: Vec<VerdictStatementV1>,
 }
@@ -95,7 +96,7 @@ impl PlanReportV1 {
             path: path.to_owned(),
             title: document.title.clone(),
             cluster: document.lineage.cluster.clone(),
-            answer: answer::plan::plan_answer(plan, document, &answer::plan::apply_advice(path)),
+            answer: answer::plan::plan_answer(plan, document, &answer::plan::apply_command_advice(path)),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
             outage: document.interruption_lines(),
@@ -104,13 +105,19 @@ impl PlanReportV1 {
             way_back: checklist::undo_notes(document),
             preparations: document.preparations.clone(),
             not_included: document.not_included.clone(),
-            steps: document.steps.iter().map(PlanStepV1::from_rehearsed_step).collect(),
+            steps: document.steps.iter().map(PlanStepV1::from_simulated_step).collect(),
             before: ClusterStateV1 {
-                drawing: DrawingV1::from_world(plan.start.estate(), plan.start.simulation().world()),
+                drawing: ClusterDrawingV1::from_cluster_state(
+                    plan.initial_cluster.estate(),
+                    plan.initial_cluster.simulation().world(),
+                ),
                 verdict: before,
             },
             after: ClusterStateV1 {
-                drawing: DrawingV1::from_world(plan.end.estate(), plan.end.simulation().world()),
+                drawing: ClusterDrawingV1::from_cluster_state(
+                    plan.final_cluster.estate(),
+                    plan.final_cluster.simulation().world(),
+                ),
                 verdict: after,
             },
         }
@@ -124,7 +131,7 @@ impl PlanReportV1 {
 
 fn describe_risks(plan: &Plan, document: &PlanV1) -> Vec<String> {
     let accepted = document
-        .override_line()
+        .safety_override_notice()
         .into_iter()
         .chain(document.gate.objections.iter().filter(|_| document.gate.open).cloned());
     let mut risks: Vec<String> = accepted.chain(answer::plan::risk_sentences(plan)).collect();
@@ -138,13 +145,13 @@ fn describe_risks(plan: &Plan, document: &PlanV1) -> Vec<String> {
             join_list(unfinished, "and")
         ));
     }
-    risks.extend(document.not_simulated_line());
+    risks.extend(document.unsimulated_steps_notice());
     risks.push("A command or a node can fail during a step. Each step below says what follows.".to_owned());
     risks
 }
 
 impl PlanStepV1 {
-    fn from_rehearsed_step(step: &RehearsedStepV1) -> PlanStepV1 {
+    fn from_simulated_step(step: &RehearsedStepV1) -> PlanStepV1 {
         let change = |change: &PlanChangeV1| {
             let value =
                 |value: &String| if change.sensitive { "not shown".to_owned() } else { value.clone() };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::chain::{Chain, ChainOutcome};
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::impact::{self, RoleImpact};
 use callboard_sim::model::estate::Estate;
@@ -16,35 +16,36 @@ use callboard_sim::world::World;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::axis::{AXIS_WIDTH, AxisV1};
-use super::lanes::{LabeledState, Lane, LaneSubject, VisibleState};
+use super::axis::{AXIS_WIDTH, TimeAxisV1};
+use super::lanes::{LabeledState, TimelineLane, TimelineLaneObject, UserVisibleState};
 use crate::answer::{actions, timeline};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{display_duration, join_list, quoted_name, to_sentence};
 
-const MAX_NODE_LANES: usize = 6;
-const MAX_ROLE_LANES: usize = 8;
-const MAX_EVENTS: usize = 60;
+const MAX_NODES_IN_TIMELINE: usize = 6;
+const MAX_ROLES_IN_TIMELINE: usize = 8;
+const MAX_LISTED_EVENTS: usize = 60;
 
 /// The inputs and results of one `what-if` simulation.
-pub(super) struct SimulatedRun<'a> {
+pub(super) struct WhatIfSimulation<'a> {
     /// The sequence of actions that was simulated.
-    pub(super) chain: &'a Chain,
-    pub(super) outcome: &'a ChainOutcome,
+    pub(super) action_sequence: &'a WhatIfSequence,
+    pub(super) outcome: &'a WhatIfSequenceOutcome,
     pub(super) assessment: &'a Assessment,
     pub(super) seed: Option<u64>,
 }
 
 /// The timeline of one `what-if` simulation.
 #[derive(Serialize, JsonSchema)]
-pub(super) struct ReplayV1 {
+#[schemars(rename = "ReplayV1")]
+pub(super) struct FailureTimelineV1 {
     /// The short answer that `callboard what-if` gives for the same fault.
     pub(super) answer: AnswerV1,
     /// A sentence that divides the outage of a role into its phases, such as detection and restart.
     phases: Option<String>,
-    axis: AxisV1,
-    lanes: Vec<LaneV1>,
-    events: Vec<ReplayEventV1>,
+    axis: TimeAxisV1,
+    lanes: Vec<TimelineLaneV1>,
+    events: Vec<TimelineEventV1>,
     /// The number of interrupted roles that have no lane in the timeline.
     more_roles: usize,
     /// The number of later events that the timeline does not list.
@@ -52,17 +53,18 @@ pub(super) struct ReplayV1 {
 }
 
 #[derive(Serialize, JsonSchema)]
-struct LaneV1 {
+#[schemars(rename = "LaneV1")]
+struct TimelineLaneV1 {
     /// The kind of object that the lane shows: `node`, `witness` or `role`.
     kind: &'static str,
     name: String,
-    segments: Vec<LaneSegmentV1>,
+    segments: Vec<TimelineSegmentV1>,
 }
 
 /// A period in a timeline lane during which the state does not change.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "SegmentV1")]
-struct LaneSegmentV1 {
+struct TimelineSegmentV1 {
     /// The start of the period in milliseconds; null for the state before the first step.
     from_ms: Option<u64>,
     /// The start of the period on the time axis, in thousandths of the axis width.
@@ -74,30 +76,30 @@ struct LaneSegmentV1 {
 
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "EventV1")]
-struct ReplayEventV1 {
+struct TimelineEventV1 {
     at_ms: u64,
     text: String,
 }
 
-impl ReplayV1 {
-    pub(super) fn from_run(run: &SimulatedRun<'_>, answer: AnswerV1) -> ReplayV1 {
+impl FailureTimelineV1 {
+    pub(super) fn from_run(run: &WhatIfSimulation<'_>, answer: AnswerV1) -> FailureTimelineV1 {
         let estate = run.final_estate();
         let interrupted = &run.assessment.effects.interrupted_roles;
-        let roles = &interrupted[..interrupted.len().min(MAX_ROLE_LANES)];
-        let nodes = run.choose_lane_nodes(roles);
-        let lanes = run.record_lanes(nodes, roles);
+        let roles = &interrupted[..interrupted.len().min(MAX_ROLES_IN_TIMELINE)];
+        let nodes = run.choose_timeline_nodes(roles);
+        let lanes = run.record_timeline_lanes(nodes, roles);
         let mut events = run.collect_events(nodes, roles, &lanes);
-        let more_events = events.split_off(events.len().min(MAX_EVENTS)).len();
-        let changes = lanes.iter().flat_map(|lane| &lane.changes).map(|(at, _)| *at);
+        let more_events = events.split_off(events.len().min(MAX_LISTED_EVENTS)).len();
+        let changes = lanes.iter().flat_map(|lane| &lane.state_changes).map(|(at, _)| *at);
         let axis =
-            AxisV1::from_times(&changes.chain(events.iter().map(|(at, _)| *at)).collect::<BTreeSet<_>>());
-        ReplayV1 {
+            TimeAxisV1::from_times(&changes.chain(events.iter().map(|(at, _)| *at)).collect::<BTreeSet<_>>());
+        FailureTimelineV1 {
             answer,
             phases: lanes.iter().find_map(|lane| describe_outage_phases(estate, lane)),
-            lanes: lanes.iter().map(|lane| LaneV1::from_lane(estate, lane, &axis)).collect(),
+            lanes: lanes.iter().map(|lane| TimelineLaneV1::from_lane(estate, lane, &axis)).collect(),
             events: events
                 .into_iter()
-                .map(|(at, text)| ReplayEventV1 { at_ms: at.0, text: to_sentence(&text) })
+                .map(|(at, text)| TimelineEventV1 { at_ms: at.0, text: to_sentence(&text) })
                 .collect(),
             axis,
             more_roles: interrupted.len() - roles.len(),
@@ -105,44 +107,45 @@ impl ReplayV1 {
         }
     }
 
-    /// Returns true if the cluster shows the role as Online at the end of the replay, although it does not
+    /// Returns true if the cluster shows the role as Online at the end of the timeline, although it does not
     /// answer.
-    pub(super) fn ends_unresponsive(&self, role: &str) -> bool {
+    pub(super) fn role_ends_unresponsive(&self, role: &str) -> bool {
         let lane = self.lanes.iter().find(|lane| lane.kind == "role" && lane.name == role);
         lane.and_then(|lane| lane.segments.last())
-            .is_some_and(|last| last.status.state == VisibleState::Unresponsive)
+            .is_some_and(|last| last.status.state == UserVisibleState::Unresponsive)
     }
 }
 
-impl LaneV1 {
-    fn from_lane(estate: &Estate, lane: &Lane, axis: &AxisV1) -> LaneV1 {
-        let (kind, name) = match lane.subject {
-            LaneSubject::Node(node) => ("node", estate.cluster.nodes[node].name.clone()),
-            LaneSubject::Witness => ("witness", "Witness".to_owned()),
-            LaneSubject::Role(role, _) => ("role", estate.groups[role].name.clone()),
+impl TimelineLaneV1 {
+    fn from_lane(estate: &Estate, lane: &TimelineLane, axis: &TimeAxisV1) -> TimelineLaneV1 {
+        let (kind, name) = match lane.tracked_object {
+            TimelineLaneObject::Node(node) => ("node", estate.cluster.nodes[node].name.clone()),
+            TimelineLaneObject::Witness => ("witness", "Witness".to_owned()),
+            TimelineLaneObject::Role(role, _) => ("role", estate.groups[role].name.clone()),
         };
-        let changes = lane.changes.iter().map(|(at, status)| (Some(at.0), axis.position_at(*at), status));
+        let changes =
+            lane.state_changes.iter().map(|(at, status)| (Some(at.0), axis.position_at(*at), status));
         let ends = changes.clone().map(|(_, position, _)| position).chain([AXIS_WIDTH]);
         let segments = [(None, 0, &lane.initial_status)].into_iter().chain(changes).zip(ends).map(
-            |((from_ms, position, status), end)| LaneSegmentV1 {
+            |((from_ms, position, status), end)| TimelineSegmentV1 {
                 from_ms,
                 position,
                 width: end - position,
                 status: status.clone(),
             },
         );
-        LaneV1 { kind, name, segments: segments.collect() }
+        TimelineLaneV1 { kind, name, segments: segments.collect() }
     }
 }
 
-impl SimulatedRun<'_> {
+impl WhatIfSimulation<'_> {
     fn final_estate(&self) -> &Estate {
-        self.chain.scenario.estate_version(self.outcome.run.last.estate)
+        self.action_sequence.scenario.estate_version(self.outcome.run.last.estate)
     }
 
     /// Chooses the nodes that get a timeline lane: the owners of the interrupted roles first, then nodes
     /// whose state changes, then the others.
-    fn choose_lane_nodes(&self, roles: &[RoleImpact]) -> NodeSet {
+    fn choose_timeline_nodes(&self, roles: &[RoleImpact]) -> NodeSet {
         let (before, run) = (&self.outcome.before, &self.outcome.run);
         let owners =
             roles.iter().flat_map(|hit| [before.groups[hit.role].owner, run.last.groups[hit.role].owner]);
@@ -160,27 +163,29 @@ impl SimulatedRun<'_> {
             .chain(changed)
             .chain(self.final_estate().cluster.nodes.ids())
             .filter(is_new)
-            .take(MAX_NODE_LANES)
+            .take(MAX_NODES_IN_TIMELINE)
             .collect()
     }
 
     /// Repeats the simulation to record the state of each node and role after every step, which the trace
     /// does not hold.
-    fn record_lanes(&self, nodes: NodeSet, roles: &[RoleImpact]) -> Vec<Lane> {
+    fn record_timeline_lanes(&self, nodes: NodeSet, roles: &[RoleImpact]) -> Vec<TimelineLane> {
         let (estate, before) = (self.final_estate(), &self.outcome.before);
         let role_subject = |hit: &RoleImpact| {
             let mut used = impact::services(estate, hit.role);
             used.retain(|resource| before.serving(estate, *resource) && !hit.resources.contains(resource));
             used.extend(&hit.resources);
-            LaneSubject::Role(hit.role, used)
+            TimelineLaneObject::Role(hit.role, used)
         };
-        let witness = estate.cluster.witness.map(|_| LaneSubject::Witness);
+        let witness = estate.cluster.witness.map(|_| TimelineLaneObject::Witness);
         let subjects =
-            nodes.iter().map(LaneSubject::Node).chain(witness).chain(roles.iter().map(role_subject));
-        let mut lanes: Vec<Lane> = subjects.map(|subject| Lane::new(subject, estate, before)).collect();
-        let script = self.chain.script(&self.outcome.starts);
+            nodes.iter().map(TimelineLaneObject::Node).chain(witness).chain(roles.iter().map(role_subject));
+        let mut lanes: Vec<TimelineLane> =
+            subjects.map(|subject| TimelineLane::new(subject, estate, before)).collect();
+        let script = self.action_sequence.script(&self.outcome.starts);
         let start = script.first().map_or(SimTime::START, |step| step.at);
-        let scenario = Scenario { script, horizon: self.outcome.run.last.now, ..self.chain.scenario.clone() };
+        let scenario =
+            Scenario { script, horizon: self.outcome.run.last.now, ..self.action_sequence.scenario.clone() };
         let observe = |world: &World| {
             for lane in lanes.iter_mut().filter(|_| world.now >= start) {
                 lane.record_status(scenario.estate_version(world.estate), world);
@@ -190,15 +195,22 @@ impl SimulatedRun<'_> {
             None => run::observe(&scenario, &mut Nominal, observe),
             Some(seed) => run::observe(&scenario, &mut Seeded::new(seed), observe),
         };
-        lanes.retain(|lane| !matches!(lane.subject, LaneSubject::Witness) || !lane.changes.is_empty());
+        lanes.retain(|lane| {
+            !matches!(lane.tracked_object, TimelineLaneObject::Witness) || !lane.state_changes.is_empty()
+        });
         lanes
     }
 
-    /// Lists the events of a replay in order: the scripted actions, the timeline of `what-if`, and the
-    /// moments from which the cluster shows a broken role as Online.
-    fn collect_events(&self, nodes: NodeSet, roles: &[RoleImpact], lanes: &[Lane]) -> Vec<(SimTime, String)> {
+    /// Lists the events of a simulated failure in order: the scripted actions, the timeline of `what-if`, and
+    /// the moments from which the cluster shows a broken role as Online.
+    fn collect_events(
+        &self,
+        nodes: NodeSet,
+        roles: &[RoleImpact],
+        lanes: &[TimelineLane],
+    ) -> Vec<(SimTime, String)> {
         let estate = self.final_estate();
-        let script = self.chain.script(&self.outcome.starts);
+        let script = self.action_sequence.script(&self.outcome.starts);
         let steps = script.iter().map(|step| (step.at, actions::describe_action(estate, &step.action)));
         let records =
             self.outcome.run.trace.iter().filter(|record| record.node.is_none_or(|on| nodes.contains(on)));
@@ -207,13 +219,13 @@ impl SimulatedRun<'_> {
         });
         let mut events: Vec<_> = steps.chain(recorded).collect();
         for lane in lanes {
-            let LaneSubject::Role(role, _) = lane.subject else { continue };
+            let TimelineLaneObject::Role(role, _) = lane.tracked_object else { continue };
             let role = quoted_name(&estate.groups[role].name);
-            events.extend(lane.changes.iter().filter_map(|(at, status)| match status.state {
-                VisibleState::Unresponsive => {
+            events.extend(lane.state_changes.iter().filter_map(|(at, status)| match status.state {
+                UserVisibleState::Unresponsive => {
                     Some((*at, format!("role {role} stops answering; the cluster has not noticed yet")))
                 }
-                VisibleState::Wrong => {
+                UserVisibleState::Wrong => {
                     Some((*at, format!("role {role} is shown as Online, but has the wrong configuration")))
                 }
                 _ => None,
@@ -227,19 +239,19 @@ impl SimulatedRun<'_> {
 
 /// Describes how a role's outage divides into detection, waiting and starting. Returns `None` if the role
 /// does not come back, or if the outage has only one phase.
-fn describe_outage_phases(estate: &Estate, lane: &Lane) -> Option<String> {
-    let LaneSubject::Role(role, _) = lane.subject else { return None };
-    if !matches!(lane.last_status().state, VisibleState::Online | VisibleState::Wrong) {
+fn describe_outage_phases(estate: &Estate, lane: &TimelineLane) -> Option<String> {
+    let TimelineLaneObject::Role(role, _) = lane.tracked_object else { return None };
+    if !matches!(lane.last_status().state, UserVisibleState::Online | UserVisibleState::Wrong) {
         return None;
     }
-    let time_in = |state: VisibleState| {
-        let spans = lane.changes.windows(2).filter(|pair| pair[0].1.state == state);
+    let time_in = |state: UserVisibleState| {
+        let spans = lane.state_changes.windows(2).filter(|pair| pair[0].1.state == state);
         Millis(spans.map(|pair| pair[1].0.since(pair[0].0).0).sum())
     };
     let all = [
-        (VisibleState::Unresponsive, "until the cluster notices"),
-        (VisibleState::Offline, "to stop and wait"),
-        (VisibleState::Starting, "to start"),
+        (UserVisibleState::Unresponsive, "until the cluster notices"),
+        (UserVisibleState::Offline, "to stop and wait"),
+        (UserVisibleState::Starting, "to start"),
     ];
     let parts: Vec<String> = all
         .into_iter()

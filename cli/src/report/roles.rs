@@ -11,8 +11,8 @@ use callboard_sim::world::World;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{Component, ComponentKind, Damage};
-use super::survival::{Survival, SweepGaps};
+use super::failures::{ComponentKind, FailingComponent, RoleDamageKind};
+use super::survival::{SurvivalVerdict, SweepUncertainty};
 use super::table::FailureCellV1;
 use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 
@@ -24,8 +24,8 @@ pub(super) struct RoleSummaryV1 {
     kind: String,
     /// The owner node of the role.
     node: String,
-    /// The node that takes over the role when its owner loses power; null if none does, or if that was not
-    /// replayed.
+    /// The node that takes over the role when its owner loses power; null if none does, or if that failure
+    /// was not simulated with `what-if`.
     takes_over: Option<String>,
     /// The effect on the role when its owner node loses power; null if the sweep found none.
     effect: Option<FailureCellV1>,
@@ -71,18 +71,19 @@ impl RoleSummaryV1 {
         estate: &Estate,
         world: &World,
         role: GroupId,
-        parts: &[Component<'_>],
-        doubts: &SweepGaps,
+        parts: &[FailingComponent<'_>],
+        doubts: &SweepUncertainty,
     ) -> Self {
         let (role_name, owner) = (&estate.groups[role].name, world.groups[role].owner);
         let loss = Action::NodePowerOff(owner);
-        let found =
-            parts.iter().find_map(|part| Some((part, part.cases.iter().find(|case| *case.fault == loss)?)));
-        let answer = found.and_then(|(_, case)| case.replay.as_ref()).map(|one| &one.replay.answer);
+        let found = parts.iter().find_map(|part| {
+            Some((part, part.faults_by_effect.iter().find(|case| *case.representative_fault == loss)?))
+        });
+        let answer = found.and_then(|(_, case)| case.what_if_result.as_ref()).map(|one| &one.timeline.answer);
         let moved = answer.and_then(|answer| answer.roles.iter().find(|one| one.role == *role_name));
-        let needed = parts
-            .iter()
-            .filter(|part| part.role_damage.get(&role).is_some_and(|hit| hit.damage == Damage::Offline));
+        let needed = parts.iter().filter(|part| {
+            part.role_damage.get(&role).is_some_and(|hit| hit.kind == RoleDamageKind::Offline)
+        });
         let needed: Vec<String> = needed
             .filter(|part| part.kind != ComponentKind::Program)
             .flat_map(format_component_names)
@@ -95,14 +96,14 @@ impl RoleSummaryV1 {
             effect: found
                 .and_then(|(_, case)| FailureCellV1::for_role(estate, role, &case.role_damage, case)),
             is_uncertain: doubts.affects_all_roles
-                || found.is_none_or(|(part, _)| doubts.judge_survival(part) == Survival::Unknown),
+                || found.is_none_or(|(part, _)| doubts.judge_survival(part) == SurvivalVerdict::Unknown),
             excluded: describe_excluded_nodes(estate, world, role),
             needs: (!needed.is_empty()).then(|| join_list(needed, "and")),
         }
     }
 }
 
-fn format_component_names<'a>(part: &'a Component<'_>) -> impl Iterator<Item = String> + 'a {
+fn format_component_names<'a>(part: &'a FailingComponent<'_>) -> impl Iterator<Item = String> + 'a {
     part.names.iter().map(|one| match part.kind {
         ComponentKind::Server => format!("server {}", display_host(one)),
         ComponentKind::Site => format!("site {}", quoted_name(one)),

@@ -8,40 +8,40 @@ use callboard_sim::verdict::Verdict;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::consequence::describe_consequence;
-use super::failures::{Component, ComponentKind, WhatIfResult, has_lasting_damage, is_power_loss};
-use super::survival::{Survival, SweepGaps};
+use super::consequence::describe_worst_effect;
+use super::failures::{ComponentKind, FailingComponent, WhatIfResult, has_lasting_damage, is_power_loss};
+use super::survival::{SurvivalVerdict, SweepUncertainty};
 use crate::answer::{actions, uncertainty};
 use crate::text::phrases::{display_host, join_list, quoted_name, to_sentence};
 
 /// Maximum servers that a heading names. Of more servers it gives only the count.
-const MAX_SERVERS_NAMED: usize = 4;
+const MAX_SERVER_NAMES_IN_HEADING: usize = 4;
 
 /// One statement of the report's verdict on whether the cluster survives a failure.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "StatementV1")]
 pub(super) struct VerdictStatementV1 {
-    pub(super) survives: Survival,
+    pub(super) survives: SurvivalVerdict,
     /// The verdict with its condition, such as `Yes, if one server fails`.
     pub(super) heading: String,
     /// The consequences of the failure, as sentences.
     pub(super) details: Vec<String>,
     /// The first thing that a person must do after the failure.
     pub(super) to_do: Option<String>,
-    /// The number of a replay that shows the failure.
+    /// The number that identifies a replay (simulated timeline) of the failure in the report.
     pub(super) replay: Option<usize>,
 }
 
 impl VerdictStatementV1 {
-    pub(super) fn new(survives: Survival, heading: &str, details: Vec<String>) -> VerdictStatementV1 {
+    pub(super) fn new(survives: SurvivalVerdict, heading: &str, details: Vec<String>) -> VerdictStatementV1 {
         VerdictStatementV1 { survives, heading: heading.to_owned(), details, to_do: None, replay: None }
     }
 }
 
 /// The groups of components that share a verdict statement, in the order of the page.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum StatementScope {
-    /// Servers, and the sites whose loss is survived or has an unknown result.
+enum VerdictComponentGroup {
+    /// All servers, and each site whose loss the cluster survives or might survive.
     Servers,
     Sites,
     /// Networks, disks, programs and addresses. They are mentioned only if the cluster does not recover by
@@ -49,61 +49,62 @@ enum StatementScope {
     OtherComponents,
 }
 
-pub(super) fn build_verdict(
+pub(super) fn build_survival_verdict(
     estate: &Estate,
-    parts: &[Component<'_>],
-    doubts: &SweepGaps,
+    parts: &[FailingComponent<'_>],
+    doubts: &SweepUncertainty,
 ) -> Vec<VerdictStatementV1> {
-    let mut groups: BTreeMap<(StatementScope, Survival, bool), Vec<&Component<'_>>> = BTreeMap::new();
+    let mut groups: BTreeMap<(VerdictComponentGroup, SurvivalVerdict, bool), Vec<&FailingComponent<'_>>> =
+        BTreeMap::new();
     for part in parts {
         let survives = doubts.judge_survival(part);
         let scope = match part.kind {
-            ComponentKind::Site if survives > Survival::Unknown => StatementScope::Sites,
-            ComponentKind::Server | ComponentKind::Site => StatementScope::Servers,
-            _ if has_lasting_damage(&part.role_damage) || survives > Survival::Unknown => {
-                StatementScope::OtherComponents
+            ComponentKind::Site if survives > SurvivalVerdict::Unknown => VerdictComponentGroup::Sites,
+            ComponentKind::Server | ComponentKind::Site => VerdictComponentGroup::Servers,
+            _ if has_lasting_damage(&part.role_damage) || survives > SurvivalVerdict::Unknown => {
+                VerdictComponentGroup::OtherComponents
             }
             _ => continue,
         };
         // A `no` without lasting damage has a reason that only `what-if` sees, so it gets its own statement.
-        let has_other_reason = survives == Survival::No && !has_lasting_damage(&part.role_damage);
+        let has_other_reason = survives == SurvivalVerdict::No && !has_lasting_damage(&part.role_damage);
         groups.entry((scope, survives, has_other_reason)).or_default().push(part);
     }
     // A wrong configuration follows from the failover, whatever has caused that.
-    if groups.contains_key(&(StatementScope::Servers, Survival::Wrong, false)) {
-        groups.remove(&(StatementScope::OtherComponents, Survival::Wrong, false));
+    if groups.contains_key(&(VerdictComponentGroup::Servers, SurvivalVerdict::Wrong, false)) {
+        groups.remove(&(VerdictComponentGroup::OtherComponents, SurvivalVerdict::Wrong, false));
     }
     let servers = parts.iter().filter(|part| part.kind == ComponentKind::Server).count();
     groups
         .into_iter()
-        .map(|((_, survives, _), parts)| build_statement(estate, survives, &parts, servers))
+        .map(|((_, survives, _), parts)| build_verdict_statement(estate, survives, &parts, servers))
         .collect()
 }
 
-fn build_statement(
+fn build_verdict_statement(
     estate: &Estate,
-    survives: Survival,
-    parts: &[&Component<'_>],
+    survives: SurvivalVerdict,
+    parts: &[&FailingComponent<'_>],
     all_servers: usize,
 ) -> VerdictStatementV1 {
     let answer = match survives {
-        Survival::Yes => "Yes",
-        Survival::Unknown => "Unknown",
-        Survival::Wrong | Survival::No => "No",
+        SurvivalVerdict::Yes => "Yes",
+        SurvivalVerdict::Unknown => "Unknown",
+        SurvivalVerdict::Wrong | SurvivalVerdict::No => "No",
     };
-    let by_kind: Vec<&[&Component<'_>]> = parts.chunk_by(|a, b| a.kind == b.kind).collect();
+    let by_kind: Vec<&[&FailingComponent<'_>]> = parts.chunk_by(|a, b| a.kind == b.kind).collect();
     let has_nodes = parts[0].kind.is_server_or_site();
     let (condition, details) = if has_nodes {
-        (describe_node_loss(parts, all_servers), describe_details(estate, survives, parts))
+        (describe_node_loss(parts, all_servers), describe_verdict_details(estate, survives, parts))
     } else if by_kind.len() == 1 {
-        (describe_component_failure(estate, parts), describe_details(estate, survives, parts))
+        (describe_component_failure(estate, parts), describe_verdict_details(estate, survives, parts))
     } else {
         let kinds = join_list(by_kind.iter().map(|parts| plural_noun(parts[0].kind).to_owned()), "or");
-        let line = |parts: &&[&Component<'_>]| {
+        let line = |parts: &&[&FailingComponent<'_>]| {
             format!(
                 "If {}, {}.",
                 describe_component_failure(estate, parts),
-                describe_outcome(estate, survives, parts)
+                describe_failure_outcome(estate, survives, parts)
             )
         };
         (format!("certain {kinds} fail"), by_kind.iter().map(line).collect())
@@ -112,25 +113,32 @@ fn build_statement(
         survives,
         heading: format!("{answer}, if {condition}"),
         details,
-        to_do: parts[0].first_advice().filter(|_| survives == Survival::No && has_nodes),
-        replay: parts.iter().find_map(|part| part.worst_replay()).map(|replayed| replayed.number),
+        to_do: parts[0].first_recovery_advice().filter(|_| survives == SurvivalVerdict::No && has_nodes),
+        replay: parts
+            .iter()
+            .find_map(|part| part.worst_what_if_result())
+            .map(|replayed| replayed.replay_number),
     }
 }
 
-fn describe_details(estate: &Estate, survives: Survival, parts: &[&Component<'_>]) -> Vec<String> {
-    let replay = parts.iter().find_map(|part| part.worst_replay());
+fn describe_verdict_details(
+    estate: &Estate,
+    survives: SurvivalVerdict,
+    parts: &[&FailingComponent<'_>],
+) -> Vec<String> {
+    let replay = parts.iter().find_map(|part| part.worst_what_if_result());
     let is_lasting = parts.iter().any(|part| has_lasting_damage(&part.role_damage));
     let mut details = Vec::new();
     match (survives, replay) {
-        (Survival::Unknown, Some(replay)) => details.extend(describe_uncertainty(estate, replay)),
+        (SurvivalVerdict::Unknown, Some(replay)) => details.extend(explain_unknown_verdict(estate, replay)),
         // Only `what-if` sees this harm, such as a client that is refused after the failover.
-        (Survival::No, Some(replay)) if !is_lasting => {
-            return vec![replay.replay.answer.sentences[0].clone()];
+        (SurvivalVerdict::No, Some(replay)) if !is_lasting => {
+            return vec![replay.timeline.answer.sentences[0].clone()];
         }
         _ => {}
     }
-    details.push(to_sentence(&describe_outcome(estate, survives, parts)));
-    let worst_fault = parts[0].cases[0].fault;
+    details.push(to_sentence(&describe_failure_outcome(estate, survives, parts)));
+    let worst_fault = parts[0].faults_by_effect[0].representative_fault;
     if is_lasting && parts[0].kind.is_server_or_site() && !is_power_loss(worst_fault) {
         details.push(format!("That happens if {}.", actions::describe_action(estate, worst_fault)));
     }
@@ -138,38 +146,46 @@ fn describe_details(estate: &Estate, survives: Survival, parts: &[&Component<'_>
 }
 
 /// Describes the consequence of the components' failures as a clause, with a qualifier if it is not certain.
-fn describe_outcome(estate: &Estate, survives: Survival, parts: &[&Component<'_>]) -> String {
+fn describe_failure_outcome(
+    estate: &Estate,
+    survives: SurvivalVerdict,
+    parts: &[&FailingComponent<'_>],
+) -> String {
     let qualifier = match (survives, parts.iter().any(|part| has_lasting_damage(&part.role_damage))) {
-        (Survival::No, false) => return "clients lose access or data; the replay says how".to_owned(),
-        (Survival::Unknown, true) => "at worst ",
-        (Survival::Unknown, false) => "as far as simulated, ",
+        (SurvivalVerdict::No, false) => return "clients lose access or data; the replay says how".to_owned(),
+        (SurvivalVerdict::Unknown, true) => "at worst ",
+        (SurvivalVerdict::Unknown, false) => "as far as simulated, ",
         _ => "",
     };
-    format!("{qualifier}{}", describe_consequence(estate, parts))
+    format!("{qualifier}{}", describe_worst_effect(estate, parts))
 }
 
-/// Explains why the verdict of a replay is unknown. Returns `None` if it is known, or if missing facts are
-/// the reason, which the page lists separately.
-fn describe_uncertainty(
+/// Explains why the `what-if` verdict on a fault is unknown. Returns `None` if it is known, or if missing
+/// facts are the reason, which the page lists separately.
+fn explain_unknown_verdict(
     estate: &Estate,
-    WhatIfResult { assessment, replay, .. }: &WhatIfResult,
+    WhatIfResult { assessment, timeline: replay, .. }: &WhatIfResult,
 ) -> Option<String> {
-    match &assessment.deciding_choice {
-        _ if assessment.verdict != Verdict::Unknown || assessment.deciding_facts().next().is_some() => None,
+    match &assessment.deciding_random_choice {
+        _ if assessment.verdict != Verdict::Unknown
+            || assessment.decisive_unknown_settings().next().is_some() =>
+        {
+            None
+        }
         Some(chance) => Some(to_sentence(&uncertainty::describe_random_choice(estate, chance))),
         None => replay.answer.sentences.first().cloned(),
     }
 }
 
 /// Describes the failure of servers or sites as a clause that can follow "if".
-fn describe_node_loss(parts: &[&Component<'_>], all_servers: usize) -> String {
+fn describe_node_loss(parts: &[&FailingComponent<'_>], all_servers: usize) -> String {
     let names = |kind| parts.iter().filter(move |part| part.kind == kind).map(|part| &part.names[0]);
     let mut servers: Vec<String> = names(ComponentKind::Server).map(|one| display_host(one)).collect();
     servers.sort();
     let servers = match servers.len() {
         0 => None,
         count if count == all_servers && count > 1 => Some("any one server".to_owned()),
-        count if count > MAX_SERVERS_NAMED => Some(format!("one of {count} servers")),
+        count if count > MAX_SERVER_NAMES_IN_HEADING => Some(format!("one of {count} servers")),
         _ => Some(format!("server {}", join_list(servers, "or"))),
     };
     let sites = join_list(names(ComponentKind::Site).map(|one| quoted_name(one)), "or");
@@ -182,11 +198,14 @@ fn describe_node_loss(parts: &[&Component<'_>], all_servers: usize) -> String {
 
 /// Describes the failure of components of one kind, other than servers and sites, as a clause that can follow
 /// "if".
-fn describe_component_failure(estate: &Estate, parts: &[&Component<'_>]) -> String {
+fn describe_component_failure(estate: &Estate, parts: &[&FailingComponent<'_>]) -> String {
     match parts.iter().map(|part| part.names.len()).sum::<usize>() {
-        count @ ..=2 if count == parts.len() => {
-            join_list(parts.iter().map(|part| actions::describe_action(estate, part.cases[0].fault)), "or")
-        }
+        count @ ..=2 if count == parts.len() => join_list(
+            parts
+                .iter()
+                .map(|part| actions::describe_action(estate, part.faults_by_effect[0].representative_fault)),
+            "or",
+        ),
         count => format!("one of {count} {} fails", plural_noun(parts[0].kind)),
     }
 }

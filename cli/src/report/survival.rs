@@ -9,17 +9,19 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::failures::{
-    Component, Damage, FaultCase, WhatIfResult, has_lasting_damage, worst_damage_and_outage,
+    FailingComponent, RoleDamageKind, SameEffectFaults, WhatIfResult, has_lasting_damage,
+    worst_damage_and_outage,
 };
 
-/// Maximum length of advice in a summary, in bytes. Longer advice holds commands, and is shown only with its
-/// replay.
+/// Maximum length of advice in a summary, in bytes. Longer advice holds commands, and is shown only with the
+/// failure's timeline.
 const MAX_ADVICE_LENGTH: usize = 160;
 
 /// Whether the cluster survives every fault of a component, from the best result to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum Survival {
+#[schemars(rename = "Survival")]
+pub(super) enum SurvivalVerdict {
     /// The cluster survives: `what-if` answers `yes` or `yes-if`.
     Yes,
     Unknown,
@@ -29,55 +31,58 @@ pub(super) enum Survival {
 }
 
 /// The reasons why a sweep that finds no lasting damage does not prove that the cluster survives.
-pub(super) struct SweepGaps {
+pub(super) struct SweepUncertainty {
     /// Whether every result is uncertain, because it depends on missing facts, the search is incomplete, or
     /// the cluster has no quorum from the start.
     pub(super) affects_all_roles: bool,
     /// The roles whose failover can go wrong in a way that only `what-if` detects.
-    pub(super) unverified_roles: BTreeSet<GroupId>,
+    pub(super) roles_needing_what_if: BTreeSet<GroupId>,
 }
 
-impl SweepGaps {
-    /// Decides whether the cluster survives a component's failure, from the sweep and from the verdicts of
-    /// the faults that were replayed.
-    pub(super) fn judge_survival(&self, part: &Component<'_>) -> Survival {
-        let verdict = |case: &FaultCase<'_>| case.replay.as_ref().map(|replayed| replayed.assessment.verdict);
-        let is_open = part.cases.iter().any(|case| verdict(case) == Some(Verdict::Unknown));
+impl SweepUncertainty {
+    /// Decides whether the cluster survives a component's failure, from the sweep and from the verdicts on
+    /// the faults that were also simulated with `what-if`.
+    pub(super) fn judge_survival(&self, part: &FailingComponent<'_>) -> SurvivalVerdict {
+        let verdict = |case: &SameEffectFaults<'_>| {
+            case.what_if_result.as_ref().map(|replayed| replayed.assessment.verdict)
+        };
+        let is_open = part.faults_by_effect.iter().any(|case| verdict(case) == Some(Verdict::Unknown));
         let lacks_evidence = part.kind.is_server_or_site()
-            && part.worst_replay().is_none()
-            && part.role_damage.keys().any(|role| self.unverified_roles.contains(role));
-        let case_survival = |case: &FaultCase<'_>| {
-            let no = if worst_damage_and_outage(&case.role_damage).0 == Some(Damage::Wrong) {
-                Survival::Wrong
+            && part.worst_what_if_result().is_none()
+            && part.role_damage.keys().any(|role| self.roles_needing_what_if.contains(role));
+        let case_survival = |case: &SameEffectFaults<'_>| {
+            let no = if worst_damage_and_outage(&case.role_damage).0 == Some(RoleDamageKind::Wrong) {
+                SurvivalVerdict::Wrong
             } else {
-                Survival::No
+                SurvivalVerdict::No
             };
             match (verdict(case), has_lasting_damage(&case.role_damage)) {
                 (Some(Verdict::No), _) => no,
-                _ if self.affects_all_roles || is_open => Survival::Unknown,
+                _ if self.affects_all_roles || is_open => SurvivalVerdict::Unknown,
                 // The replay ends well, so the sweep has found a worse moment for the fault.
-                (Some(_), true) => Survival::Unknown,
+                (Some(_), true) => SurvivalVerdict::Unknown,
                 (None, true) => no,
-                (_, false) if lacks_evidence => Survival::Unknown,
-                (_, false) => Survival::Yes,
+                (_, false) if lacks_evidence => SurvivalVerdict::Unknown,
+                (_, false) => SurvivalVerdict::Yes,
             }
         };
-        part.cases.iter().map(case_survival).max().unwrap_or(Survival::Unknown)
+        part.faults_by_effect.iter().map(case_survival).max().unwrap_or(SurvivalVerdict::Unknown)
     }
 }
 
-impl Component<'_> {
-    /// Returns the component's first replay with the worst verdict.
-    pub(super) fn worst_replay(&self) -> Option<&WhatIfResult> {
-        let replays = self.cases.iter().filter_map(|case| case.replay.as_ref());
-        replays.rev().max_by_key(|replayed| replayed.assessment.verdict.max(Verdict::YesIf))
+impl FailingComponent<'_> {
+    /// Returns the `what-if` result with the worst verdict among the component's faults; the first if several
+    /// tie.
+    pub(super) fn worst_what_if_result(&self) -> Option<&WhatIfResult> {
+        let replays = self.faults_by_effect.iter().filter_map(|case| case.what_if_result.as_ref());
+        replays.rev().max_by_key(|replayed| replayed.assessment.verdict.max(Verdict::YesUnlessAnotherFailure))
     }
 
     /// Returns the first advice of `what-if` if the component's failure leaves a role offline, unless that
     /// advice is long.
-    pub(super) fn first_advice(&self) -> Option<String> {
-        let ends_badly = |replayed: &&WhatIfResult| replayed.assessment.effects.is_offline();
-        let first = self.worst_replay().filter(ends_badly)?.replay.answer.to_do.first()?;
+    pub(super) fn first_recovery_advice(&self) -> Option<String> {
+        let ends_badly = |replayed: &&WhatIfResult| replayed.assessment.effects.is_anything_offline();
+        let first = self.worst_what_if_result().filter(ends_badly)?.timeline.answer.to_do.first()?;
         (first.len() <= MAX_ADVICE_LENGTH).then(|| first.clone())
     }
 }

@@ -12,37 +12,37 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::failures::{
-    Component, ComponentKind, Damage, DamageByRole, FaultCase, RoleDamage, has_lasting_damage,
-    worst_damage_and_outage,
+    ComponentKind, DamageByRole, FailingComponent, RoleDamage, RoleDamageKind, SameEffectFaults,
+    has_lasting_damage, worst_damage_and_outage,
 };
-use super::replay::ReplayV1;
+use super::replay::FailureTimelineV1;
 use super::roles;
-use super::survival::{Survival, SweepGaps};
+use super::survival::{SurvivalVerdict, SweepUncertainty};
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, actions};
 use crate::text::phrases::to_sentence;
 
 /// Maximum roles that each get a column in the failure table. With more roles, each row lists this many.
-const MAX_COLUMNS: usize = 6;
+const MAX_ROLE_COLUMNS: usize = 6;
 /// Maximum rows per kind of component that the failure table shows at first. Further rows are shown on
 /// request.
-const MAX_EXPANDED_ROWS: usize = 8;
+const MAX_INITIALLY_VISIBLE_ROWS: usize = 8;
 /// Maximum rows per kind of component in the failure table. No cluster has more nodes than this.
-const MAX_ROWS: usize = 64;
-const MAX_NAMES: usize = 5;
-const MAX_CASES: usize = 3;
+const MAX_ROWS_PER_COMPONENT_KIND: usize = 64;
+const MAX_LISTED_NAMES: usize = 5;
+const MAX_FAULT_GROUPS_PER_ROW: usize = 3;
 
 /// The effects of all single faults, as `sweep` finds them.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "FailuresV1")]
 pub(super) struct FailureTableV1 {
-    /// The total number of single faults.
+    /// The total number of faults that `sweep` simulated one at a time.
     faults: usize,
     /// The number of single faults that interrupt a role.
     interrupting: usize,
     /// The number of single faults that interrupt no role.
     harmless: usize,
-    /// The number of interrupting faults that appear in no row of the table.
+    /// The number of faults that interrupt a role but appear in no row of the table.
     left_out: usize,
     /// Whether missing facts or an incomplete search make every figure uncertain.
     is_uncertain: bool,
@@ -59,11 +59,11 @@ struct FailureRowV1 {
     /// The names of the first few components in the row.
     names: Vec<String>,
     more_names: usize,
-    /// The components' faults that interrupt a role, in the notation of `sweep/1`.
+    /// The components' faults that interrupt a role, as in the JSON output of `callboard sweep` (`sweep/1`).
     faults: Vec<String>,
     /// The number of the components' faults that interrupt a role, including interchangeable faults.
     fault_count: usize,
-    survives: Survival,
+    survives: SurvivalVerdict,
     /// Whether the page shows the row only on request, because other rows matter more.
     is_minor: bool,
     /// The worst effect on each role that is interrupted, the worst first.
@@ -73,50 +73,51 @@ struct FailureRowV1 {
     /// The first thing that a person must do, if the cluster does not recover by itself.
     to_do: Option<String>,
     /// The faults of the row's first component that differ in their effect, the worst first.
-    cases: Vec<FaultCaseV1>,
+    cases: Vec<RepresentativeFaultV1>,
 }
 
-/// The effect of a failure on one role, in the worst random outcome.
+/// The effect of a failure on one role, in the worst case over the simulation's random choices.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "CellV1")]
 pub(super) struct FailureCellV1 {
     role: String,
-    damage: Damage,
+    damage: RoleDamageKind,
     /// The longest outage of any of the role's services, in milliseconds; null if the role stays offline.
     offline_ms: Option<u64>,
-    /// The resources that suffer the damage, if the role's other services are less affected.
+    /// The resources that the failure affects worst, if the role's other services are less affected.
     only: Vec<String>,
-    /// Whether the replay ends with the role shown as Online, although it does not answer.
+    /// Whether the simulated failure ends with the role shown as Online, although it does not answer.
     is_shown_online: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "CaseV1")]
-struct FaultCaseV1 {
-    /// The fault in the notation of `sweep/1`.
+struct RepresentativeFaultV1 {
+    /// The fault as in the JSON output of `callboard sweep` (`sweep/1`).
     fault: String,
     /// A description of the fault in words.
     title: String,
     /// The `callboard what-if` command that simulates the fault.
     command: String,
-    /// The number by which other sections of the report refer to the fault's replay.
+    /// The number by which other sections of the report refer to the fault's simulated timeline.
     number: Option<usize>,
-    /// The timeline of the fault with typical times and choices; null if it was not replayed.
-    replay: Option<ReplayV1>,
+    /// The timeline of the fault, simulated without randomness; null if the fault was not simulated with
+    /// `what-if`.
+    replay: Option<FailureTimelineV1>,
 }
 
 impl FailureTableV1 {
     pub(super) fn from_components(
         swept: &SweepResult,
-        parts: Vec<Component<'_>>,
-        doubts: &SweepGaps,
+        parts: Vec<FailingComponent<'_>>,
+        doubts: &SweepUncertainty,
     ) -> FailureTableV1 {
         let estate = &swept.vocabulary.estate;
         let servers = parts.iter().filter(|part| part.kind == ComponentKind::Server);
         let server_outage =
             servers.map(|part| worst_damage_and_outage(&part.role_damage).1).max().unwrap_or(Millis::ZERO);
         let faults = swept.vocabulary.script.len() + swept.skipped_path_faults;
-        let interrupting = parts.iter().map(Component::fault_count).sum();
+        let interrupting = parts.iter().map(FailingComponent::fault_count).sum();
         let mut rows: Vec<FailureRowV1> = Vec::new();
         let mut left_out = 0;
         for part in parts {
@@ -125,18 +126,20 @@ impl FailureTableV1 {
                 && !has_lasting_damage(&part.role_damage)
                 && worst_damage_and_outage(&part.role_damage).1 <= server_outage;
             match rank {
-                MAX_ROWS.. => left_out += part.fault_count(),
+                MAX_ROWS_PER_COMPONENT_KIND.. => left_out += part.fault_count(),
                 _ => rows.push(FailureRowV1::from_component(
                     swept,
                     part,
                     doubts,
-                    is_small || rank >= MAX_EXPANDED_ROWS,
+                    is_small || rank >= MAX_INITIALLY_VISIBLE_ROWS,
                 )),
             }
         }
         let roles = roles::reported_roles(estate);
-        let columns =
-            roles.iter().filter(|_| roles.len() <= MAX_COLUMNS).map(|role| estate.groups[*role].name.clone());
+        let columns = roles
+            .iter()
+            .filter(|_| roles.len() <= MAX_ROLE_COLUMNS)
+            .map(|role| estate.groups[*role].name.clone());
         FailureTableV1 {
             faults,
             interrupting,
@@ -152,22 +155,30 @@ impl FailureTableV1 {
 impl FailureRowV1 {
     fn from_component(
         swept: &SweepResult,
-        part: Component<'_>,
-        doubts: &SweepGaps,
+        part: FailingComponent<'_>,
+        doubts: &SweepUncertainty,
         is_minor: bool,
     ) -> FailureRowV1 {
         let survives = doubts.judge_survival(&part);
         let (to_do, cells) = (
-            part.first_advice().filter(|_| survives != Survival::Yes),
-            build_cells(&swept.vocabulary.estate, &part),
+            part.first_recovery_advice().filter(|_| survives != SurvivalVerdict::Yes),
+            build_role_cells(&swept.vocabulary.estate, &part),
         );
         let fault_count = part.fault_count();
-        let Component { kind, mut names, faults, role_damage: hits, cases } = part;
-        let shown =
-            cases.into_iter().enumerate().filter(|(rank, case)| *rank < MAX_CASES || case.replay.is_some());
+        let FailingComponent {
+            kind,
+            mut names,
+            interrupting_faults: faults,
+            role_damage: hits,
+            faults_by_effect: cases,
+        } = part;
+        let shown = cases
+            .into_iter()
+            .enumerate()
+            .filter(|(rank, case)| *rank < MAX_FAULT_GROUPS_PER_ROW || case.what_if_result.is_some());
         FailureRowV1 {
             kind,
-            more_names: names.split_off(names.len().min(MAX_NAMES)).len(),
+            more_names: names.split_off(names.len().min(MAX_LISTED_NAMES)).len(),
             names,
             faults: faults
                 .iter()
@@ -179,18 +190,18 @@ impl FailureRowV1 {
             more_cells: hits.len() - cells.len(),
             cells,
             to_do,
-            cases: shown.map(|(_, case)| FaultCaseV1::from_case(swept, case)).collect(),
+            cases: shown.map(|(_, case)| RepresentativeFaultV1::from_fault_group(swept, case)).collect(),
         }
     }
 }
 
-fn build_cells(estate: &Estate, part: &Component<'_>) -> Vec<FailureCellV1> {
+fn build_role_cells(estate: &Estate, part: &FailingComponent<'_>) -> Vec<FailureCellV1> {
     let mut hits: Vec<(&GroupId, &RoleDamage)> = part.role_damage.iter().collect();
-    hits.sort_by_key(|(_, hit)| Reverse((hit.damage, hit.longest_outage)));
+    hits.sort_by_key(|(_, hit)| Reverse((hit.kind, hit.longest_outage)));
     let cell = |(role, _): (&GroupId, &RoleDamage)| {
-        FailureCellV1::for_role(estate, *role, &part.role_damage, &part.cases[0])
+        FailureCellV1::for_role(estate, *role, &part.role_damage, &part.faults_by_effect[0])
     };
-    hits.into_iter().take(MAX_COLUMNS).filter_map(cell).collect()
+    hits.into_iter().take(MAX_ROLE_COLUMNS).filter_map(cell).collect()
 }
 
 impl FailureCellV1 {
@@ -199,34 +210,34 @@ impl FailureCellV1 {
         estate: &Estate,
         role: GroupId,
         hits: &DamageByRole,
-        case: &FaultCase<'_>,
+        case: &SameEffectFaults<'_>,
     ) -> Option<FailureCellV1> {
         let (hit, name) = (hits.get(&role)?, &estate.groups[role].name);
-        let is_whole = impact::services(estate, role).iter().all(|one| hit.resources.contains(one));
-        let only = hit.resources.iter().filter(|_| !is_whole).take(MAX_NAMES);
-        let stays_offline = hit.damage == Damage::Offline;
+        let is_whole = impact::services(estate, role).iter().all(|one| hit.affected_resources.contains(one));
+        let only = hit.affected_resources.iter().filter(|_| !is_whole).take(MAX_LISTED_NAMES);
+        let stays_offline = hit.kind == RoleDamageKind::Offline;
         Some(FailureCellV1 {
             role: name.clone(),
-            damage: hit.damage,
+            damage: hit.kind,
             offline_ms: (!stays_offline).then_some(hit.longest_outage.0),
             only: only.map(|one| estate.resources[*one].name.clone()).collect(),
             is_shown_online: stays_offline
-                && case.replay.as_ref().is_some_and(|one| one.replay.ends_unresponsive(name)),
+                && case.what_if_result.as_ref().is_some_and(|one| one.timeline.role_ends_unresponsive(name)),
         })
     }
 }
 
-impl FaultCaseV1 {
-    fn from_case(swept: &SweepResult, case: FaultCase<'_>) -> FaultCaseV1 {
+impl RepresentativeFaultV1 {
+    fn from_fault_group(swept: &SweepResult, case: SameEffectFaults<'_>) -> RepresentativeFaultV1 {
         let estate = &swept.vocabulary.estate;
-        FaultCaseV1 {
-            fault: written::describe_fault(estate, case.fault),
-            title: to_sentence(&actions::describe_action(estate, case.fault))
+        RepresentativeFaultV1 {
+            fault: written::describe_fault(estate, case.representative_fault),
+            title: to_sentence(&actions::describe_action(estate, case.representative_fault))
                 .trim_end_matches('.')
                 .to_owned(),
-            command: answer::sweep::what_if_command(swept, case.fault),
-            number: case.replay.as_ref().map(|one| one.number),
-            replay: case.replay.map(|one| one.replay),
+            command: answer::sweep::what_if_command(swept, case.representative_fault),
+            number: case.what_if_result.as_ref().map(|one| one.replay_number),
+            replay: case.what_if_result.map(|one| one.timeline),
         }
     }
 }

@@ -27,9 +27,9 @@ fn agent_resources(estate: &Estate, engine: ResourceId) -> impl Iterator<Item = 
         .filter(|dependent_id| matches!(estate.resources[*dependent_id].kind, ResourceKind::SqlServerAgent))
 }
 
-fn installation_setting(estate: &Estate, engine: ResourceId, node: NodeId) -> Setting {
+fn instance_installed_setting(estate: &Estate, engine: ResourceId, node: NodeId) -> Setting {
     let (node, resource) = (estate.cluster.nodes[node].name.clone(), estate.resources[engine].name.clone());
-    Setting::Instance { node, resource }
+    Setting::InstanceSetupOnNode { node, resource }
 }
 
 pub(super) fn service_account_setting(engine: &str) -> Setting {
@@ -42,7 +42,7 @@ pub(super) fn install_on_possible_owners(cluster: &mut LiveCluster) {
     let missing: Vec<Setting> = sql_instances(estate)
         .flat_map(|(engine, _)| estate.cluster.nodes.ids().map(move |node| (engine, node)))
         .filter(|(engine, node)| !estate.resources[*engine].possible_owners.contains(*node))
-        .map(|(engine, node)| installation_setting(estate, engine, node))
+        .map(|(engine, node)| instance_installed_setting(estate, engine, node))
         .collect();
     for setting in missing {
         // The write fails for a node that is down, but such a node shows no services anyway.
@@ -68,7 +68,7 @@ pub(super) fn instance_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json
             true => default.to_owned(),
             false => format!("{prefix}${instance}"),
         };
-        if cluster.read(&installation_setting(estate, engine, node)) == Value::PRESENT {
+        if cluster.read(&instance_installed_setting(estate, engine, node)) == Value::PRESENT {
             services_on_node.push(service(engine, name(DEFAULT_INSTANCE, "MSSQL")));
             services_on_node.extend(
                 agent_resources(estate, engine)
@@ -91,7 +91,7 @@ pub(super) fn simulate_sql_setup(
     let (engine, _) = sql_instances(estate)
         .find(|(_, instance)| same_name(instance, name))
         .ok_or_else(|| format!("the cluster has no instance {name}"))?;
-    let setting = installation_setting(estate, engine, node);
+    let setting = instance_installed_setting(estate, engine, node);
     if (cluster.read(&setting) == Value::PRESENT) == adds {
         return Err(Refusal(format!(
             "{name} is {} installed on {host}",

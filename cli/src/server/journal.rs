@@ -15,16 +15,17 @@ use crate::disk::name_of;
 use crate::error::Error;
 use crate::text::sha256;
 
-/// The open state file, and the position up to which it has been replayed.
+/// The open journal file of `serve`, with one request per line, and the position up to which it has been
+/// replayed.
 pub(super) struct Journal {
     file: File,
-    name: String,
+    file_name: String,
     replayed_length: u64,
 }
 
 impl Journal {
     pub(super) fn open(path: &Path, cluster: &LiveCluster) -> Result<Journal, Error> {
-        let estates: Vec<u8> = [cluster.description(), cluster.spare()]
+        let estates: Vec<u8> = [cluster.description(), cluster.addable_objects()]
             .iter()
             .flat_map(|estate| estate.files().0.into_values())
             .flatten()
@@ -46,17 +47,17 @@ impl Journal {
             Ok(file)
         };
         let file = open().map_err(|why| Error::Unreadable { name: name_of(path), why: why.to_string() })?;
-        Ok(Journal { file, name: name_of(path), replayed_length: heading.len() as u64 })
+        Ok(Journal { file, file_name: name_of(path), replayed_length: heading.len() as u64 })
     }
 
     /// Appends a request, and returns the unseen requests of other processes that precede it. With `None`,
     /// returns all unseen requests.
-    pub(super) fn append_and_read_earlier(&mut self, request: Option<&Json>) -> Result<Vec<Json>, Error> {
+    pub(super) fn append_and_catch_up(&mut self, request: Option<&Json>) -> Result<Vec<Json>, Error> {
         // The leading line break ends any partial line that a killed process has left.
         let line = request.map(|request| format!("\n{request}\n")).unwrap_or_default();
         let earlier = self
             .append_line(&line)
-            .map_err(|why| Error::Unwritable { name: self.name.clone(), why: why.to_string() })?;
+            .map_err(|why| Error::Unwritable { name: self.file_name.clone(), why: why.to_string() })?;
         Ok(earlier
             .split(|byte| *byte == b'\n')
             .filter_map(|line| serde_json::from_slice(line).ok())

@@ -13,7 +13,7 @@ pub(super) struct WindowsLanguage {
     /// The name of the resource that `Set-ClusterQuorum` creates for a file share witness.
     pub(super) share_witness: &'static str,
     /// The localized names of the built-in accounts, in the order of `BUILT_IN_SIDS`.
-    accounts: [&'static str; BUILT_IN_SIDS.len()],
+    built_in_account_names: [&'static str; BUILT_IN_SIDS.len()],
 }
 
 const BUILT_IN_SIDS: [&str; 8] = [
@@ -32,37 +32,37 @@ const BUILT_IN_SIDS: [&str; 8] = [
 static LANGUAGES: [WindowsLanguage; 2] = [
     WindowsLanguage {
         core_role: CORE_ROLE, available_storage: AVAILABLE_STORAGE, share_witness: "File Share Witness",
-        accounts: ["Everyone", r"NT AUTHORITY\Authenticated Users", r"NT AUTHORITY\SYSTEM", r"NT AUTHORITY\LOCAL SERVICE",
+        built_in_account_names: ["Everyone", r"NT AUTHORITY\Authenticated Users", r"NT AUTHORITY\SYSTEM", r"NT AUTHORITY\LOCAL SERVICE",
             r"NT AUTHORITY\NETWORK SERVICE", r"BUILTIN\Administrators", r"BUILTIN\Users", r"BUILTIN\Distributed COM Users"],
     },
     WindowsLanguage {
         core_role: "Clustergruppe", available_storage: "Verfügbarer Speicher", share_witness: "Dateifreigabenzeuge",
-        accounts: ["Jeder", r"NT-AUTORITÄT\Authentifizierte Benutzer", r"NT-AUTORITÄT\SYSTEM", r"NT-AUTORITÄT\Lokaler Dienst",
+        built_in_account_names: ["Jeder", r"NT-AUTORITÄT\Authentifizierte Benutzer", r"NT-AUTORITÄT\SYSTEM", r"NT-AUTORITÄT\Lokaler Dienst",
             r"NT-AUTORITÄT\Netzwerkdienst", r"VORDEFINIERT\Administratoren", r"VORDEFINIERT\Benutzer",
             r"VORDEFINIERT\Distributed COM-Benutzer"],
     },
 ];
 
-fn stated_role_name<'a>(cluster: &'a LiveCluster, role: &str) -> Option<&'a str> {
+fn role_name_in_windows<'a>(cluster: &'a LiveCluster, role: &str) -> Option<&'a str> {
     cluster.description().text_value(role, Key::RealName)
 }
 
 impl WindowsLanguage {
     pub(super) fn detect(cluster: &LiveCluster) -> &'static WindowsLanguage {
-        let core = stated_role_name(cluster, CORE_ROLE).unwrap_or(CORE_ROLE);
+        let core = role_name_in_windows(cluster, CORE_ROLE).unwrap_or(CORE_ROLE);
         LANGUAGES.iter().find(|language| same_name(language.core_role, core)).unwrap_or(&LANGUAGES[0])
     }
 
     /// Returns a JSON object that maps each built-in SID to its localized account name.
     pub(super) fn built_in_accounts(&self) -> Json {
-        BUILT_IN_SIDS.into_iter().zip(self.accounts).collect()
+        BUILT_IN_SIDS.into_iter().zip(self.built_in_account_names).collect()
     }
 
     /// Returns an account's name as an access control list shows it in this language.
     pub(super) fn localized_account<'a>(&self, account: &'a str) -> &'a str {
         let position =
             built_in_sid(account).and_then(|sid| BUILT_IN_SIDS.iter().position(|known| *known == sid));
-        position.map_or(account, |at| self.accounts[at])
+        position.map_or(account, |at| self.built_in_account_names[at])
     }
 }
 
@@ -80,7 +80,7 @@ pub(super) fn service_start_name(account: &str) -> &str {
 pub(super) fn localized_role<'a>(cluster: &'a LiveCluster, role: &'a str) -> &'a str {
     let translated =
         || (role == AVAILABLE_STORAGE).then(|| WindowsLanguage::detect(cluster).available_storage);
-    stated_role_name(cluster, role).or_else(translated).unwrap_or(role)
+    role_name_in_windows(cluster, role).or_else(translated).unwrap_or(role)
 }
 
 /// Translates the localized role name in a request to the estate's English name.

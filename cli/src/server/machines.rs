@@ -17,7 +17,7 @@ use super::instances;
 use super::language::{WindowsLanguage, service_start_name};
 use super::requests::CmdletRequest;
 
-pub(super) fn machine_object(cluster: &LiveCluster, id: NodeId) -> Json {
+pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let (estate, world, described) = (cluster.estate(), cluster.simulation().world(), cluster.description());
     let name = &estate.cluster.nodes[id].name;
     let (registry, extras) = (described.registry(name), described.unsimulated_state(Kind::Node, name));
@@ -184,7 +184,7 @@ pub(super) fn execute_machine_request(
             return Ok(());
         }
         "restart" => {
-            cluster.order(&Action::NodeReboot(cluster.require_powered_on(&name)?))?;
+            cluster.start_action(&Action::NodeReboot(cluster.require_powered_on(&name)?))?;
             return record_restart(cluster, request);
         }
         other => return Err(Refusal(format!("there is no request `{other}`"))),

@@ -78,7 +78,7 @@ impl Server {
         for earlier in self
             .journal
             .as_mut()
-            .map(|journal| journal.append_and_read_earlier(request))
+            .map(|journal| journal.append_and_catch_up(request))
             .transpose()?
             .unwrap_or_default()
         {

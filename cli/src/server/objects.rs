@@ -28,7 +28,7 @@ const WINDOWS_BUILDS: [(&str, [u32; 4]); 8] = [
 ];
 
 /// Maps a resource type to the `GroupType` that the wizard gives a role with such a resource.
-const ROLE_TYPES: [(&str, &str); 6] = [
+const GROUP_TYPE_BY_RESOURCE_TYPE: [(&str, &str); 6] = [
     ("SQL Server", "Unknown"),
     ("Virtual Machine", "VirtualMachine"),
     ("File Server", "FileServer"),
@@ -91,7 +91,7 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
     );
     for (id, one) in estate.cluster.nodes.pairs() {
         add("ClusterNode", named(Kind::Node, &one.name, node_object(cluster, id)));
-        add("Machine", machines::machine_object(cluster, id));
+        add("Machine", machines::node_os_to_json(cluster, id));
     }
     for (id, network) in estate.cluster.networks.pairs() {
         add("ClusterNetwork", named(Kind::Network, &network.name, network_object(cluster, id)));
@@ -122,7 +122,7 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
     for name in types {
         add("ClusterResourceType", resource_type_object(cluster, name));
     }
-    let spare = cluster.spare();
+    let spare = cluster.addable_objects();
     for (number, disk) in
         (1..).zip(spare.names(Kind::Resource).iter().filter(|name| spare.type_of(name) == "Physical Disk"))
     {
@@ -200,7 +200,7 @@ fn node_object(cluster: &LiveCluster, id: NodeId) -> Json {
 fn role_object(cluster: &LiveCluster, id: GroupId) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let (role, state) = (&estate.groups[id], &world.groups[id]);
-    let of_type = match ROLE_TYPES.iter().find(|(kind, _)| {
+    let of_type = match GROUP_TYPE_BY_RESOURCE_TYPE.iter().find(|(kind, _)| {
         role.resources.iter().any(|resource_id| estate.resources[*resource_id].type_name == *kind)
     }) {
         _ if role.core => "Cluster",

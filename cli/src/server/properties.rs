@@ -24,16 +24,18 @@ const READ_ONLY_PROPERTIES: [&str; 10] = [
 ];
 
 /// Returns the common properties of the cluster or a role that a plan changes only by a manual step.
-fn manual_properties(kind: Kind) -> impl Iterator<Item = Key> {
+fn manually_changed_properties(kind: Kind) -> impl Iterator<Item = Key> {
     let rows = kind.keys().filter(move |_| matches!(kind, Kind::Cluster | Kind::Role));
-    rows.filter(|key| key.row().changed_by == ChangedBy::Person && key.row().not_served_reason.is_none())
+    rows.filter(|key| {
+        key.row().changed_by == ChangedBy::Administrator && key.row().powershell_omission_reason.is_none()
+    })
 }
 
 /// Copies the numeric values of `keys` from an estate table to an object, under their Windows property names.
 pub(super) fn add_numeric_properties(object: &mut Json, table: &Json, keys: impl Iterator<Item = Key>) {
     for key in keys {
         if let Some(name) = key.row().windows_name {
-            object[name] = json!(key.stored_number(&table[key]));
+            object[name] = json!(key.to_windows_number(&table[key]));
         }
     }
 }
@@ -55,7 +57,7 @@ pub(super) fn add_properties(
         };
     }
     let (described, extras) = (cluster.description(), cluster.description().unsimulated_state(kind, name));
-    add_numeric_properties(object, described.get(kind, name), manual_properties(kind));
+    add_numeric_properties(object, described.get(kind, name), manually_changed_properties(kind));
     let others = if is_private { &extras.private_properties } else { &extras.common_properties };
     for (property, value) in others.iter().filter(|(_, value)| !value.is_null()) {
         object[property] = value.clone();
@@ -90,8 +92,8 @@ pub(super) fn set_property(cluster: &mut LiveCluster, request: CmdletRequest<'_>
         }
         return cluster.write(&Setting::Property(name.to_owned(), known), &to);
     }
-    if let Some(key) =
-        manual_properties(kind).find(|key| key.row().windows_name.is_some_and(|own| same_name(own, property)))
+    if let Some(key) = manually_changed_properties(kind)
+        .find(|key| key.row().windows_name.is_some_and(|own| same_name(own, property)))
     {
         return cluster.write(&Setting::from_key(name, key), &Value::Other(value.clone()));
     }

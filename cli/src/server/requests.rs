@@ -36,7 +36,7 @@ impl<'a> CmdletRequest<'a> {
 pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let name = request.str_field("name");
     if let Some(action) = to_action(cluster, request)? {
-        cluster.order(&action)?;
+        cluster.start_action(&action)?;
         if matches!(request.str_field("do"), "shut-down" | "power-off") {
             machines::record_restart(cluster, request)?;
         }

@@ -9,7 +9,7 @@ mod quoted;
 pub(crate) mod tsql;
 
 pub(crate) use fingerprint::{fingerprint, sha256};
-pub(crate) use printable::{count_with_noun, escape_build_commands, is_build_command_at, is_unprintable};
+pub(crate) use printable::{count_with_noun, escape_ci_log_commands, is_ci_log_command_at, is_unprintable};
 pub use printable::{printable, printable_lines};
 pub(crate) use quoted::QuotedIfNeeded;
 pub use quoted::quoted_words;

@@ -30,9 +30,9 @@ pub(crate) fn join_list(items: impl IntoIterator<Item = String>, conjunction: &s
 }
 
 fn join_with_conjunction(mut items: Vec<String>, conjunction: &str) -> String {
-    const MAX_ITEMS: usize = 6;
-    if items.len() > MAX_ITEMS {
-        let more = items.split_off(MAX_ITEMS - 1).len();
+    const MAX_JOINED_ITEMS: usize = 6;
+    if items.len() > MAX_JOINED_ITEMS {
+        let more = items.split_off(MAX_JOINED_ITEMS - 1).len();
         items.push(format!("{more} more"));
     }
     match items.split_last() {

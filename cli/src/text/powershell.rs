@@ -1,14 +1,14 @@
 //! Escapes text for PowerShell. The output is pure ASCII, because five different characters end a
 //! single-quoted string, and Windows PowerShell reads scripts in the system code page.
 
-use super::is_build_command_at;
+use super::is_ci_log_command_at;
 
 /// Replaces characters by `\uXXXX` if they are not printable ASCII, are in `special`, or would start a build
 /// server command.
 fn escape_to_ascii(text: &str, special: &str) -> String {
     let mut escaped = String::new();
     for (at, character) in text.char_indices() {
-        if matches!(character, ' '..='~') && !special.contains(character) && !is_build_command_at(text, at) {
+        if matches!(character, ' '..='~') && !special.contains(character) && !is_ci_log_command_at(text, at) {
             escaped.push(character);
         } else {
             escaped.extend(character.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04X}")));
@@ -17,7 +17,7 @@ fn escape_to_ascii(text: &str, special: &str) -> String {
     escaped
 }
 
-fn quote_with_decoder(text: &str, before: &str, after: &str) -> String {
+fn quote_with_unescape_call(text: &str, before: &str, after: &str) -> String {
     // Only the apostrophe is special inside single quotes, but three backticks would end a code block of the
     // check list.
     let fence = if text.contains("```") { "`" } else { "" };
@@ -28,14 +28,15 @@ fn quote_with_decoder(text: &str, before: &str, after: &str) -> String {
     }
 }
 
-/// Returns a PowerShell string literal for the change script, whose `Text` function decodes the escapes.
-pub(crate) fn script_literal(text: &str) -> String {
-    quote_with_decoder(text, "Text ", "")
+/// Returns a PowerShell string literal for the script that applies a change plan, whose `Text` function
+/// decodes the escapes.
+pub(crate) fn string_literal_for_script(text: &str) -> String {
+    quote_with_unescape_call(text, "Text ", "")
 }
 
 /// Returns a PowerShell string literal for a command that users paste into a console.
-pub(crate) fn pasted_literal(text: &str) -> String {
-    quote_with_decoder(text, "[regex]::Unescape(", ")")
+pub(crate) fn string_literal_for_console(text: &str) -> String {
+    quote_with_unescape_call(text, "[regex]::Unescape(", ")")
 }
 
 /// Escapes `<`, `>` and `#`, so that the text cannot end a PowerShell comment.

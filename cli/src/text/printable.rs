@@ -6,18 +6,18 @@ use callboard_validator::words::names::is_invisible;
 
 /// Escapes invisible characters, and sequences that a terminal or a build server would execute.
 pub fn printable(text: &str) -> Cow<'_, str> {
-    escape_where(text, is_unprintable)
+    escape_matching_chars(text, is_unprintable)
 }
 
 /// Escapes invisible characters and terminal or build server commands, but keeps line feeds and tabs.
 pub fn printable_lines(text: &str) -> String {
-    escape_where(text, |c| is_unprintable(c) && !matches!(c, '\n' | '\t')).into_owned()
+    escape_matching_chars(text, |c| is_unprintable(c) && !matches!(c, '\n' | '\t')).into_owned()
 }
 
-/// Escapes only build server commands, for text that contains callboard's own color codes and is otherwise
-/// safe.
-pub(crate) fn escape_build_commands(text: &str) -> Cow<'_, str> {
-    escape_where(text, |_| false)
+/// Escapes only the commands that a build server reads from its log, such as `##[error]`, for text that
+/// contains callboard's own color codes and is otherwise safe.
+pub(crate) fn escape_ci_log_commands(text: &str) -> Cow<'_, str> {
+    escape_matching_chars(text, |_| false)
 }
 
 /// Returns true for control characters, invisible characters, and the noncharacters that XML forbids.
@@ -28,7 +28,7 @@ pub(crate) fn is_unprintable(c: char) -> bool {
 /// Returns true if a build server command starts at byte `at`. `##[error]`, `##vso[...]` and
 /// `##teamcity[...]` work anywhere in a line. `::error::` of GitHub Actions works only at its start, but
 /// wrapping can put any word there.
-pub(crate) fn is_build_command_at(text: &str, at: usize) -> bool {
+pub(crate) fn is_ci_log_command_at(text: &str, at: usize) -> bool {
     match &text.as_bytes()[at..] {
         [b'#', b'#', rest @ ..] => rest.iter().find(|byte| !byte.is_ascii_alphabetic()) == Some(&b'['),
         [b':', b':', next, ..] => {
@@ -38,12 +38,12 @@ pub(crate) fn is_build_command_at(text: &str, at: usize) -> bool {
     }
 }
 
-fn escape_where(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
+fn escape_matching_chars(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
     if text.bytes().all(|byte| matches!(byte, b' '..=b'~') && !matches!(byte, b'#' | b':')) {
         return Cow::Borrowed(text);
     }
     let (mut shown, mut done) = (String::new(), 0);
-    for (at, c) in text.char_indices().filter(|(at, c)| hidden(*c) || is_build_command_at(text, *at)) {
+    for (at, c) in text.char_indices().filter(|(at, c)| hidden(*c) || is_ci_log_command_at(text, *at)) {
         shown.push_str(&text[done..at]);
         shown.extend(c.escape_unicode());
         done = at + c.len_utf8();

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{is_build_command_at, is_unprintable};
+use super::{is_ci_log_command_at, is_unprintable};
 
 /// Displays a value, in quotes if it is empty or contains special characters.
 pub(crate) struct QuotedIfNeeded<'a>(pub(crate) &'a str);
@@ -11,7 +11,7 @@ impl fmt::Display for QuotedIfNeeded<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let is_plain = |c: char| !c.is_whitespace() && !matches!(c, '"' | '\\' | '=') && !is_unprintable(c);
         if !self.0.is_empty()
-            && self.0.char_indices().all(|(at, c)| is_plain(c) && !is_build_command_at(self.0, at))
+            && self.0.char_indices().all(|(at, c)| is_plain(c) && !is_ci_log_command_at(self.0, at))
         {
             return f.write_str(self.0);
         }
@@ -21,7 +21,7 @@ impl fmt::Display for QuotedIfNeeded<'_> {
                 '"' | '\\' => write!(f, "\\{c}")?,
                 // Whitespace other than a space is escaped, because some tools treat it as a line break.
                 c if is_unprintable(c)
-                    || is_build_command_at(self.0, at)
+                    || is_ci_log_command_at(self.0, at)
                     || (c.is_whitespace() && c != ' ') =>
                 {
                     write!(f, "{}", c.escape_unicode())?;

@@ -20,7 +20,7 @@ pub(crate) fn forced_failover_statement(group: &str) -> String {
 }
 
 /// Returns the statement that lets the primary commit without any secondary.
-pub(crate) fn require_no_secondary_statement(group: &str) -> String {
+pub(crate) fn commit_without_secondary_statement(group: &str) -> String {
     format!(
         "ALTER AVAILABILITY GROUP {} SET (REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT = 0)",
         quote_identifier(group)
@@ -28,12 +28,12 @@ pub(crate) fn require_no_secondary_statement(group: &str) -> String {
 }
 
 /// Returns the statement that resumes data movement for one database, to be run on the secondary.
-pub(crate) fn resume_statement(database: &str) -> String {
+pub(crate) fn resume_data_movement_statement(database: &str) -> String {
     format!("ALTER DATABASE {} SET HADR RESUME", quote_identifier(database))
 }
 
 /// Returns the statement that grants permissions to `NT AUTHORITY\SYSTEM`, the account of the cluster.
-pub(crate) fn grant_to_system_statement(permissions: impl Iterator<Item = SystemPermission>) -> String {
+pub(crate) fn grant_to_local_system_statement(permissions: impl Iterator<Item = SystemPermission>) -> String {
     let names: Vec<&str> = permissions.map(SystemPermission::name).collect();
     format!("GRANT {} TO [NT AUTHORITY\\SYSTEM]", names.join(", "))
 }
@@ -43,7 +43,8 @@ fn quote_literal(text: &str) -> String {
     format!("N'{}'", printable(text).replace('\'', "''"))
 }
 
-/// Returns the statement that sets a replica option, given its estate key. To be run on the primary.
+/// Returns the statement that sets a replica option, given the key of that option in the estate file. To be
+/// run on the primary.
 pub(crate) fn modify_replica_statement(group: &str, replica: &str, key: &str, value: &str) -> String {
     let (group, replica, option) =
         (quote_identifier(group), quote_literal(replica), key.replace('-', "_").to_uppercase());

@@ -15,22 +15,23 @@ use crate::second_hop::{domain, names};
 
 /// Returns the accounts that an estate states, plus default ones for its cluster, clients and services.
 pub fn directory_with_defaults(estate: &Estate) -> Directory {
-    Directory { accounts: AccountIndex::from_estate(estate).list }
+    Directory { accounts: AccountIndex::from_estate(estate).accounts }
 }
 
 /// The accounts of a domain, indexed by lowercase account name and by host name.
 pub(super) struct AccountIndex {
-    list: Vec<Account>,
-    by_name: BTreeMap<String, usize>,
+    accounts: Vec<Account>,
+    index_by_name: BTreeMap<String, usize>,
     /// For each short host name, the indexes of the accounts that have an SPN with it.
-    by_host: BTreeMap<String, Vec<usize>>,
+    indexes_by_host: BTreeMap<String, Vec<usize>>,
 }
 
 impl AccountIndex {
     pub(super) fn from_estate(estate: &Estate) -> AccountIndex {
         let list = domain::directory(estate).accounts.clone();
         let by_name = list.iter().zip(0..).map(|(account, at)| (account.name.to_lowercase(), at)).collect();
-        let mut accounts = AccountIndex { list, by_name, by_host: BTreeMap::new() };
+        let mut accounts =
+            AccountIndex { accounts: list, index_by_name: by_name, indexes_by_host: BTreeMap::new() };
         let graph = &estate.call_graph;
         for service in &graph.services {
             accounts.add_service(service, estate);
@@ -41,10 +42,10 @@ impl AccountIndex {
         for login in graph.calls.iter().filter_map(stored_login_account) {
             accounts.get_or_insert(login);
         }
-        accounts.prefer_stated_facts(estate);
-        for (account, at) in accounts.list.iter().zip(0..) {
+        accounts.override_with_stated_accounts(estate);
+        for (account, at) in accounts.accounts.iter().zip(0..) {
             for host in account.spns.iter().filter_map(|spn| spn_short_host(spn)).collect::<BTreeSet<_>>() {
-                accounts.by_host.entry(host).or_default().push(at);
+                accounts.indexes_by_host.entry(host).or_default().push(at);
             }
         }
         accounts
@@ -61,17 +62,20 @@ impl AccountIndex {
         let mut names = Vec::from_iter(client.user.directory_account_on(&client.computer));
         let mut hosts: Vec<&str> = Vec::new();
         for RouteLeg { call, service } in legs {
-            names.extend(service.identities.iter().filter_map(|one| one.directory_account_on(&service.host)));
+            names.extend(
+                service.identity_per_node.iter().filter_map(|one| one.directory_account_on(&service.host)),
+            );
             names.extend(stored_login_account(call).map(str::to_owned));
             hosts.push(&service.host);
-            hosts.extend(call.host.iter().chain(&call.cname_of).map(String::as_str));
+            hosts.extend(call.target_host.iter().chain(&call.cname_target).map(String::as_str));
             hosts.extend(nodes.iter().filter(|_| service.role.is_some()).map(String::as_str));
         }
         names.extend(hosts.iter().map(|host| computer_account(host)));
-        let named = names.iter().filter_map(|name| self.by_name.get(&name.to_lowercase()));
-        let owners = hosts.iter().filter_map(|host| self.by_host.get(&short_host_name(host).to_lowercase()));
+        let named = names.iter().filter_map(|name| self.index_by_name.get(&name.to_lowercase()));
+        let owners =
+            hosts.iter().filter_map(|host| self.indexes_by_host.get(&short_host_name(host).to_lowercase()));
         let wanted: BTreeSet<&usize> = named.chain(owners.flatten()).collect();
-        Directory { accounts: wanted.into_iter().map(|at| self.list[*at].clone()).collect() }
+        Directory { accounts: wanted.into_iter().map(|at| self.accounts[*at].clone()).collect() }
     }
 
     fn add_service(&mut self, service: &CalledService, estate: &Estate) {
@@ -82,7 +86,7 @@ impl AccountIndex {
         }
         add_spns(computer, names::host_spns(short_host_name(&service.host), dns_name));
         add_spns(computer, names::host_spns(&service.host, dns_name));
-        for identity in &service.identities {
+        for identity in &service.identity_per_node {
             let endpoint = Endpoint { service, computer: &service.host, identity, dns_name };
             if let Some(account) = identity.directory_account_on(&service.host) {
                 self.get_or_insert(&account);
@@ -104,11 +108,11 @@ impl AccountIndex {
 
     /// Overrides the defaults with the stated accounts. An account that lists its SPNs has exactly those, and
     /// no other account gets one of them by default.
-    fn prefer_stated_facts(&mut self, estate: &Estate) {
+    fn override_with_stated_accounts(&mut self, estate: &Estate) {
         let stated = || estate.domain.stated.iter();
         let listed: BTreeSet<String> =
             stated().flat_map(|one| one.spns.iter().flatten()).map(|spn| spn.to_lowercase()).collect();
-        for account in &mut self.list {
+        for account in &mut self.accounts {
             account.spns.retain(|spn| !listed.contains(&spn.to_lowercase()));
         }
         for one in stated() {
@@ -121,15 +125,15 @@ impl AccountIndex {
     }
 
     fn has_spn(&self, wanted: &str) -> bool {
-        self.list.iter().flat_map(|account| &account.spns).any(|known| spn::same(known, wanted))
+        self.accounts.iter().flat_map(|account| &account.spns).any(|known| spn::same(known, wanted))
     }
 
     fn get_or_insert(&mut self, name: &str) -> &mut Account {
-        let at = *self.by_name.entry(name.to_lowercase()).or_insert_with(|| {
-            self.list.push(default_account(name));
-            self.list.len() - 1
+        let at = *self.index_by_name.entry(name.to_lowercase()).or_insert_with(|| {
+            self.accounts.push(default_account(name));
+            self.accounts.len() - 1
         });
-        &mut self.list[at]
+        &mut self.accounts[at]
     }
 }
 
@@ -156,8 +160,8 @@ pub(super) fn spn_short_host(spn: &str) -> Option<String> {
 }
 
 fn stored_login_account(call: &Call) -> Option<&str> {
-    match &call.acts_as {
-        Some(CallAccount::WindowsLogin(ProcessIdentity::Domain { name, .. })) => Some(name),
+    match &call.calling_account {
+        Some(CallAccount::WindowsLogin(ProcessIdentity::DomainAccount { name, .. })) => Some(name),
         _ => None,
     }
 }

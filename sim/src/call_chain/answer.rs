@@ -1,4 +1,5 @@
-//! Simulates every chain of an estate in every placement of its roles, and finds the fixes.
+//! Simulates every chain of calls in an estate for every assignment of its roles to owner nodes, and finds
+//! fixes for the chains that fail.
 
 use super::follow::simulate_chain;
 use super::outcome::CallChainOutcome;
@@ -9,31 +10,33 @@ use crate::delegation::policy::DomainPolicy;
 use crate::model::estate::Estate;
 use crate::second_hop::placement::RolePlacement;
 
-/// The maximum number of combinations of call chain and role placement that one query simulates.
+/// The maximum number of simulations in one query: one for each call chain and assignment of its roles to
+/// owner nodes.
 pub const MAX_SIMULATIONS: usize = 100_000;
-/// The maximum number of results in one query for which fixes are searched.
+/// The maximum number of failing call chain results, in one query, for which fixes are searched.
 pub const MAX_FIX_SEARCHES: usize = 200;
-/// The maximum number of placements in which a fix is checked. Beyond it, one placement is checked for each
-/// distinct result.
+/// The maximum number of assignments of roles to nodes in which a fix is checked. Beyond it, one assignment
+/// is checked for each distinct result of the call chain.
 const MAX_PLACEMENTS_PER_FIX: usize = 64;
 
-/// The options of [`evaluate_chains`]. The default selects every chain and placement.
+/// The options of [`evaluate_chains`]. The default selects every call chain, with its roles on every possible
+/// owner node.
 #[derive(Clone, Copy, Default)]
 pub struct ChainQuery<'a> {
     /// The KDC implementation to simulate.
-    pub mode: KdcMode,
+    pub kdc_mode: KdcMode,
     /// Whether roles are simulated only on their stated owner nodes.
     pub stated_owners_only: bool,
     /// A predicate that selects the call chains; `None` selects all.
-    pub filter: Option<&'a dyn Fn(&CallRoute) -> bool>,
+    pub route_filter: Option<&'a dyn Fn(&CallRoute) -> bool>,
     /// Earlier settings of the domain controllers, with which to compare those of the estate.
-    pub baseline: Option<DomainPolicy>,
+    pub baseline_policy: Option<DomainPolicy>,
 }
 
 impl std::fmt::Debug for ChainQuery<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("ChainQuery")
-            .field("mode", &self.mode)
+            .field("mode", &self.kdc_mode)
             .field("stated_owners_only", &self.stated_owners_only)
             .finish_non_exhaustive()
     }
@@ -44,26 +47,27 @@ impl std::fmt::Debug for ChainQuery<'_> {
 pub struct ChainAnswer {
     /// The call chain that was simulated.
     pub route: CallRoute,
-    /// The first placement of the chain's roles that gives this result; empty if the chain uses no role.
-    pub placement: RolePlacement,
-    /// Whether `placement` is the one that the estate states.
-    pub is_stated: bool,
+    /// The first assignment of the chain's roles to owner nodes that gives this result; empty if the chain
+    /// uses no role.
+    pub role_placement: RolePlacement,
+    /// Whether `role_placement` has the roles on the owner nodes that the estate states.
+    pub is_stated_placement: bool,
     /// The simulated result of the call chain.
     pub outcome: CallChainOutcome,
-    /// The result under the earlier domain settings in [`ChainQuery::baseline`].
+    /// The result under the earlier domain settings in [`ChainQuery::baseline_policy`].
     pub baseline_outcome: Option<CallChainOutcome>,
     /// The fixes, safest first; `None` if [`MAX_FIX_SEARCHES`] was reached before this result.
     pub fixes: Option<Vec<Fix>>,
 }
 
-/// Returns the distinct results of each selected call chain, that of the stated placement first. Returns
-/// `None` if that takes more than [`MAX_SIMULATIONS`].
+/// Returns the distinct results of each selected call chain, starting with the result for the owner nodes
+/// that the estate states. Returns `None` if that takes more than [`MAX_SIMULATIONS`].
 pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<ChainAnswer>> {
     let mut budget = MAX_SIMULATIONS;
     let mut chains = Vec::new();
     for route in all_routes(estate) {
         // A chain that is not selected still counts when a fix would break it.
-        let is_selected = query.filter.is_none_or(|filter| filter(&route));
+        let is_selected = query.route_filter.is_none_or(|filter| filter(&route));
         let placements = match query.stated_owners_only || !is_selected {
             true => vec![RolePlacement::from_stated_owners(estate, &route.roles())],
             false => RolePlacement::all_for_roles(estate, &route.roles(), budget)?,
@@ -71,26 +75,32 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
         budget = budget.checked_sub(placements.len())?;
         chains.push((route, placements, is_selected));
     }
-    let results: Vec<Vec<ChainAnswer>> =
-        chains.iter().map(|(route, placements, _)| distinct_results(route, placements, query)).collect();
+    let results: Vec<Vec<ChainAnswer>> = chains
+        .iter()
+        .map(|(route, placements, _)| distinct_chain_outcomes(route, placements, query))
+        .collect();
     let works = |answer: &&ChainAnswer| answer.outcome.verdict.is_success();
-    let working: Vec<WorkingChain<'_>> =
-        results.iter().flatten().filter(works).map(|answer| (&answer.route, &answer.placement)).collect();
+    let working: Vec<WorkingChain<'_>> = results
+        .iter()
+        .flatten()
+        .filter(works)
+        .map(|answer| (&answer.route, &answer.role_placement))
+        .collect();
 
     let (mut all, mut repaired) = (Vec::new(), 0);
     for ((_, placements, _), results) in
         chains.iter().zip(&results).filter(|((.., is_selected), _)| *is_selected)
     {
         for answer in results {
-            let needs_fix = !answer.outcome.causes.is_empty();
+            let needs_fix = !answer.outcome.failure_causes.is_empty();
             repaired += usize::from(needs_fix);
             let fixes = match needs_fix {
                 true => (repaired <= MAX_FIX_SEARCHES).then(|| {
                     find_fixes(
                         &answer.route,
-                        &placements_to_fix(answer, placements, results),
+                        &role_placements_for_fix(answer, placements, results),
                         &working,
-                        query.mode,
+                        query.kdc_mode,
                     )
                 }),
                 false => Some(Vec::new()),
@@ -101,30 +111,30 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
     Some(all)
 }
 
-fn distinct_results(
+fn distinct_chain_outcomes(
     route: &CallRoute,
     placements: &[RolePlacement],
     query: ChainQuery<'_>,
 ) -> Vec<ChainAnswer> {
-    let earlier = query.baseline.map(|policy| CallRoute { policy, ..route.clone() });
+    let earlier = query.baseline_policy.map(|policy| CallRoute { domain_policy: policy, ..route.clone() });
     let mut results: Vec<ChainAnswer> = Vec::new();
     for placement in placements {
-        let outcome = simulate_chain(route, placement, query.mode);
-        let before = earlier.as_ref().map(|earlier| simulate_chain(earlier, placement, query.mode));
+        let outcome = simulate_chain(route, placement, query.kdc_mode);
+        let before = earlier.as_ref().map(|earlier| simulate_chain(earlier, placement, query.kdc_mode));
         let is_same = |known: &ChainAnswer| {
-            known.outcome.is_same_result(&outcome)
+            known.outcome.equals_ignoring_nodes(&outcome)
                 && known
                     .baseline_outcome
                     .iter()
                     .zip(&before)
-                    .all(|(known, before)| known.behaves_like(before))
+                    .all(|(known, before)| known.same_verdict_and_protocols(before))
         };
         if !results.iter().any(is_same) {
             let (route, placement, is_stated) = (route.clone(), placement.clone(), results.is_empty());
             results.push(ChainAnswer {
                 route,
-                placement,
-                is_stated,
+                role_placement: placement,
+                is_stated_placement: is_stated,
                 outcome,
                 baseline_outcome: before,
                 fixes: None,
@@ -134,16 +144,16 @@ fn distinct_results(
     results
 }
 
-/// Lists the role placements in which a fix must work, that of `answer` first.
-fn placements_to_fix<'a>(
+/// Lists the assignments of roles to nodes in which a fix must work, starting with the one in `answer`.
+fn role_placements_for_fix<'a>(
     answer: &'a ChainAnswer,
     placements: &'a [RolePlacement],
     results: &'a [ChainAnswer],
 ) -> Vec<&'a RolePlacement> {
     let others: Vec<&RolePlacement> = match placements.len() <= MAX_PLACEMENTS_PER_FIX {
         true => placements.iter().collect(),
-        false => results.iter().map(|result| &result.placement).collect(),
+        false => results.iter().map(|result| &result.role_placement).collect(),
     };
-    let others = others.into_iter().filter(|other| **other != answer.placement);
-    std::iter::once(&answer.placement).chain(others).collect()
+    let others = others.into_iter().filter(|other| **other != answer.role_placement);
+    std::iter::once(&answer.role_placement).chain(others).collect()
 }

@@ -1,4 +1,5 @@
-//! The defaults that can decide the result of a chain.
+//! The default values that are assumed for facts missing from the estate, and that can decide the result of a
+//! call chain.
 
 /// A default that is assumed for a call chain, because the estate does not state the fact. Clients and
 /// services are given by name, accounts by `sAMAccountName`.
@@ -6,7 +7,7 @@
 #[allow(missing_docs, reason = "the comment of each variant names its fields")]
 pub enum ChainAssumption {
     /// The service impersonates its caller when it makes calls.
-    Impersonates(String),
+    ServiceImpersonates(String),
     /// The service makes its calls under its own account.
     DoesNotImpersonate(String),
     /// The service runs under the identity of its computer.
@@ -14,27 +15,27 @@ pub enum ChainAssumption {
     /// The service accepts only NTLM, which is its default after setup.
     AcceptsOnlyNtlm(String),
     /// The IIS service uses kernel-mode authentication without `useAppPoolCredentials`.
-    KernelMode(String),
-    /// `account` has the SPNs of `service`.
-    HasSpns { account: String, service: String },
+    IisKernelModeAuth(String),
+    /// `account` is assumed to have the service principal names (SPNs) of `service`.
+    AccountHasServiceSpns { account: String, service: String },
     /// The estate does not list the account, so it has only its default SPNs.
-    NoFurtherSpns(String),
+    OnlyDefaultSpns(String),
     /// The estate does not list the account, so it has no delegation rights.
     NoDelegationSettings(String),
     /// Credential Guard is off on the client, and its program forwards the TGT.
     ForwardsTgt(String),
     /// CredSSP is enabled at both ends of the call to the service.
     CredSspEnabled(String),
-    /// The client trusts this address, or connects with HTTPS (`chains:C-40`).
-    TrustedHost(String),
+    /// The client has this address in its WinRM `TrustedHosts` list, or connects with HTTPS (`chains:C-40`).
+    InWinRmTrustedHosts(String),
     /// Windows' NTLM loopback check allows this host alias (`delegation:D-61`).
     LoopbackAllowed(String),
     /// The browser service of a named instance can be reached under this SPN (`chains:C-62`).
-    BrowserService(String),
+    SqlBrowserReachable(String),
     /// The domain controllers have the newest update that callboard knows.
     NewestKdcUpdate,
     /// Accounts that are written with different domain names are in one domain (`chains:C-06`).
-    OneDomain,
+    AccountsInOneDomain,
     /// The estate has no DNS domain, so SPNs have short host names.
-    ShortNames,
+    ShortHostNamesInSpns,
 }

@@ -11,15 +11,15 @@ use crate::delegation::spn;
 use crate::model::call::{Authentication, Call, CallAccount, CalledService, ProcessIdentity};
 use crate::model::service_type::AcceptedProtocols;
 
-/// One change to an account, a service, a call or a client. A change that names something outside a route
-/// leaves the route as it is, so the same change can be tried on every route of an estate.
+/// One change to an account, a service, a call or a client. It has no effect on a route (a client's chain of
+/// service calls) that lacks the changed object, so it can be tried on every route of an estate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RouteChange {
     /// A change to the account with this `sAMAccountName`.
     Account(String, AccountChange),
     /// A change to the service with this name.
     Service(String, ServiceChange),
-    /// A change to the call with this [`Call::position`].
+    /// A change to the call with this [`Call::index_in_file`].
     Call(usize, CallChange),
     /// A change to the client with this name.
     Client(String, ClientChange),
@@ -37,13 +37,13 @@ pub enum AccountChange {
     /// Adds an account to `msDS-AllowedToActOnBehalfOfOtherIdentity`.
     AcceptDelegationFrom(String),
     /// Allows the account to use Kerberos protocol transition.
-    AllowAnyProtocol,
+    AllowProtocolTransition,
     /// Trusts the account for unconstrained delegation.
     TrustForDelegation,
     /// Adds the account to Windows Authorization Access Group.
     JoinAuthorizationAccessGroup,
     /// Clears "Account is sensitive and cannot be delegated".
-    ClearSensitive,
+    ClearSensitiveFlag,
     /// Removes the account from Protected Users.
     LeaveProtectedUsers,
     /// Enables the account.
@@ -53,7 +53,7 @@ pub enum AccountChange {
     /// Sets `msDS-SupportedEncryptionTypes`.
     SetEncryptionTypes(EncTypes),
     /// Turns unconstrained delegation off.
-    ClearUnconstrained,
+    DisableUnconstrainedDelegation,
 }
 
 /// A change in the configuration of a service.
@@ -76,18 +76,18 @@ pub enum CallChange {
     /// Includes the port in the SPN.
     IncludePortInSpn,
     /// Makes the caller offer this authentication protocol.
-    Authenticate(Authentication),
+    SetAuthentication(Authentication),
     /// Makes the caller connect under this account.
-    ActAs(CallAccount),
+    ConnectAsAccount(CallAccount),
     /// Replaces the CNAME of the host name with an A record (`chains:C-11`).
-    UseARecord,
+    UseDnsARecord,
 }
 
 /// A change in the client program.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ClientChange {
     /// Makes the client request forwardable tickets.
-    RequestForwardable,
+    RequestForwardableTickets,
     /// Changes to which services the client forwards its TGT.
     SetTgtForwarding(TgtForwarding),
     /// Makes the client grant this impersonation level to the service.
@@ -100,27 +100,27 @@ impl RouteChange {
         match self {
             RouteChange::Account(name, change) => change.apply(account_mut(route, name)),
             RouteChange::Service(name, change) => {
-                if let ServiceChange::RunAs(ProcessIdentity::Domain { name, .. }) = change {
+                if let ServiceChange::RunAs(ProcessIdentity::DomainAccount { name, .. }) = change {
                     account_mut(route, name);
                 }
                 let legs = route.legs.iter_mut().filter(|leg| leg.service.name == *name);
                 legs.for_each(|leg| change.apply(&mut leg.service));
             }
             RouteChange::Call(position, change) => {
-                if let CallChange::ActAs(CallAccount::WindowsLogin(ProcessIdentity::Domain {
-                    name, ..
-                })) = change
+                if let CallChange::ConnectAsAccount(CallAccount::WindowsLogin(
+                    ProcessIdentity::DomainAccount { name, .. },
+                )) = change
                 {
                     account_mut(route, name);
                 }
-                let legs = route.legs.iter_mut().filter(|leg| leg.call.position == *position);
+                let legs = route.legs.iter_mut().filter(|leg| leg.call.index_in_file == *position);
                 legs.for_each(|leg| change.apply(&mut leg.call));
             }
             RouteChange::Client(name, change) if *name == route.client.name => {
                 let client = &mut route.client.credentials;
                 match change {
-                    ClientChange::RequestForwardable => client.asks_forwardable = true,
-                    ClientChange::SetTgtForwarding(forwarding) => client.forwarding = *forwarding,
+                    ClientChange::RequestForwardableTickets => client.asks_forwardable = true,
+                    ClientChange::SetTgtForwarding(forwarding) => client.tgt_forwarding = *forwarding,
                     ClientChange::AllowImpersonationLevel(level) => client.level = *level,
                 }
             }
@@ -129,31 +129,31 @@ impl RouteChange {
     }
 
     /// Whether this change undoes an earlier one.
-    pub(super) fn reverses(&self, earlier: &RouteChange) -> bool {
-        use AccountChange::{AddSpn, ClearUnconstrained, RemoveSpn, TrustForDelegation};
+    pub(super) fn undoes_change(&self, earlier: &RouteChange) -> bool {
+        use AccountChange::{AddSpn, DisableUnconstrainedDelegation, RemoveSpn, TrustForDelegation};
         match (self, earlier) {
             (
-                RouteChange::Call(call, CallChange::ActAs(new)),
-                RouteChange::Call(other, CallChange::ActAs(old)),
+                RouteChange::Call(call, CallChange::ConnectAsAccount(new)),
+                RouteChange::Call(other, CallChange::ConnectAsAccount(old)),
             ) => call == other && new != old,
             (RouteChange::Account(name, AddSpn(new)), RouteChange::Account(other, RemoveSpn(old)))
             | (RouteChange::Account(name, RemoveSpn(new)), RouteChange::Account(other, AddSpn(old))) => {
                 name.eq_ignore_ascii_case(other) && spn::same(new, old)
             }
             (
-                RouteChange::Account(name, ClearUnconstrained),
+                RouteChange::Account(name, DisableUnconstrainedDelegation),
                 RouteChange::Account(other, TrustForDelegation),
             )
             | (
                 RouteChange::Account(name, TrustForDelegation),
-                RouteChange::Account(other, ClearUnconstrained),
+                RouteChange::Account(other, DisableUnconstrainedDelegation),
             ) => name.eq_ignore_ascii_case(other),
             _ => false,
         }
     }
 
     /// Whether the change can alter the result of a route.
-    pub(super) fn affects(&self, route: &CallRoute) -> bool {
+    pub(super) fn affects_route(&self, route: &CallRoute) -> bool {
         match self {
             RouteChange::Account(name, change) => {
                 let takes_over = |spn| !route.spn_owners(spn).1.is_empty();
@@ -161,14 +161,16 @@ impl RouteChange {
                     || matches!(change, AccountChange::AddSpn(spn) if takes_over(spn))
             }
             RouteChange::Service(name, _) => route.legs.iter().any(|leg| leg.service.name == *name),
-            RouteChange::Call(position, _) => route.legs.iter().any(|leg| leg.call.position == *position),
+            RouteChange::Call(position, _) => {
+                route.legs.iter().any(|leg| leg.call.index_in_file == *position)
+            }
             RouteChange::Client(name, _) => *name == route.client.name,
         }
     }
 }
 
 impl AccountChange {
-    /// The SPN that the change registers, removes or lists.
+    /// The SPN that the change registers, removes, or allows delegation to.
     pub fn spn(&self) -> Option<&str> {
         match self {
             AccountChange::AddSpn(spn)
@@ -185,19 +187,21 @@ impl AccountChange {
             AccountChange::RemoveSpn(old) => account.spns.retain(|known| !spn::same(known, old)),
             AccountChange::AllowDelegationTo(spn) => account.allowed_to_delegate_to.push(spn.clone()),
             AccountChange::AcceptDelegationFrom(other) => account.allowed_to_act.push(other.clone()),
-            AccountChange::AllowAnyProtocol => {
+            AccountChange::AllowProtocolTransition => {
                 account.flags = flags.with(UserAccountControl::TRUSTED_TO_AUTH_FOR_DELEGATION);
             }
             AccountChange::TrustForDelegation => {
                 account.flags = flags.with(UserAccountControl::TRUSTED_FOR_DELEGATION);
             }
-            AccountChange::ClearUnconstrained => {
+            AccountChange::DisableUnconstrainedDelegation => {
                 account.flags = flags.without(UserAccountControl::TRUSTED_FOR_DELEGATION);
             }
             AccountChange::JoinAuthorizationAccessGroup => {
                 account.groups.push(AUTHORIZATION_ACCESS_GROUP.to_owned());
             }
-            AccountChange::ClearSensitive => account.flags = flags.without(UserAccountControl::NOT_DELEGATED),
+            AccountChange::ClearSensitiveFlag => {
+                account.flags = flags.without(UserAccountControl::NOT_DELEGATED);
+            }
             AccountChange::LeaveProtectedUsers => account.protected = false,
             AccountChange::Enable => account.flags = flags.without(UserAccountControl::ACCOUNTDISABLE),
             AccountChange::ResetPassword => account.has_aes_keys = true,
@@ -212,7 +216,7 @@ impl ServiceChange {
             ServiceChange::AcceptNegotiate => service.accepted_protocols = Some(AcceptedProtocols::Negotiate),
             ServiceChange::UseAppPoolCredentials => service.use_app_pool_credentials = Some(true),
             ServiceChange::RunAs(identity) => {
-                (service.identities, service.identity_is_assumed) = (vec![identity.clone()], false);
+                (service.identity_per_node, service.identity_is_assumed) = (vec![identity.clone()], false);
             }
         }
     }
@@ -221,11 +225,11 @@ impl ServiceChange {
 impl CallChange {
     fn apply(&self, call: &mut Call) {
         match self {
-            CallChange::UseHost(host) => (call.host, call.cname_of) = (Some(host.clone()), None),
-            CallChange::UseARecord => call.cname_of = None,
+            CallChange::UseHost(host) => (call.target_host, call.cname_target) = (Some(host.clone()), None),
+            CallChange::UseDnsARecord => call.cname_target = None,
             CallChange::IncludePortInSpn => call.include_port_in_spn = true,
-            CallChange::Authenticate(protocol) => call.authentication = Some(*protocol),
-            CallChange::ActAs(acts_as) => call.acts_as = Some(acts_as.clone()),
+            CallChange::SetAuthentication(protocol) => call.authentication = Some(*protocol),
+            CallChange::ConnectAsAccount(acts_as) => call.calling_account = Some(acts_as.clone()),
         }
     }
 }

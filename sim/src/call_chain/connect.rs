@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::assumption::ChainAssumption;
 use super::endpoint::Endpoint;
-use super::fault::{ChainFault, FailureCause, MissingTicketReason, Uncertainty};
+use super::fault::{ChainFault, FailureCause, MissingTicketReason, UnknownOutcomeReason};
 use super::logon::{Credential, Logon, Principal, PrincipalAccount};
 use super::outcome::{ChainVerdict, HopOutcome, HopProtocol};
 use super::route::CallRoute;
@@ -16,7 +16,7 @@ use crate::delegation::mode::KdcMode;
 use crate::delegation::refusal::{KrbError, Refusal};
 use crate::delegation::step::StepKind;
 use crate::model::call::{Authentication, Call, CallAccount, short_host_name};
-use crate::model::service_type::{AcceptedProtocols, TicketKey};
+use crate::model::service_type::{AcceptedProtocols, TicketDecryptionAccount};
 use crate::second_hop::placement::RolePlacement;
 
 /// The verdict and causes of a call chain that fails before its last service accepts a logon.
@@ -33,7 +33,7 @@ pub(super) struct Connection<'a> {
     /// The calling service; `None` if the caller is the client.
     pub(super) caller: Option<Endpoint<'a>>,
     pub(super) target: Endpoint<'a>,
-    pub(super) exchanges: ExchangeRecorder<'a>,
+    pub(super) auth_exchanges: ExchangeRecorder<'a>,
     pub(super) outcome: HopOutcome,
     pub(super) assumptions: Vec<ChainAssumption>,
 }
@@ -49,20 +49,20 @@ impl<'a> Connection<'a> {
             to_computer: to.computer.to_owned(),
             spn: to.requested_spn(call),
             protocol: HopProtocol::None,
-            mechanism: None,
-            arrives_as: None,
-            rules: Vec::new(),
-            steps: Vec::new(),
+            delegation_mechanism: None,
+            authenticated_account: None,
+            rule_ids: Vec::new(),
+            auth_steps: Vec::new(),
         };
         let exchanges =
-            ExchangeRecorder::new(Kdc { directory: &route.directory, mode, policy: route.policy });
+            ExchangeRecorder::new(Kdc { directory: &route.directory, mode, policy: route.domain_policy });
         Connection {
             route,
             hop_index: index,
             call,
             caller: from,
             target: to,
-            exchanges,
+            auth_exchanges: exchanges,
             outcome,
             assumptions: Vec::new(),
         }
@@ -73,28 +73,30 @@ impl<'a> Connection<'a> {
         let logon = self.choose_outgoing_logon(incoming)?;
         let is_scoped =
             self.target.service.role.is_some() && self.target.type_info().is_scoped_to_network_name;
-        if is_scoped && self.call.host.as_deref().is_some_and(|host| self.route.context.is_node_name(host)) {
-            return Err(self.refused_failure(ChainFault::CalledByNodeName));
+        if is_scoped
+            && self.call.target_host.as_deref().is_some_and(|host| self.route.context.is_node_name(host))
+        {
+            return Err(self.failure_from_fault(ChainFault::ShareCalledByNodeName));
         }
         let arrived = self.authenticate(&logon)?;
         let local_name = logon.principal.local_name.filter(|_| self.outcome.is_local);
-        self.outcome.arrives_as = Some(local_name.unwrap_or(logon.principal.name));
+        self.outcome.authenticated_account = Some(local_name.unwrap_or(logon.principal.name));
         Ok(arrived)
     }
 
     pub(super) fn finish(mut self, assumptions: &mut BTreeSet<ChainAssumption>) -> HopOutcome {
         assumptions.extend(self.assumptions);
-        let rules = &mut self.outcome.rules;
-        rules.extend(self.exchanges.steps.iter().flat_map(|step| &step.rules));
+        let rules = &mut self.outcome.rule_ids;
+        rules.extend(self.auth_exchanges.steps.iter().flat_map(|step| &step.rules));
         rules.sort_unstable();
         rules.dedup();
-        HopOutcome { steps: self.exchanges.steps, ..self.outcome }
+        HopOutcome { auth_steps: self.auth_exchanges.steps, ..self.outcome }
     }
 
     /// Chooses the logon session for the outgoing call: the caller's, the service's own, or a stored login.
     fn choose_outgoing_logon(&mut self, incoming: Logon) -> Result<Logon, CallFailure> {
         let (from, call) = (self.caller, self.call);
-        let from = match (&call.acts_as, from) {
+        let from = match (&call.calling_account, from) {
             (Some(CallAccount::SqlLogin(name)), _) => {
                 return Ok(Logon::with_password(Principal::sql_login(name)));
             }
@@ -115,12 +117,12 @@ impl<'a> Connection<'a> {
             (_, Some(from)) => from,
         };
         let impersonates = call
-            .acts_as
+            .calling_account
             .as_ref()
-            .map_or(from.type_info().impersonates_caller, |acts| *acts == CallAccount::Caller);
-        if call.acts_as.is_none() {
+            .map_or(from.type_info().impersonates_caller, |acts| *acts == CallAccount::OriginalCaller);
+        if call.calling_account.is_none() {
             let default = if impersonates {
-                ChainAssumption::Impersonates
+                ChainAssumption::ServiceImpersonates
             } else {
                 ChainAssumption::DoesNotImpersonate
             };
@@ -132,8 +134,12 @@ impl<'a> Connection<'a> {
             && !self.target.type_info().has_sql_logins;
         if !impersonates || cannot_pass_login {
             self.note_identity_assumption(from);
-            self.outcome.rules.extend(if cannot_pass_login { ["chains:C-30"] } else { ["delegation:D-42"] });
-            self.outcome.rules.push("chains:C-02");
+            self.outcome.rule_ids.extend(if cannot_pass_login {
+                ["chains:C-30"]
+            } else {
+                ["delegation:D-42"]
+            });
+            self.outcome.rule_ids.push("chains:C-02");
             let principal =
                 Principal::from_identity(self.route, from.identity, from.computer, ChainVerdict::AsService);
             return Ok(Logon::with_password(principal));
@@ -141,7 +147,7 @@ impl<'a> Connection<'a> {
         if !incoming.may_impersonate {
             return Err(self.fall_back_to_anonymous(vec![FailureCause {
                 hop: self.hop_index - 1,
-                fault: ChainFault::NoImpersonation,
+                fault: ChainFault::ClientForbidsImpersonation,
             }]));
         }
         Ok(incoming)
@@ -151,13 +157,13 @@ impl<'a> Connection<'a> {
         let is_sql_login = logon.principal.account == PrincipalAccount::SqlLogin;
         if is_sql_login || self.target.accepted_protocols() == AcceptedProtocols::None {
             self.outcome.spn = None;
-            self.outcome.rules.push(if is_sql_login { "chains:C-31" } else { "chains:C-70" });
+            self.outcome.rule_ids.push(if is_sql_login { "chains:C-31" } else { "chains:C-70" });
             return Ok(logon.at_next_service(Credential::Unusable(MissingTicketReason::NoWindowsLogon)));
         }
         if self.outcome.is_local && self.offered_protocol() != Authentication::CredSsp {
             return Ok(self.log_on_locally(logon));
         }
-        self.outcome.rules.extend(self.target.type_info().rules);
+        self.outcome.rule_ids.extend(self.target.type_info().rule_ids);
         let account = match &logon.principal.account {
             PrincipalAccount::Domain(account) => account,
             PrincipalAccount::LocalService => {
@@ -167,14 +173,16 @@ impl<'a> Connection<'a> {
             }
             PrincipalAccount::LocalUser | PrincipalAccount::SqlLogin => {
                 self.outcome.protocol = HopProtocol::Ntlm;
-                return Err(self.uncertain_failure(Uncertainty::LocalAccount(logon.principal.name.clone())));
+                return Err(self.failure_from_uncertainty(UnknownOutcomeReason::NeedsMatchingLocalAccount(
+                    logon.principal.name.clone(),
+                )));
             }
         };
         self.outcome.protocol = HopProtocol::Kerberos;
         if self.find_account(account).is_some_and(Account::is_disabled) {
-            return Err(self.refused_failure(ChainFault::Disabled { account: account.clone() }));
+            return Err(self.failure_from_fault(ChainFault::AccountDisabled { account: account.clone() }));
         }
-        self.require_account_was_read(self.target.decrypting_account())?;
+        self.require_imported_account(self.target.decrypting_account())?;
         let credential = match (&logon.credential, self.caller) {
             _ if self.offered_protocol() == Authentication::CredSsp => {
                 self.log_on_with_credssp(account, &logon.credential)?
@@ -199,21 +207,29 @@ impl<'a> Connection<'a> {
     }
 
     /// Fails with an unknown result if the import could not read the settings of this account.
-    pub(super) fn require_account_was_read(&self, account: Option<String>) -> Result<(), CallFailure> {
+    pub(super) fn require_imported_account(&self, account: Option<String>) -> Result<(), CallFailure> {
         let context = &self.route.context;
         match account.filter(|account| context.directory_is_partial && !context.is_account_listed(account)) {
-            Some(account) => Err(self.uncertain_failure(Uncertainty::AccountNotRead(account))),
+            Some(account) => {
+                Err(self.failure_from_uncertainty(UnknownOutcomeReason::AccountNotImported(account)))
+            }
             None => Ok(()),
         }
     }
 
     pub(super) fn note_identity_assumption(&mut self, endpoint: Endpoint<'_>) {
-        if endpoint.service.identity_is_assumed && endpoint.type_info().ticket_key != TicketKey::Computer {
+        if endpoint.service.identity_is_assumed
+            && endpoint.type_info().ticket_decryption_account != TicketDecryptionAccount::Computer
+        {
             self.assumptions.push(ChainAssumption::RunsAsComputer(endpoint.service.name.clone()));
         }
     }
 
-    pub(super) fn assume_if_unlisted(&mut self, account: &str, assumption: fn(String) -> ChainAssumption) {
+    pub(super) fn assume_for_unlisted_account(
+        &mut self,
+        account: &str,
+        assumption: fn(String) -> ChainAssumption,
+    ) {
         if !self.route.context.is_account_listed(account) {
             self.assumptions.push(assumption(account.to_owned()));
         }
@@ -223,27 +239,28 @@ impl<'a> Connection<'a> {
         FailureCause { hop: self.hop_index, fault }
     }
 
-    pub(super) fn refused_failure(&self, fault: ChainFault) -> CallFailure {
+    pub(super) fn failure_from_fault(&self, fault: ChainFault) -> CallFailure {
         CallFailure { verdict: ChainVerdict::Refused, causes: vec![self.cause_at_this_hop(fault)] }
     }
 
-    pub(super) fn uncertain_failure(&self, uncertainty: Uncertainty) -> CallFailure {
+    pub(super) fn failure_from_uncertainty(&self, uncertainty: UnknownOutcomeReason) -> CallFailure {
         CallFailure {
             verdict: ChainVerdict::Unknown,
             causes: vec![self.cause_at_this_hop(ChainFault::Uncertain(uncertainty))],
         }
     }
 
-    /// Converts a KDC refusal without NTLM fallback to a failure. `requesters` are the accounts involved
-    /// besides the target.
+    /// Converts a KDC refusal, after which NTLM is not tried, to the failure of the call. `requesters` are
+    /// the accounts involved besides the target.
     pub(super) fn kdc_refusal_failure(&mut self, refusal: Refusal, requesters: &[&str]) -> CallFailure {
         if refusal.krb_error() != Some(KrbError::KDC_ERR_ETYPE_NOSUPP) {
-            return self.refused_failure(ChainFault::Other(refusal));
+            return self.failure_from_fault(ChainFault::OtherKdcRefusal(refusal));
         }
-        self.assumptions
-            .extend(self.route.policy.kdc_update.is_none().then_some(ChainAssumption::NewestKdcUpdate));
-        let kdc = self.exchanges.kdc;
-        let last = self.exchanges.steps.last().map(|step| step.kind);
+        self.assumptions.extend(
+            self.route.domain_policy.kdc_update.is_none().then_some(ChainAssumption::NewestKdcUpdate),
+        );
+        let kdc = self.auth_exchanges.kdc;
+        let last = self.auth_exchanges.steps.last().map(|step| step.kind);
         let is_for_target =
             !matches!(last, Some(StepKind::ClientAs | StepKind::FrontAs | StepKind::S4u2Self));
         let target =
@@ -252,8 +269,8 @@ impl<'a> Connection<'a> {
             target.into_iter().chain(requesters.iter().filter_map(|name| self.find_account(name)));
         let fault = accounts.find_map(|account| {
             let mismatch = kdc.ticket_cipher(account).err()?;
-            Some(ChainFault::NoEncryptionType { account: account.name.clone(), mismatch })
+            Some(ChainFault::NoCommonEncryptionType { account: account.name.clone(), mismatch })
         });
-        self.refused_failure(fault.unwrap_or(ChainFault::Other(refusal)))
+        self.failure_from_fault(fault.unwrap_or(ChainFault::OtherKdcRefusal(refusal)))
     }
 }

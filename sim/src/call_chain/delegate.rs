@@ -3,7 +3,7 @@
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
 use super::endpoint::Endpoint;
-use super::fault::{ChainFault, FailureCause, MissingTicketReason, Uncertainty};
+use super::fault::{ChainFault, FailureCause, MissingTicketReason, UnknownOutcomeReason};
 use super::logon::Credential;
 use super::outcome::{ChainVerdict, HopProtocol};
 use crate::delegation::exchanges::ExchangeRecorder;
@@ -45,27 +45,29 @@ impl Connection<'_> {
         }
         let came_by_kerberos = !matches!(credential, Credential::Unusable(_));
         if came_by_kerberos && from.decrypts_in_kernel() && from.has_domain_account() {
-            return Err(self.uncertain_failure(Uncertainty::KernelModeWithDomainAccount));
+            return Err(self.failure_from_uncertainty(UnknownOutcomeReason::KernelModeWithDomainAccount));
         }
         let passed_on = match credential {
             Credential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
             _ => {
                 let result = self.delegate_constrained(from, user, credential);
                 match (result, limit == Some(DelegationLimit::ConstrainedUndocumented)) {
-                    (Ok(_), true) => return Err(self.uncertain_failure(Uncertainty::UndocumentedDelegation)),
-                    (Err(mut failure), true) if failure.verdict == ChainVerdict::Anonymous => {
-                        failure.causes.push(
-                            self.cause_at_this_hop(ChainFault::Uncertain(
-                                Uncertainty::UndocumentedDelegation,
-                            )),
+                    (Ok(_), true) => {
+                        return Err(
+                            self.failure_from_uncertainty(UnknownOutcomeReason::UndocumentedDelegation)
                         );
+                    }
+                    (Err(mut failure), true) if failure.verdict == ChainVerdict::Anonymous => {
+                        failure.causes.push(self.cause_at_this_hop(ChainFault::Uncertain(
+                            UnknownOutcomeReason::UndocumentedDelegation,
+                        )));
                         return Err(failure);
                     }
                     (result, _) => Credential::ServiceTicket(result?, None),
                 }
             }
         };
-        self.assumptions.extend(self.target.browser_spn(self.call).map(ChainAssumption::BrowserService));
+        self.assumptions.extend(self.target.browser_spn(self.call).map(ChainAssumption::SqlBrowserReachable));
         Ok(passed_on)
     }
 
@@ -74,13 +76,13 @@ impl Connection<'_> {
         from: Endpoint<'_>,
         tgt: &Ticket,
     ) -> Result<Credential, CallFailure> {
-        self.outcome.mechanism = Some(Mechanism::ForwardedTgt);
+        self.outcome.delegation_mechanism = Some(Mechanism::ForwardedTgt);
         let holder = from.network_account().unwrap_or_else(|| from.service.name.clone());
         let spn = self.kerberos_spn();
         let spn = spn.map_err(|reason| {
             self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoKerberos(reason))])
         })?;
-        let reply = self.exchanges.request_service_ticket(StepKind::ForwardedTgs, &holder, tgt, &spn);
+        let reply = self.auth_exchanges.request_service_ticket(StepKind::ForwardedTgs, &holder, tgt, &spn);
         let ticket = reply.map_err(|refusal| match self.spn_problem(&spn) {
             Some(reason) => {
                 self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoKerberos(reason))])
@@ -100,7 +102,7 @@ impl Connection<'_> {
         let attempt = self.prepare_delegation(from, user, credential)?;
         let mechanism =
             if attempt.user_ticket.is_ok() { Mechanism::S4u2Proxy } else { Mechanism::S4u2SelfS4u2Proxy };
-        self.outcome.mechanism = Some(mechanism);
+        self.outcome.delegation_mechanism = Some(mechanism);
         let spn = match self.kerberos_spn() {
             Ok(spn) => spn,
             Err(reason) => {
@@ -112,16 +114,16 @@ impl Connection<'_> {
             }
         };
         let evidence = attempt.user_ticket.as_ref().ok().copied();
-        match request_delegated_ticket(&mut self.exchanges, &attempt.requester, user, evidence, &spn) {
+        match request_delegated_ticket(&mut self.auth_exchanges, &attempt.requester, user, evidence, &spn) {
             Ok(ticket) => self.present_ticket(&attempt.requester, &ticket).map(|()| ticket),
             Err(refusal) if refusal.krb_error() == Some(KrbError::KDC_ERR_ETYPE_NOSUPP) => {
                 Err(self.kdc_refusal_failure(refusal, &[&attempt.requester]))
             }
-            Err(_) if self.is_disputed_share_case(&attempt, &spn) => {
-                Err(self.uncertain_failure(Uncertainty::DisputedShareDelegation))
+            Err(_) if self.is_share_delegation_uncertain(&attempt, &spn) => {
+                Err(self.failure_from_uncertainty(UnknownOutcomeReason::ConflictingFileShareDocs))
             }
             Err(refusal) => {
-                self.assume_if_unlisted(&attempt.requester, ChainAssumption::NoDelegationSettings);
+                self.assume_for_unlisted_account(&attempt.requester, ChainAssumption::NoDelegationSettings);
                 Err(self.fall_back_to_anonymous(self.diagnose_delegation(
                     &attempt,
                     self.spn_problem(&spn),
@@ -139,10 +141,12 @@ impl Connection<'_> {
         credential: &'a Credential,
     ) -> Result<DelegationAttempt<'a>, CallFailure> {
         self.note_identity_assumption(from);
-        let by_system = self.target.type_info().is_called_by_system;
-        self.outcome.rules.extend(by_system.then_some("chains:C-20"));
-        if matches!(from.identity, ProcessIdentity::NotStated(_)) && !by_system {
-            return Err(self.uncertain_failure(Uncertainty::AccountNotStated(from.service.name.clone())));
+        let by_system = self.target.type_info().computer_account_requests_tickets;
+        self.outcome.rule_ids.extend(by_system.then_some("chains:C-20"));
+        if matches!(from.identity, ProcessIdentity::UnknownSqlAccount(_)) && !by_system {
+            return Err(self.failure_from_uncertainty(UnknownOutcomeReason::AccountNotStated(
+                from.service.name.clone(),
+            )));
         }
         let requester =
             if by_system { Some(computer_account(from.computer)) } else { from.network_account() };
@@ -151,13 +155,13 @@ impl Connection<'_> {
                 self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoDomainIdentity)])
             );
         };
-        self.require_account_was_read(Some(requester.clone()))?;
+        self.require_imported_account(Some(requester.clone()))?;
         let evidence = match credential {
             Credential::ServiceTicket(ticket, _) if ticket.is_issued_for(&requester) || !by_system => {
                 Ok(ticket)
             }
             Credential::Unusable(reason) => Err(reason.clone()),
-            _ => Err(MissingTicketReason::OtherAccount),
+            _ => Err(MissingTicketReason::IssuedForOtherAccount),
         };
         Ok(DelegationAttempt { caller: from, requester, user, credential, user_ticket: evidence })
     }
@@ -165,10 +169,10 @@ impl Connection<'_> {
     /// Whether only the service's own account, not the computer's, may delegate to a share with protocol
     /// transition. Microsoft's page on SQL Server says that this is enough, and KB2602377 says that it is
     /// not.
-    fn is_disputed_share_case(&self, attempt: &DelegationAttempt<'_>, spn: &str) -> bool {
+    fn is_share_delegation_uncertain(&self, attempt: &DelegationAttempt<'_>, spn: &str) -> bool {
         let own = attempt.caller.network_account().filter(|own| *own != attempt.requester);
         let Some(own) = own.and_then(|own| self.find_account(&own)) else { return false };
-        let mut trial = ExchangeRecorder::new(self.exchanges.kdc);
+        let mut trial = ExchangeRecorder::new(self.auth_exchanges.kdc);
         own.is_trusted_to_auth()
             && self.find_account(&attempt.requester).is_none_or(|one| one.allowed_to_delegate_to.is_empty())
             && request_delegated_ticket(&mut trial, &own.name, attempt.user, None, spn).is_ok()
@@ -179,7 +183,7 @@ impl Connection<'_> {
     pub(super) fn fall_back_to_anonymous(&mut self, mut causes: Vec<FailureCause>) -> CallFailure {
         self.outcome.protocol = HopProtocol::Kerberos;
         if self.caller.is_some_and(|from| !from.type_info().falls_back_to_ntlm) {
-            self.outcome.rules.push("chains:C-73");
+            self.outcome.rule_ids.push("chains:C-73");
             return CallFailure { verdict: ChainVerdict::Refused, causes };
         }
         if let Some(bar) = self.ntlm_blocker().filter(|_| !self.outcome.is_local) {
@@ -187,9 +191,9 @@ impl Connection<'_> {
             return CallFailure { verdict: ChainVerdict::Refused, causes };
         }
         let (origin, host) = (self.route.caller_name(self.hop_index), self.target.called_host(self.call));
-        self.exchanges.record_anonymous_logon(origin, &host, self.target.type_info().has_sql_logins);
+        self.auth_exchanges.record_anonymous_logon(origin, &host, self.target.type_info().has_sql_logins);
         self.outcome.protocol = HopProtocol::Ntlm;
-        self.outcome.arrives_as = Some(ANONYMOUS_LOGON.to_owned());
+        self.outcome.authenticated_account = Some(ANONYMOUS_LOGON.to_owned());
         CallFailure { verdict: ChainVerdict::Anonymous, causes }
     }
 }

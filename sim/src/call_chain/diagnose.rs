@@ -34,7 +34,8 @@ impl Connection<'_> {
             causes.extend(no_kerberos);
         }
         if causes.is_empty() {
-            causes.extend(refusal.map(|refusal| self.cause_at_this_hop(ChainFault::Other(refusal))));
+            causes
+                .extend(refusal.map(|refusal| self.cause_at_this_hop(ChainFault::OtherKdcRefusal(refusal))));
         }
         causes
     }
@@ -42,13 +43,14 @@ impl Connection<'_> {
     fn diagnose_user_protection(&self, user: &Account) -> Option<FailureCause> {
         let account = user.name.clone();
         match (user.protected, user.is_sensitive()) {
-            (true, _) => Some(self.cause_at_this_hop(ChainFault::Protected { account })),
-            (false, true) => Some(self.cause_at_this_hop(ChainFault::Sensitive { account })),
+            (true, _) => Some(self.cause_at_this_hop(ChainFault::InProtectedUsers { account })),
+            (false, true) => Some(self.cause_at_this_hop(ChainFault::SensitiveAccount { account })),
             (false, false) => None,
         }
     }
 
-    /// Finds a fault in an earlier call that only takes effect at this one (`chains:C-04`).
+    /// Finds a misconfiguration of an earlier call in the chain that makes delegation fail only at the
+    /// current call (`chains:C-04`).
     fn diagnose_earlier_hop(
         &self,
         attempt: &DelegationAttempt<'_>,
@@ -57,7 +59,7 @@ impl Connection<'_> {
     ) -> Option<FailureCause> {
         let hop = self.hop_index - 1;
         match attempt.credential {
-            Credential::Unusable(MissingTicketReason::Ntlm(reason)) => {
+            Credential::Unusable(MissingTicketReason::CallerUsedNtlm(reason)) => {
                 let makes_up_for_it = requester.is_trusted_to_auth()
                     || requester.allowed_to_delegate_to.is_empty() && self.is_delegation_allowed(requester);
                 (!makes_up_for_it)
@@ -67,7 +69,7 @@ impl Connection<'_> {
                 let is_useless = attempt.user_ticket.as_ref().is_ok_and(|ticket| !ticket.flags.forwardable);
                 (!self.route.client.credentials.asks_forwardable
                     && (is_useless || *withheld == Some(TgtWithheldReason::NotForwardable)))
-                .then_some(FailureCause { hop: 0, fault: ChainFault::NotForwardable })
+                .then_some(FailureCause { hop: 0, fault: ChainFault::TicketNotForwardable })
             }
             _ => None,
         }
@@ -105,7 +107,7 @@ impl Connection<'_> {
         if own.name != requester.name && !(is_allowed && requester.allowed_to_delegate_to.is_empty()) {
             let (account, computer) = (own.name.clone(), requester.name.clone());
             if !requester.is_trusted_to_auth() {
-                causes.push(self.cause_at_this_hop(ChainFault::SystemAsksAsComputer { account, computer }));
+                causes.push(self.cause_at_this_hop(ChainFault::SmbUsesComputerAccount { account, computer }));
             }
         }
         if !is_allowed {
@@ -126,14 +128,14 @@ impl Connection<'_> {
         user: &Account,
     ) -> Option<FailureCause> {
         let reason = attempt.user_ticket.as_ref().err()?.clone();
-        let (account, mode) = (requester.name.clone(), self.exchanges.kdc.mode);
+        let (account, mode) = (requester.name.clone(), self.auth_exchanges.kdc.mode);
         let is_kerberos_only = matches!(
             s4u2self::forwardable(mode, requester, user),
             S4u2SelfForwardability::KerberosOnly | S4u2SelfForwardability::NotTrusted
         );
         let fault = if is_kerberos_only {
-            ChainFault::KerberosOnly { account, reason }
-        } else if matches!(reason, MissingTicketReason::Ntlm(_))
+            ChainFault::NoProtocolTransition { account, reason }
+        } else if matches!(reason, MissingTicketReason::CallerUsedNtlm(_))
             && !requester.is_trusted_to_auth()
             && !self.is_delegation_allowed(requester)
         {
@@ -142,7 +144,7 @@ impl Connection<'_> {
         } else if !requester.is_service(mode) {
             ChainFault::AccountWithoutSpn { account }
         } else if !user.token_groups_readable && !requester.matches_trustee(AUTHORIZATION_ACCESS_GROUP) {
-            ChainFault::GroupsUnreadable { account, user: user.name.clone() }
+            ChainFault::UserGroupsUnreadable { account, user: user.name.clone() }
         } else {
             return None;
         };
@@ -151,7 +153,7 @@ impl Connection<'_> {
 
     /// Whether the requester's `msDS-AllowedToDelegateTo` or the target's account allows this delegation.
     fn is_delegation_allowed(&self, requester: &Account) -> bool {
-        let kdc = self.exchanges.kdc;
+        let kdc = self.auth_exchanges.kdc;
         let spn = self.outcome.spn.clone().unwrap_or_else(|| self.target.canonical_spn());
         let intended = || self.find_account(&self.target.decrypting_account()?);
         let Some(target) = kdc.service(&spn).ok().or_else(intended) else { return false };

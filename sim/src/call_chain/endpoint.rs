@@ -3,7 +3,9 @@
 use std::net::IpAddr;
 
 use crate::model::call::{Call, CalledService, ProcessIdentity, computer_account, short_host_name};
-use crate::model::service_type::{AcceptedProtocols, ServiceTypeRow, SpnHost, SpnSuffix, TicketKey};
+use crate::model::service_type::{
+    AcceptedProtocols, ServiceTypeRow, SpnHost, SpnSuffix, TicketDecryptionAccount,
+};
 use crate::second_hop::names::full_name;
 
 /// A service of a call chain, with the computer that it runs on and its account there.
@@ -32,8 +34,11 @@ impl Endpoint<'_> {
 
     /// Whether the service runs under a domain account rather than a built-in account of its computer.
     pub fn has_domain_account(&self) -> bool {
-        self.type_info().ticket_key != TicketKey::Computer
-            && matches!(self.identity, ProcessIdentity::Domain { .. } | ProcessIdentity::NotStated(_))
+        self.type_info().ticket_decryption_account != TicketDecryptionAccount::Computer
+            && matches!(
+                self.identity,
+                ProcessIdentity::DomainAccount { .. } | ProcessIdentity::UnknownSqlAccount(_)
+            )
     }
 
     /// Returns the authentication protocols that the service accepts.
@@ -45,7 +50,7 @@ impl Endpoint<'_> {
 
     /// Whether IIS kernel mode decrypts the service's tickets with the computer's key (`chains:C-12`).
     pub fn decrypts_in_kernel(&self) -> bool {
-        self.type_info().ticket_key == TicketKey::KernelMode
+        self.type_info().ticket_decryption_account == TicketDecryptionAccount::KernelMode
             && self.service.use_kernel_mode.unwrap_or(true)
             && !self.service.use_app_pool_credentials.unwrap_or(false)
     }
@@ -54,7 +59,9 @@ impl Endpoint<'_> {
     /// `None` if there is none. In a cluster, the network name's account replaces the computer's
     /// (`delegation:D-36`).
     pub fn decrypting_account(&self) -> Option<String> {
-        if self.type_info().ticket_key == TicketKey::Computer || self.decrypts_in_kernel() {
+        if self.type_info().ticket_decryption_account == TicketDecryptionAccount::Computer
+            || self.decrypts_in_kernel()
+        {
             return Some(computer_account(&self.service.host));
         }
         self.identity.directory_account_on(&self.service.host)
@@ -72,15 +79,15 @@ impl Endpoint<'_> {
     /// Returns the account that the service uses toward the domain controller; `None` if it has none
     /// (`chains:C-02`).
     pub fn network_account(&self) -> Option<String> {
-        match self.type_info().ticket_key {
-            TicketKey::Computer => Some(computer_account(self.computer)),
+        match self.type_info().ticket_decryption_account {
+            TicketDecryptionAccount::Computer => Some(computer_account(self.computer)),
             _ => self.identity.directory_account_on(self.computer),
         }
     }
 
     /// Returns the host name or IP address to which a call connects.
     pub fn called_host(&self, call: &Call) -> String {
-        call.host.clone().unwrap_or_else(|| self.full_name())
+        call.target_host.clone().unwrap_or_else(|| self.full_name())
     }
 
     /// Returns the SPN that a call requests; `None` for a call to an IP address.
@@ -104,10 +111,10 @@ impl Endpoint<'_> {
     /// Returns the SPN of the SQL Server Browser service, which a call to a named instance without a port
     /// needs first (`chains:C-62`).
     pub(super) fn browser_spn(&self, call: &Call) -> Option<String> {
-        let is_needed = self.service.instance.is_some() && self.service.port.is_none();
+        let is_needed = self.service.instance_name.is_some() && self.service.port.is_none();
         Some(format!(
             "{}/{}",
-            self.type_info().browser_spn_class.filter(|_| is_needed)?,
+            self.type_info().sql_browser_spn_class.filter(|_| is_needed)?,
             self.spn_host(call)?
         ))
     }
@@ -120,8 +127,8 @@ impl Endpoint<'_> {
         };
         let full = self.full_name();
         let mut spns = match self.type_info().spn_host {
-            SpnHost::FullName => {
-                let instance = self.service.instance.as_ref().map(|name| format!(":{name}"));
+            SpnHost::FullyQualified => {
+                let instance = self.service.instance_name.as_ref().map(|name| format!(":{name}"));
                 vec![self.canonical_spn(), format!("{class}/{full}{}", instance.unwrap_or_default())]
             }
             _ => vec![format!("{class}/{}", short_host_name(&full)), format!("{class}/{full}")],
@@ -135,23 +142,25 @@ impl Endpoint<'_> {
         if typed.parse::<IpAddr>().is_ok() {
             return None;
         }
-        Some(match (self.type_info().spn_host, &call.cname_of) {
-            (SpnHost::Canonical | SpnHost::FullName, Some(canonical)) => full_name(canonical, self.dns_name),
-            (SpnHost::FullName, None) => full_name(&typed, self.dns_name),
-            (SpnHost::AsTyped, _) | (SpnHost::Canonical, None) => typed,
+        Some(match (self.type_info().spn_host, &call.cname_target) {
+            (SpnHost::CnameTarget | SpnHost::FullyQualified, Some(canonical)) => {
+                full_name(canonical, self.dns_name)
+            }
+            (SpnHost::FullyQualified, None) => full_name(&typed, self.dns_name),
+            (SpnHost::AsTyped, _) | (SpnHost::CnameTarget, None) => typed,
         })
     }
 
     fn format_spn(&self, host: &str, includes_port: bool) -> String {
-        let CalledService { port, instance, service_class, .. } = self.service;
+        let CalledService { port, instance_name: instance, service_class, .. } = self.service;
         let text = |port: u16| port.to_string();
         let suffix = match self.type_info().spn_suffix {
-            SpnSuffix::Never => None,
+            SpnSuffix::NoSuffix => None,
             SpnSuffix::PortOnRequest(default) => includes_port.then(|| text(port.unwrap_or(default))),
             SpnSuffix::PortOrInstance(default) => {
                 port.map(text).or_else(|| instance.clone()).or_else(|| default.map(text))
             }
-            SpnSuffix::Instance => instance.clone(),
+            SpnSuffix::InstanceName => instance.clone(),
         };
         match suffix {
             Some(suffix) => format!("{service_class}/{host}:{suffix}"),

@@ -3,7 +3,7 @@
 use super::answer::MAX_SIMULATIONS;
 use super::follow::simulate_chain;
 use super::outcome::CallChainOutcome;
-use super::route::{CallRoute, routes_through};
+use super::route::{CallRoute, routes_through_services};
 use crate::delegation::mode::KdcMode;
 use crate::model::call::CalledService;
 use crate::model::estate::Estate;
@@ -25,7 +25,8 @@ pub struct ChainRegression {
 }
 
 impl ChainRegression {
-    /// Simulates a call chain in a new placement, and returns `None` if it still works there.
+    /// Simulates a call chain with its roles on other owner nodes, and returns `None` if it still works
+    /// there.
     fn detect(
         route: &CallRoute,
         before: &RolePlacement,
@@ -42,12 +43,13 @@ impl ChainRegression {
         })
     }
 
-    /// Whether both are the same result of the same call chain, ignoring the nodes.
+    /// Whether two regressions concern the same call chain and have the same result, ignoring which nodes own
+    /// the roles.
     pub fn is_same_regression(&self, other: &ChainRegression) -> bool {
         let calls = |change: &ChainRegression| {
-            change.route.legs.iter().map(|leg| leg.call.position).collect::<Vec<_>>()
+            change.route.legs.iter().map(|leg| leg.call.index_in_file).collect::<Vec<_>>()
         };
-        self.outcome.is_same_result(&other.outcome) && calls(self) == calls(other)
+        self.outcome.equals_ignoring_nodes(&other.outcome) && calls(self) == calls(other)
     }
 }
 
@@ -69,8 +71,8 @@ pub fn regressions_after_change(before: (&Estate, &World), after: (&Estate, &Wor
     if !after.0.call_graph.services.iter().any(is_affected) {
         return Vec::new();
     }
-    let routes = routes_through(after.0, is_affected);
-    let earlier_routes = is_reconfigured.then(|| routes_through(before.0, is_affected));
+    let routes = routes_through_services(after.0, is_affected);
+    let earlier_routes = is_reconfigured.then(|| routes_through_services(before.0, is_affected));
     let change = |(route, earlier_route): (&CallRoute, &CallRoute)| {
         let mut resources = route.legs.iter().filter_map(|leg| leg.service.resource);
         let is_online = resources.all(|resource| after.1.serving(after.0, resource));
@@ -83,11 +85,11 @@ pub fn regressions_after_change(before: (&Estate, &World), after: (&Estate, &Wor
     routes.iter().zip(earlier_routes.as_ref().unwrap_or(&routes)).filter_map(change).collect()
 }
 
-/// Lists the distinct failures that working call chains would have on other possible owners. The flag is
-/// false if some chain has too many placements to try.
+/// Lists the distinct failures that working call chains would have if their roles ran on other possible
+/// owners. The returned flag is false if some chain has too many combinations of owners to try.
 pub fn regressions_on_other_owners(estate: &Estate) -> (Vec<ChainRegression>, bool) {
     let (mut changes, mut is_complete, mut budget) = (Vec::new(), true, MAX_SIMULATIONS);
-    for route in routes_through(estate, |service| service.role.is_some()) {
+    for route in routes_through_services(estate, |service| service.role.is_some()) {
         let stated = RolePlacement::from_stated_owners(estate, &route.roles());
         if !works_in_placement(&route, &stated) {
             continue;

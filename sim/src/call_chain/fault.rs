@@ -21,31 +21,33 @@ pub enum ChainFault {
     NoKerberos(NoKerberosReason),
     /// The call needs NTLM, which is not allowed.
     NtlmBarred(NtlmBlocker),
-    /// The ticket is encrypted for `owner`, and the service decrypts with the key of `key`.
-    WrongKey { owner: String, key: String },
+    /// The ticket is encrypted for the account `owner`, which has the SPN, but the service decrypts it as the
+    /// account `key`.
+    WrongDecryptionKey { owner: String, key: String },
     /// The domain controller has no encryption type in common with `account`.
-    NoEncryptionType { account: String, mismatch: CipherMismatch },
+    NoCommonEncryptionType { account: String, mismatch: CipherMismatch },
     /// Neither `msDS-AllowedToDelegateTo` of `account` nor the target allows the delegation. `has_list` says
     /// whether that attribute has other SPNs.
     NotAllowedToDelegate { account: String, has_list: bool },
     /// `account` is trusted for unconstrained delegation, but gets no TGT from its caller.
     TgtWithheld { account: String, reason: Option<TgtWithheldReason> },
     /// `account` has no ticket of the user, and is not allowed to get one by protocol transition.
-    KerberosOnly { account: String, reason: MissingTicketReason },
-    /// The service runs as `account`, but the file client requests tickets as `computer`.
-    SystemAsksAsComputer { account: String, computer: String },
+    NoProtocolTransition { account: String, reason: MissingTicketReason },
+    /// The service runs as `account`, but Windows' SMB client requests the tickets for a file share as
+    /// `computer`.
+    SmbUsesComputerAccount { account: String, computer: String },
     /// The client does not ask for a forwardable ticket.
-    NotForwardable,
+    TicketNotForwardable,
     /// The client allows the service to identify the user, but not to impersonate the user.
-    NoImpersonation,
+    ClientForbidsImpersonation,
     /// `account` is sensitive and cannot be delegated.
-    Sensitive { account: String },
+    SensitiveAccount { account: String },
     /// `account` is in Protected Users.
-    Protected { account: String },
+    InProtectedUsers { account: String },
     /// `account` is disabled.
-    Disabled { account: String },
+    AccountDisabled { account: String },
     /// `account` may not read the groups of `user`.
-    GroupsUnreadable { account: String, user: String },
+    UserGroupsUnreadable { account: String, user: String },
     /// `account` has no SPN, so it cannot delegate.
     AccountWithoutSpn { account: String },
     /// The calling service runs as LocalService or a local user.
@@ -54,14 +56,15 @@ pub enum ChainFault {
     DelegationUnsupported,
     /// CredSSP needs a password, and the calling service has none of its caller.
     NoPasswordForCredSsp,
-    /// The calling service does not impersonate by default, so its own account arrives.
-    NotImpersonating,
+    /// The calling service does not impersonate by default, so the target sees the service's account instead
+    /// of the user.
+    ServiceDoesNotImpersonate,
     /// A clustered share is called by the name of a node, under which it does not exist.
-    CalledByNodeName,
+    ShareCalledByNodeName,
     /// The result of the call cannot be determined.
-    Uncertain(Uncertainty),
-    /// The domain controller refuses for another reason.
-    Other(Refusal),
+    Uncertain(UnknownOutcomeReason),
+    /// The domain controller refuses the ticket for a reason that no other variant covers.
+    OtherKdcRefusal(Refusal),
 }
 
 /// The reason why a call cannot use Kerberos.
@@ -74,9 +77,9 @@ pub enum NoKerberosReason {
     /// The caller connects to an IP address.
     CalledByIpAddress,
     /// The caller offers only NTLM.
-    CallerOffersNtlm,
+    CallerOffersOnlyNtlm,
     /// The service accepts only NTLM.
-    ServiceAcceptsNtlm,
+    ServiceAcceptsOnlyNtlm,
     /// The service runs as LocalService or a local user, and has no key.
     ServiceHasNoKey,
 }
@@ -98,31 +101,34 @@ pub enum NtlmBlocker {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum MissingTicketReason {
     /// The caller logged on with NTLM.
-    Ntlm(NoKerberosReason),
+    CallerUsedNtlm(NoKerberosReason),
     /// The call came from the same computer.
     LocalCall,
     /// The caller logged on with a form, a certificate or a token.
     NoWindowsLogon,
-    /// The ticket was issued for the service's account, and the computer account delegates.
-    OtherAccount,
+    /// The caller's ticket was issued for the service's account, but the computer account has to delegate and
+    /// cannot use that ticket.
+    IssuedForOtherAccount,
 }
 
 /// The reason why the result of a call chain cannot be determined.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Uncertainty {
-    /// No source covers constrained delegation between these two types of service.
+pub enum UnknownOutcomeReason {
+    /// No known documentation says whether constrained delegation works between the calling and the called
+    /// type of service.
     UndocumentedDelegation,
-    /// The kernel decrypts with the computer's key while the application pool runs as a domain account.
+    /// IIS kernel-mode authentication decrypts tickets with the computer's key, while the application pool
+    /// runs as a domain account.
     KernelModeWithDomainAccount,
     /// Microsoft's pages disagree on whether protocol transition on the service's account is enough to reach
     /// a file share.
-    DisputedShareDelegation,
+    ConflictingFileShareDocs,
     /// This local account works only if the target has one with the same name and password.
-    LocalAccount(String),
+    NeedsMatchingLocalAccount(String),
     /// The estate does not state the account of this clustered service.
     AccountNotStated(String),
     /// The import did not read this account from the directory.
-    AccountNotRead(String),
+    AccountNotImported(String),
 }
 
 impl ChainFault {
@@ -140,29 +146,29 @@ impl ChainFault {
             ChainFault::NoKerberos(_) => &["chains:C-04"],
             ChainFault::NtlmBarred(NtlmBlocker::ProtectedUser) => &["delegation:D-64"],
             ChainFault::NtlmBarred(_) => &["delegation:D-40"],
-            ChainFault::WrongKey { .. } => &["delegation:D-32"],
-            ChainFault::NoEncryptionType { .. } => &["chains:C-83", "chains:C-86"],
+            ChainFault::WrongDecryptionKey { .. } => &["delegation:D-32"],
+            ChainFault::NoCommonEncryptionType { .. } => &["chains:C-83", "chains:C-86"],
             ChainFault::NotAllowedToDelegate { .. } => &["delegation:D-20", "delegation:D-22"],
             ChainFault::TgtWithheld { reason, .. } => {
                 reason.map_or(&["chains:C-35"], TgtWithheldReason::rules)
             }
-            ChainFault::KerberosOnly { .. } => &["chains:C-04", "delegation:D-25"],
-            ChainFault::SystemAsksAsComputer { .. } => &["chains:C-20", "chains:C-21", "chains:C-22"],
-            ChainFault::NotForwardable => &["chains:C-51", "delegation:D-05"],
-            ChainFault::NoImpersonation => &["delegation:D-52"],
-            ChainFault::Sensitive { .. } | ChainFault::Protected { .. } => &["chains:C-05"],
-            ChainFault::Disabled { .. } => &["delegation:D-60"],
-            ChainFault::GroupsUnreadable { .. } => &["chains:C-72"],
+            ChainFault::NoProtocolTransition { .. } => &["chains:C-04", "delegation:D-25"],
+            ChainFault::SmbUsesComputerAccount { .. } => &["chains:C-20", "chains:C-21", "chains:C-22"],
+            ChainFault::TicketNotForwardable => &["chains:C-51", "delegation:D-05"],
+            ChainFault::ClientForbidsImpersonation => &["delegation:D-52"],
+            ChainFault::SensitiveAccount { .. } | ChainFault::InProtectedUsers { .. } => &["chains:C-05"],
+            ChainFault::AccountDisabled { .. } => &["delegation:D-60"],
+            ChainFault::UserGroupsUnreadable { .. } => &["chains:C-72"],
             ChainFault::AccountWithoutSpn { .. } => &["chains:C-07", "delegation:D-13"],
             ChainFault::DelegationUnsupported => &["chains:C-43"],
             ChainFault::NoPasswordForCredSsp => &["chains:C-45"],
-            ChainFault::CalledByNodeName => &["chains:C-23"],
-            ChainFault::NotImpersonating => &["chains:C-03", "chains:C-16"],
-            ChainFault::Uncertain(Uncertainty::UndocumentedDelegation) => &["chains:C-44"],
-            ChainFault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => &["chains:C-12"],
-            ChainFault::Uncertain(Uncertainty::DisputedShareDelegation) => &["chains:C-21"],
+            ChainFault::ShareCalledByNodeName => &["chains:C-23"],
+            ChainFault::ServiceDoesNotImpersonate => &["chains:C-03", "chains:C-16"],
+            ChainFault::Uncertain(UnknownOutcomeReason::UndocumentedDelegation) => &["chains:C-44"],
+            ChainFault::Uncertain(UnknownOutcomeReason::KernelModeWithDomainAccount) => &["chains:C-12"],
+            ChainFault::Uncertain(UnknownOutcomeReason::ConflictingFileShareDocs) => &["chains:C-21"],
             ChainFault::Uncertain(_) => &["chains:C-02"],
-            ChainFault::Other(refusal) => refusal.rules,
+            ChainFault::OtherKdcRefusal(refusal) => refusal.rules,
         }
     }
 }

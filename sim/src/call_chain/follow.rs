@@ -13,7 +13,7 @@ use crate::delegation::mode::KdcMode;
 use crate::model::call::ProcessIdentity;
 use crate::second_hop::placement::RolePlacement;
 
-/// Simulates a call chain with its roles on the nodes of `placement`.
+/// Simulates a call chain, with each of its roles on the owner node that `placement` gives.
 pub fn simulate_chain(route: &CallRoute, placement: &RolePlacement, mode: KdcMode) -> CallChainOutcome {
     let mut state: Result<Logon, (usize, CallFailure)> = Ok(client_logon(route));
     let mut hops = Vec::with_capacity(route.legs.len());
@@ -25,22 +25,28 @@ pub fn simulate_chain(route: &CallRoute, placement: &RolePlacement, mode: KdcMod
     }
     let (verdict, ends_at, causes) = match state {
         Ok(logon) => (
-            logon.principal.verdict_on_arrival,
+            logon.principal.verdict_at_last_service,
             None,
-            default_impersonation_causes(route, logon.principal.verdict_on_arrival),
+            missing_impersonation_causes(route, logon.principal.verdict_at_last_service),
         ),
         Err((index, failure)) => (failure.verdict, Some(index), failure.causes),
     };
     for cause in &causes {
-        let rules = &mut hops[cause.hop].rules;
+        let rules = &mut hops[cause.hop].rule_ids;
         rules.extend(cause.fault.rules());
         rules.sort_unstable();
         rules.dedup();
     }
     let assumptions = assumptions.into_iter().collect();
-    let mut outcome =
-        CallChainOutcome { verdict, hops, stopped_at_hop: ends_at, causes, message: None, assumptions };
-    outcome.message = message::error_message(route, placement, &outcome);
+    let mut outcome = CallChainOutcome {
+        verdict,
+        hops,
+        stopped_at_hop: ends_at,
+        failure_causes: causes,
+        error_message: None,
+        assumptions,
+    };
+    outcome.error_message = message::error_message(route, placement, &outcome);
     outcome
 }
 
@@ -55,24 +61,25 @@ fn client_logon(route: &CallRoute) -> Logon {
 
 /// Reports a service that calls under its own account only because it does not impersonate by default. One
 /// that the estate configures that way is not reported.
-fn default_impersonation_causes(route: &CallRoute, verdict: ChainVerdict) -> Vec<FailureCause> {
+fn missing_impersonation_causes(route: &CallRoute, verdict: ChainVerdict) -> Vec<FailureCause> {
     let drops_by_default = |hop: &usize| {
-        route.legs[*hop].call.acts_as.is_none()
+        route.legs[*hop].call.calling_account.is_none()
             && !route.legs[hop - 1].service.service_type.row().impersonates_caller
     };
     let hop = (1..route.legs.len()).find(drops_by_default).filter(|_| verdict == ChainVerdict::AsService);
-    Vec::from_iter(hop.map(|hop| FailureCause { hop, fault: ChainFault::NotImpersonating }))
+    Vec::from_iter(hop.map(|hop| FailureCause { hop, fault: ChainFault::ServiceDoesNotImpersonate }))
 }
 
 fn domain_assumptions(route: &CallRoute) -> BTreeSet<ChainAssumption> {
-    let identities = route.legs.iter().flat_map(|leg| &leg.service.identities).chain([&route.client.user]);
+    let identities =
+        route.legs.iter().flat_map(|leg| &leg.service.identity_per_node).chain([&route.client.user]);
     let domains: BTreeSet<String> = identities
         .filter_map(|identity| match identity {
-            ProcessIdentity::Domain { domain, .. } => domain.as_deref().map(str::to_lowercase),
+            ProcessIdentity::DomainAccount { domain, .. } => domain.as_deref().map(str::to_lowercase),
             _ => None,
         })
         .collect();
-    let one_domain = (domains.len() > 1).then_some(ChainAssumption::OneDomain);
-    let short_names = route.context.dns_name.is_none().then_some(ChainAssumption::ShortNames);
+    let one_domain = (domains.len() > 1).then_some(ChainAssumption::AccountsInOneDomain);
+    let short_names = route.context.dns_domain.is_none().then_some(ChainAssumption::ShortHostNamesInSpns);
     one_domain.into_iter().chain(short_names).collect()
 }

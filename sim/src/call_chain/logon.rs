@@ -24,7 +24,7 @@ pub(super) struct Logon {
 #[derive(Debug, Clone)]
 pub(super) struct Principal {
     /// The verdict of the call chain if this account reaches its last service.
-    pub(super) verdict_on_arrival: ChainVerdict,
+    pub(super) verdict_at_last_service: ChainVerdict,
     pub(super) account: PrincipalAccount,
     /// The account name that other computers see.
     pub(super) name: String,
@@ -54,7 +54,7 @@ pub(super) enum Credential {
     ForwardedTgt(Ticket),
     /// The caller's ticket for this service, and the reason why no TGT came with it.
     ServiceTicket(Ticket, Option<TgtWithheldReason>),
-    /// No credentials that a domain controller accepts, with the reason.
+    /// The session has no credentials that a domain controller accepts. The field says why.
     Unusable(MissingTicketReason),
 }
 
@@ -97,25 +97,27 @@ impl Principal {
         let in_domain =
             |name: &str| (PrincipalAccount::Domain(name.to_owned()), route.qualified_account_name(name));
         let (account, name) = match identity {
-            ProcessIdentity::Domain { name, domain: Some(domain) } => {
+            ProcessIdentity::DomainAccount { name, domain: Some(domain) } => {
                 (PrincipalAccount::Domain(name.clone()), format!(r"{domain}\{name}"))
             }
-            ProcessIdentity::Domain { name, domain: None } => in_domain(name),
-            ProcessIdentity::NotStated(name) => (PrincipalAccount::Domain(name.clone()), name.clone()),
-            ProcessIdentity::Computer { .. } => in_domain(&computer_account(computer)),
+            ProcessIdentity::DomainAccount { name, domain: None } => in_domain(name),
+            ProcessIdentity::UnknownSqlAccount(name) => {
+                (PrincipalAccount::Domain(name.clone()), name.clone())
+            }
+            ProcessIdentity::ComputerAccount { .. } => in_domain(&computer_account(computer)),
             ProcessIdentity::LocalService => (PrincipalAccount::LocalService, ANONYMOUS_LOGON.to_owned()),
-            ProcessIdentity::Local(name) => (PrincipalAccount::LocalUser, name.clone()),
+            ProcessIdentity::LocalUser(name) => (PrincipalAccount::LocalUser, name.clone()),
         };
         let local_name = match identity {
-            ProcessIdentity::Computer { local_name } => local_name.clone(),
+            ProcessIdentity::ComputerAccount { local_name } => local_name.clone(),
             ProcessIdentity::LocalService => Some(r"NT AUTHORITY\LOCAL SERVICE".to_owned()),
             _ => None,
         };
-        Principal { verdict_on_arrival: verdict, account, name, local_name }
+        Principal { verdict_at_last_service: verdict, account, name, local_name }
     }
 
     pub(super) fn sql_login(name: &str) -> Principal {
         let (verdict, account) = (ChainVerdict::AsStoredLogin, PrincipalAccount::SqlLogin);
-        Principal { verdict_on_arrival: verdict, account, name: name.to_owned(), local_name: None }
+        Principal { verdict_at_last_service: verdict, account, name: name.to_owned(), local_name: None }
     }
 }

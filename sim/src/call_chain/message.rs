@@ -6,18 +6,18 @@ use super::route::CallRoute;
 use crate::second_hop::placement::RolePlacement;
 
 /// The error for a share that does not exist under the name that was called (`chains:C-23`).
-const SHARE_NOT_FOUND: &str = "The network name cannot be found.";
+const SHARE_NOT_FOUND_MESSAGE: &str = "The network name cannot be found.";
 /// The error of WinRM for CredSSP without a `WSMAN` SPN (`chains:C-46`).
-const CREDSSP_WITHOUT_SPN: &str = "A computer policy does not allow the delegation of the user credentials to the target computer because the computer is not trusted. (0x803381A4)";
+const CREDSSP_WITHOUT_SPN_MESSAGE: &str = "A computer policy does not allow the delegation of the user credentials to the target computer because the computer is not trusted. (0x803381A4)";
 /// The error of MIT Kerberos for an SPN that no account has (`chains:C-56`).
-const UNKNOWN_SPN: &str = "Server not found in Kerberos database";
+const UNKNOWN_SPN_MESSAGE: &str = "Server not found in Kerberos database";
 
 pub(super) fn error_message(
     route: &CallRoute,
     placement: &RolePlacement,
     outcome: &CallChainOutcome,
 ) -> Option<String> {
-    let (first, last) = (&outcome.causes.first()?.fault, &outcome.causes.last()?.fault);
+    let (first, last) = (&outcome.failure_causes.first()?.fault, &outcome.failure_causes.last()?.fault);
     let hop = outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1);
     let target = route.endpoint(hop, placement);
     let messages = target.type_info().refusal_messages;
@@ -26,18 +26,18 @@ pub(super) fn error_message(
         ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered | NoKerberosReason::SpnDuplicate(_))
     );
     let message = match (outcome.verdict, last) {
-        (ChainVerdict::Anonymous, _) => messages.anonymous_logon,
-        (ChainVerdict::AsService, _) => messages.no_permission,
-        (ChainVerdict::Refused, ChainFault::CalledByNodeName) => SHARE_NOT_FOUND,
-        (ChainVerdict::Refused, ChainFault::WrongKey { .. }) => messages.wrong_ticket_key,
+        (ChainVerdict::Anonymous, _) => messages.anonymous_logon_message,
+        (ChainVerdict::AsService, _) => messages.no_permission_message,
+        (ChainVerdict::Refused, ChainFault::ShareCalledByNodeName) => SHARE_NOT_FOUND_MESSAGE,
+        (ChainVerdict::Refused, ChainFault::WrongDecryptionKey { .. }) => messages.wrong_ticket_key_message,
         (ChainVerdict::Refused, _) if has_no_spn && outcome.hops[hop].protocol == HopProtocol::CredSsp => {
-            CREDSSP_WITHOUT_SPN
+            CREDSSP_WITHOUT_SPN_MESSAGE
         }
         (ChainVerdict::Refused, ChainFault::NtlmBarred(NtlmBlocker::Caller)) if has_no_spn && hop == 0 => {
-            UNKNOWN_SPN
+            UNKNOWN_SPN_MESSAGE
         }
-        (ChainVerdict::Refused, ChainFault::NtlmBarred(_)) => messages.ntlm_refused,
-        (ChainVerdict::Refused, _) => messages.other_refusal,
+        (ChainVerdict::Refused, ChainFault::NtlmBarred(_)) => messages.ntlm_refused_message,
+        (ChainVerdict::Refused, _) => messages.other_refusal_message,
         _ => return None,
     };
     let caller = hop.checked_sub(1).map(|before| route.legs[before].service.service_type.row());
@@ -50,7 +50,7 @@ pub(super) fn error_message(
     let template = report.map_or_else(|| message.to_owned(), |(_, text)| text.replace("{message}", message));
     // A template has one placeholder at most, so a name that looks like one is never replaced.
     Some(match template.contains("{account}") {
-        true => template.replace("{account}", outcome.arrives_as().unwrap_or_default()),
+        true => template.replace("{account}", outcome.account_at_last_service().unwrap_or_default()),
         false => template.replace("{host}", &target.called_host(&route.legs[hop].call)),
     })
 }

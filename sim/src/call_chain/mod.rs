@@ -32,7 +32,9 @@ pub use endpoint::Endpoint;
 pub use failover::{
     ChainRegression, regressions_after_change, regressions_after_failover, regressions_on_other_owners,
 };
-pub use fault::{ChainFault, FailureCause, MissingTicketReason, NoKerberosReason, NtlmBlocker, Uncertainty};
+pub use fault::{
+    ChainFault, FailureCause, MissingTicketReason, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason,
+};
 pub use follow::simulate_chain;
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
 pub use remedies::FixApproach;

@@ -5,7 +5,7 @@ use super::fault::FailureCause;
 use crate::delegation::hop::Mechanism;
 use crate::delegation::step::HopStep;
 
-/// The account that arrives at the end of a chain.
+/// The overall result of a call chain: which kind of account its last service sees, if any.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ChainVerdict {
     /// The last service sees the client's user.
@@ -14,7 +14,7 @@ pub enum ChainVerdict {
     AsService,
     /// The last service sees a login that is stored somewhere in the chain.
     AsStoredLogin,
-    /// The result is unknown, because no source covers the case or the estate lacks a fact.
+    /// The result is unknown, because no known documentation covers the case or the estate lacks a fact.
     Unknown,
     /// A service of the chain sees ANONYMOUS LOGON.
     Anonymous,
@@ -83,30 +83,32 @@ pub struct HopOutcome {
     /// Whether the call stays within one computer.
     pub is_local: bool,
     /// The kind of delegation that the caller uses or tries.
-    pub mechanism: Option<Mechanism>,
-    /// The account or login that the service sees; `None` if nobody arrives, or if that is unknown.
-    pub arrives_as: Option<String>,
-    /// The ids of the rules that decide the hop.
-    pub rules: Vec<&'static str>,
+    pub delegation_mechanism: Option<Mechanism>,
+    /// The account or login that the called service sees; `None` if the logon fails, or if its result is
+    /// unknown.
+    pub authenticated_account: Option<String>,
+    /// The ids of the documented or assumed Windows behaviors that decide this call, such as `chains:C-04`.
+    pub rule_ids: Vec<&'static str>,
     /// The Kerberos and NTLM exchanges of the call, in order.
-    pub steps: Vec<HopStep>,
+    pub auth_steps: Vec<HopStep>,
 }
 
-/// The result of a call chain in one placement of its roles. Hops are counted from 0.
+/// The result of a call chain for one assignment of its roles to owner nodes. Hops (calls) are counted from
+/// 0.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CallChainOutcome {
     /// The kind of account that reaches the last service, if any does.
     pub verdict: ChainVerdict,
     /// The result of each call, in order.
     pub hops: Vec<HopOutcome>,
-    /// The hop at which the chain fails or becomes unknown.
+    /// The index of the call at which the chain fails, or from which its result is unknown.
     pub stopped_at_hop: Option<usize>,
     /// The reasons why the user's identity does not reach the last service, in the order in which to repair
     /// them. Empty if the chain works as the estate intends.
-    pub causes: Vec<FailureCause>,
+    pub failure_causes: Vec<FailureCause>,
     /// The error message that users see. If a service's account reaches the end, they see it only if that
     /// account lacks permission.
-    pub message: Option<String>,
+    pub error_message: Option<String>,
     /// The assumed defaults that decide the result.
     pub assumptions: Vec<ChainAssumption>,
 }
@@ -118,33 +120,33 @@ impl CallChainOutcome {
     }
 
     /// The first hop to repair in a broken chain.
-    pub fn cause_hop(&self) -> Option<usize> {
-        self.causes.first().map(|cause| cause.hop).filter(|_| self.verdict.is_broken())
+    pub fn first_hop_to_repair(&self) -> Option<usize> {
+        self.failure_causes.first().map(|cause| cause.hop).filter(|_| self.verdict.is_broken())
     }
 
     /// The account or login that the last service sees.
-    pub fn arrives_as(&self) -> Option<&str> {
-        self.hops.last()?.arrives_as.as_deref()
+    pub fn account_at_last_service(&self) -> Option<&str> {
+        self.hops.last()?.authenticated_account.as_deref()
     }
 
     /// Whether a service holds a TGT of its caller and uses it.
     pub fn uses_forwarded_tgt(&self) -> bool {
-        self.hops.iter().any(|hop| hop.mechanism == Some(Mechanism::ForwardedTgt))
+        self.hops.iter().any(|hop| hop.delegation_mechanism == Some(Mechanism::ForwardedTgt))
     }
 
     /// Whether two outcomes have the same verdict and the same protocol at each hop.
-    pub fn behaves_like(&self, other: &CallChainOutcome) -> bool {
+    pub fn same_verdict_and_protocols(&self, other: &CallChainOutcome) -> bool {
         self.verdict == other.verdict
             && self.hops.iter().map(|hop| hop.protocol).eq(other.hops.iter().map(|hop| hop.protocol))
     }
 
     /// Whether two outcomes differ at most in the nodes that run the services.
-    pub(super) fn is_same_result(&self, other: &CallChainOutcome) -> bool {
+    pub(super) fn equals_ignoring_nodes(&self, other: &CallChainOutcome) -> bool {
         let same_arrival = |(one, other): (&HopOutcome, &HopOutcome)| {
-            one.arrives_as == other.arrives_as && one.is_local == other.is_local
+            one.authenticated_account == other.authenticated_account && one.is_local == other.is_local
         };
-        self.behaves_like(other)
-            && self.causes == other.causes
+        self.same_verdict_and_protocols(other)
+            && self.failure_causes == other.failure_causes
             && self.hops.iter().zip(&other.hops).all(same_arrival)
     }
 }

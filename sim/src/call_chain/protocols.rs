@@ -2,7 +2,7 @@
 
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
-use super::fault::{ChainFault, MissingTicketReason, NoKerberosReason, NtlmBlocker, Uncertainty};
+use super::fault::{ChainFault, MissingTicketReason, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason};
 use super::logon::{Credential, Logon};
 use super::outcome::{ChainVerdict, HopProtocol};
 use crate::delegation::directory::SpnOwner;
@@ -20,14 +20,14 @@ impl Connection<'_> {
     /// the caller's service ticket (KB2005838).
     pub(super) fn log_on_locally(&mut self, logon: &Logon) -> Logon {
         let host = self.target.called_host(self.call);
-        let is_alias = self.call.host.is_some()
+        let is_alias = self.call.target_host.is_some()
             && self.outcome.spn.is_some()
             && ![self.target.computer, &self.target.service.host, "localhost"]
                 .iter()
                 .any(|own| short_host_name(own).eq_ignore_ascii_case(short_host_name(&host)));
         self.assumptions.extend(is_alias.then(|| ChainAssumption::LoopbackAllowed(host.clone())));
         let name = logon.principal.name.as_str();
-        self.exchanges.record_success(
+        self.auth_exchanges.record_success(
             StepKind::BackLocal,
             [name, &host, name],
             &["chains:C-13", "delegation:D-01"],
@@ -36,7 +36,7 @@ impl Connection<'_> {
         logon.at_next_service(match &logon.credential {
             // From here on the service's own libraries decide about forwarding, not the client program.
             Credential::Password(client) => Credential::Password(hop::ClientSettings {
-                forwarding: TgtForwarding::IfTrusted,
+                tgt_forwarding: TgtForwarding::IfTrusted,
                 level: hop::ImpersonationLevel::Delegate,
                 ..client.clone()
             }),
@@ -60,10 +60,10 @@ impl Connection<'_> {
             None => [StepKind::ClientAs, StepKind::ClientTgs],
             Some(_) => [StepKind::FrontAs, StepKind::FrontTgs],
         };
-        let tgt = self.exchanges.request_tgt(sign_in, account, client.asks_forwardable);
+        let tgt = self.auth_exchanges.request_tgt(sign_in, account, client.asks_forwardable);
         let tgt = tgt.map_err(|refusal| self.kdc_refusal_failure(refusal, &[account]))?;
         let ticket = match (
-            self.exchanges.request_service_ticket(request, account, &tgt, &spn),
+            self.auth_exchanges.request_service_ticket(request, account, &tgt, &spn),
             self.spn_problem(&spn),
         ) {
             (Ok(ticket), _) => ticket,
@@ -85,7 +85,7 @@ impl Connection<'_> {
         if !matches!(bar, Some(NtlmBlocker::Caller | NtlmBlocker::Service)) {
             self.outcome.protocol = HopProtocol::Ntlm;
             // `bar` already tells whether it succeeds; the exchange is recorded for the trace.
-            self.exchanges.log_on_with_ntlm(account, &host, &["delegation:D-40"]).ok();
+            self.auth_exchanges.log_on_with_ntlm(account, &host, &["delegation:D-40"]).ok();
         }
         if let Some(bar) = bar {
             let causes = vec![
@@ -97,10 +97,10 @@ impl Connection<'_> {
         if reason == NoKerberosReason::CalledByIpAddress
             && self.target.type_info().credssp_spn_class.is_some()
         {
-            self.assumptions.push(ChainAssumption::TrustedHost(host));
+            self.assumptions.push(ChainAssumption::InWinRmTrustedHosts(host));
         }
-        self.outcome.rules.extend(ChainFault::NoKerberos(reason.clone()).rules());
-        Ok(Credential::Unusable(MissingTicketReason::Ntlm(reason)))
+        self.outcome.rule_ids.extend(ChainFault::NoKerberos(reason.clone()).rules());
+        Ok(Credential::Unusable(MissingTicketReason::CallerUsedNtlm(reason)))
     }
 
     /// Logs on with CredSSP, which authenticates the server and then sends it the password (`chains:C-45`,
@@ -112,20 +112,20 @@ impl Connection<'_> {
     ) -> Result<Credential, CallFailure> {
         self.outcome.protocol = HopProtocol::CredSsp;
         self.outcome.spn = self.target.credssp_spn(self.call);
-        self.outcome.rules.extend(["chains:C-45", "chains:C-46"]);
+        self.outcome.rule_ids.extend(["chains:C-45", "chains:C-46"]);
         self.assumptions.push(ChainAssumption::CredSspEnabled(self.target.service.name.clone()));
         let Credential::Password(client) = credential else {
-            return Err(self.refused_failure(ChainFault::NoPasswordForCredSsp));
+            return Err(self.failure_from_fault(ChainFault::NoPasswordForCredSsp));
         };
         if self.find_account(account).is_some_and(|account| account.protected) {
-            return Err(self.refused_failure(ChainFault::Protected { account: account.to_owned() }));
+            return Err(self.failure_from_fault(ChainFault::InProtectedUsers { account: account.to_owned() }));
         }
-        let server_only = hop::ClientSettings { forwarding: TgtForwarding::Never, ..client.clone() };
+        let server_only = hop::ClientSettings { tgt_forwarding: TgtForwarding::Never, ..client.clone() };
         // Policy lets the password go only to a server that Kerberos has identified, unless it is called by
         // address.
         let problem = self.outcome.spn.as_ref().and_then(|spn| self.spn_problem(spn));
         if let Some(reason) = problem {
-            return Err(self.refused_failure(ChainFault::NoKerberos(reason)));
+            return Err(self.failure_from_fault(ChainFault::NoKerberos(reason)));
         }
         let authenticated = self.log_on_with_password(account, &server_only);
         self.outcome.protocol = HopProtocol::CredSsp;
@@ -139,16 +139,19 @@ impl Connection<'_> {
         };
         let (keys, to) = (self.target.decrypting_accounts(), self.target);
         let kind = if self.caller.is_none() { StepKind::FrontAccept } else { StepKind::BackAccept };
-        let accepted = self.exchanges.present_ticket(kind, holder, ticket, &keys);
-        self.assume_spns(owner, &ticket.service);
-        self.assume_kernel_mode();
+        let accepted = self.auth_exchanges.present_ticket(kind, holder, ticket, &keys);
+        self.assume_spns_registered(owner, &ticket.service);
+        self.assume_iis_kernel_mode();
         accepted.map_err(|_| match to.identity {
-            ProcessIdentity::NotStated(_) => {
-                self.uncertain_failure(Uncertainty::AccountNotStated(to.service.name.clone()))
+            ProcessIdentity::UnknownSqlAccount(_) => {
+                self.failure_from_uncertainty(UnknownOutcomeReason::AccountNotStated(to.service.name.clone()))
             }
             _ => {
                 self.note_identity_assumption(to);
-                self.refused_failure(ChainFault::WrongKey { owner: owner.clone(), key: keys[0].clone() })
+                self.failure_from_fault(ChainFault::WrongDecryptionKey {
+                    owner: owner.clone(),
+                    key: keys[0].clone(),
+                })
             }
         })
     }
@@ -163,11 +166,13 @@ impl Connection<'_> {
         if let Some(reason) = TgtWithheldReason::for_request(client, tgt, &ticket) {
             return Credential::ServiceTicket(ticket, Some(reason));
         }
-        if self.caller.is_none() && client.forwarding == TgtForwarding::IfTrusted {
+        if self.caller.is_none() && client.tgt_forwarding == TgtForwarding::IfTrusted {
             self.assumptions.push(ChainAssumption::ForwardsTgt(self.route.client.name.clone()));
         }
-        self.outcome.rules.extend((client.forwarding == TgtForwarding::Always).then_some("chains:C-52"));
-        match self.exchanges.request_forwarded_tgt(tgt) {
+        self.outcome
+            .rule_ids
+            .extend((client.tgt_forwarding == TgtForwarding::Always).then_some("chains:C-52"));
+        match self.auth_exchanges.request_forwarded_tgt(tgt) {
             Ok(forwarded) => Credential::ForwardedTgt(forwarded),
             Err(_) => Credential::ServiceTicket(ticket, Some(TgtWithheldReason::NotForwardable)),
         }
@@ -178,31 +183,31 @@ impl Connection<'_> {
         if self.target.accepted_protocols() == AcceptedProtocols::Ntlm {
             if self.target.service.accepted_protocols.is_none() {
                 self.assumptions.push(ChainAssumption::AcceptsOnlyNtlm(self.target.service.name.clone()));
-                self.outcome.rules.push("chains:C-60");
+                self.outcome.rule_ids.push("chains:C-60");
             }
-            return Err(NoKerberosReason::ServiceAcceptsNtlm);
+            return Err(NoKerberosReason::ServiceAcceptsOnlyNtlm);
         }
         if self.offered_protocol() == Authentication::Ntlm {
-            return Err(NoKerberosReason::CallerOffersNtlm);
+            return Err(NoKerberosReason::CallerOffersOnlyNtlm);
         }
         let spn = self.outcome.spn.clone().ok_or(NoKerberosReason::CalledByIpAddress)?;
         let key = self.target.decrypting_account().ok_or(NoKerberosReason::ServiceHasNoKey)?;
-        self.outcome.rules.extend(self.call.cname_of.as_ref().map(|_| "chains:C-11"));
+        self.outcome.rule_ids.extend(self.call.cname_target.as_ref().map(|_| "chains:C-11"));
         if self.spn_problem(&spn).is_some() {
-            self.assume_if_unlisted(&key, ChainAssumption::NoFurtherSpns);
-            if let (ProcessIdentity::Domain { name, .. }, true) =
+            self.assume_for_unlisted_account(&key, ChainAssumption::OnlyDefaultSpns);
+            if let (ProcessIdentity::DomainAccount { name, .. }, true) =
                 (self.target.identity, self.target.decrypts_in_kernel())
             {
-                self.assume_if_unlisted(name, ChainAssumption::NoFurtherSpns);
+                self.assume_for_unlisted_account(name, ChainAssumption::OnlyDefaultSpns);
             }
-            self.assume_kernel_mode();
+            self.assume_iis_kernel_mode();
         }
         Ok(spn)
     }
 
     /// The reason why the domain controller issues no ticket for an SPN.
     pub(super) fn spn_problem(&self, spn: &str) -> Option<NoKerberosReason> {
-        let Kdc { directory, mode, .. } = self.exchanges.kdc;
+        let Kdc { directory, mode, .. } = self.auth_exchanges.kdc;
         match directory.owner(spn, mode) {
             SpnOwner::Nobody => Some(NoKerberosReason::SpnNotRegistered),
             SpnOwner::Several => Some(NoKerberosReason::SpnDuplicate(self.route.spn_owners(spn).1)),
@@ -216,27 +221,27 @@ impl Connection<'_> {
         } else if self.target.accepted_protocols() == AcceptedProtocols::Kerberos {
             Some(NtlmBlocker::Service)
         } else {
-            (self.route.policy.ntlm == NtlmPolicy::Blocked).then_some(NtlmBlocker::Domain)
+            (self.route.domain_policy.ntlm == NtlmPolicy::Blocked).then_some(NtlmBlocker::Domain)
         }
     }
 
     /// Notes the assumption of IIS kernel mode. Under a domain account, it decides which account must have
     /// the SPN (`chains:C-12`).
-    fn assume_kernel_mode(&mut self) {
+    fn assume_iis_kernel_mode(&mut self) {
         let to = self.target;
         if to.decrypts_in_kernel() && to.has_domain_account() && to.service.use_app_pool_credentials.is_none()
         {
-            self.assumptions.push(ChainAssumption::KernelMode(to.service.name.clone()));
+            self.assumptions.push(ChainAssumption::IisKernelModeAuth(to.service.name.clone()));
         }
     }
 
     /// Notes the assumption that a service has registered its own SPNs. A computer's `HOST/` SPNs are not
     /// reported as an assumption.
-    fn assume_spns(&mut self, owner: &str, spn: &str) {
+    fn assume_spns_registered(&mut self, owner: &str, spn: &str) {
         let is_default = self.target.default_spns().iter().any(|default| default.eq_ignore_ascii_case(spn));
         if is_default && !self.route.context.has_stated_spns(owner) {
             let (account, service) = (owner.to_owned(), self.target.service.name.clone());
-            self.assumptions.push(ChainAssumption::HasSpns { account, service });
+            self.assumptions.push(ChainAssumption::AccountHasServiceSpns { account, service });
         }
     }
 }

@@ -22,18 +22,18 @@ pub struct Fix {
     /// The changes, in the order in which to make them.
     pub changes: Vec<RouteChange>,
     /// The call chain with the changes applied.
-    pub route: CallRoute,
+    pub fixed_route: CallRoute,
     /// The simulated result after the changes.
     pub outcome: CallChainOutcome,
     /// The other call chains that work now but would fail after the changes, each as the names on its path.
-    pub broken_chains: Vec<Vec<String>>,
+    pub newly_broken_chains: Vec<Vec<String>>,
 }
 
-/// A chain of the estate that works, with the placement in which it does.
+/// A call chain that works, with the owner nodes of its roles for which it does.
 pub(super) type WorkingChain<'a> = (&'a CallRoute, &'a RolePlacement);
 
-/// Finds the fixes for a call chain, safest first. Each works in all `placements`, and reports its outcome in
-/// the first.
+/// Finds the fixes for a call chain, safest first. Each works for all `placements` (assignments of roles to
+/// owner nodes), and reports its outcome for the first of them.
 pub(super) fn find_fixes(
     route: &CallRoute,
     placements: &[&RolePlacement],
@@ -41,10 +41,14 @@ pub(super) fn find_fixes(
     mode: KdcMode,
 ) -> Vec<Fix> {
     let wants_user = simulate_chain(route, placements[0], mode).verdict.is_success();
-    let mut search =
-        FixSearch { placements, mode, requires_user_identity: wants_user, alternatives: BTreeMap::new() };
+    let mut search = FixSearch {
+        role_placements: placements,
+        kdc_mode: mode,
+        requires_user_identity: wants_user,
+        drafts_by_skipped_approach: BTreeMap::new(),
+    };
     let mut drafts = Vec::from_iter(search.complete_draft(DraftFix::new(route), None));
-    for (approach, draft) in std::mem::take(&mut search.alternatives) {
+    for (approach, draft) in std::mem::take(&mut search.drafts_by_skipped_approach) {
         drafts.extend(search.complete_draft(draft, Some(approach)));
     }
     let mut all: Vec<Fix> = Vec::new();
@@ -55,13 +59,13 @@ pub(super) fn find_fixes(
                 remedies.iter().map(|remedy| remedy.approach).max().unwrap_or(FixApproach::CorrectSettings);
             let (outcome, breaks) =
                 (simulate_chain(&route, placements[0], mode), chains_broken_by(&changes, working, mode));
-            all.push(Fix { approach, changes, route, outcome, broken_chains: breaks });
+            all.push(Fix { approach, changes, fixed_route: route, outcome, newly_broken_chains: breaks });
         }
     }
     let renames =
         |fix: &Fix| fix.changes.iter().any(|change| changes_users_host_name(route, placements[0], change));
     all.sort_by_key(|fix| {
-        (fix.approach.weakens_security(), !fix.broken_chains.is_empty(), renames(fix), fix.approach)
+        (fix.approach.weakens_security(), !fix.newly_broken_chains.is_empty(), renames(fix), fix.approach)
     });
     all
 }
@@ -70,7 +74,7 @@ pub(super) fn find_fixes(
 /// an address never gets a ticket.
 fn changes_users_host_name(route: &CallRoute, placement: &RolePlacement, change: &RouteChange) -> bool {
     let call = &route.legs[0].call;
-    matches!(change, RouteChange::Call(position, CallChange::UseHost(_)) if *position == call.position)
+    matches!(change, RouteChange::Call(position, CallChange::UseHost(_)) if *position == call.index_in_file)
         && route.endpoint(0, placement).requested_spn(call).is_some()
 }
 
@@ -93,7 +97,7 @@ impl DraftFix {
     fn with_remedy(mut self, remedy: &CandidateRemedy) -> Option<DraftFix> {
         let before = self.changes.len();
         for change in &remedy.changes {
-            if self.changes.iter().any(|earlier| change.reverses(earlier)) {
+            if self.changes.iter().any(|earlier| change.undoes_change(earlier)) {
                 return None;
             }
             if !self.changes.contains(change) {
@@ -107,39 +111,47 @@ impl DraftFix {
 }
 
 struct FixSearch<'a> {
-    placements: &'a [&'a RolePlacement],
-    mode: KdcMode,
+    role_placements: &'a [&'a RolePlacement],
+    kdc_mode: KdcMode,
     /// Whether the chain already works under a service's account, so that the goal is to pass on the user's
     /// identity.
     requires_user_identity: bool,
-    /// For each strategy that the first fix skipped, the draft that applies it at the earliest step.
-    alternatives: BTreeMap<FixApproach, DraftFix>,
+    /// For each fix strategy that the search passed over while it built the safest fix, a partial fix that
+    /// uses this strategy as early as possible.
+    drafts_by_skipped_approach: BTreeMap<FixApproach, DraftFix>,
 }
 
 impl FixSearch<'_> {
-    fn meets_goal(&self, outcome: &CallChainOutcome) -> bool {
-        if self.requires_user_identity { outcome.causes.is_empty() } else { outcome.verdict.is_success() }
+    fn is_chain_fixed(&self, outcome: &CallChainOutcome) -> bool {
+        if self.requires_user_identity {
+            outcome.failure_causes.is_empty()
+        } else {
+            outcome.verdict.is_success()
+        }
     }
 
-    /// Adds remedies until the chain works in every placement, choosing `preferred` where possible. It
-    /// terminates because each step adds a new change, and a chain has finitely many.
+    /// Adds remedies to a partial fix until the call chain works on all owner nodes under test, choosing the
+    /// strategy `preferred` where possible. It terminates because each step adds a new change, and a chain
+    /// has finitely many.
     fn complete_draft(&mut self, mut draft: DraftFix, preferred: Option<FixApproach>) -> Option<DraftFix> {
         loop {
-            let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.mode);
-            let mut outcomes = self.placements.iter().map(|placement| (*placement, outcome(placement)));
-            let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !self.meets_goal(outcome)) else {
+            let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.kdc_mode);
+            let mut outcomes = self.role_placements.iter().map(|placement| (*placement, outcome(placement)));
+            let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !self.is_chain_fixed(outcome))
+            else {
                 return Some(draft);
             };
             let mut remedies = propose_remedies(&draft.route, placement, &outcome);
             // A fix drops the user's identity or weakens security only if that is its declared strategy.
-            let is_fallback = |approach: FixApproach| approach >= FixApproach::ServiceAccount;
+            let is_fallback = |approach: FixApproach| approach >= FixApproach::ConnectAsServiceAccount;
             let chosen = remedies.iter().position(|remedy| Some(remedy.approach) == preferred);
             let chosen = chosen.or_else(|| remedies.iter().position(|remedy| !is_fallback(remedy.approach)));
             let chosen = chosen.map(|at| remedies.remove(at));
             for other in remedies.iter().filter(|_| preferred.is_none()) {
-                if !self.alternatives.contains_key(&other.approach) {
+                if !self.drafts_by_skipped_approach.contains_key(&other.approach) {
                     let alternative = draft.clone().with_remedy(other);
-                    self.alternatives.extend(alternative.map(|alternative| (other.approach, alternative)));
+                    self.drafts_by_skipped_approach
+                        .extend(alternative.map(|alternative| (other.approach, alternative)));
                 }
             }
             draft = draft.with_remedy(&chosen?)?;
@@ -150,17 +162,17 @@ impl FixSearch<'_> {
     /// some serve callers that are not on this route.
     fn remove_redundant_remedies(&self, original: &CallRoute, mut draft: DraftFix) -> DraftFix {
         loop {
-            let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.mode);
-            let wanted: Vec<CallChainOutcome> = self.placements.iter().map(outcome).collect();
+            let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.kdc_mode);
+            let wanted: Vec<CallChainOutcome> = self.role_placements.iter().map(outcome).collect();
             let without = |skipped: usize| {
                 let mut kept = draft.remedies.iter().enumerate().filter(|(at, _)| *at != skipped);
                 kept.try_fold(DraftFix::new(original), |shorter, (_, remedy)| shorter.with_remedy(remedy))
             };
             let is_as_good = |shorter: &DraftFix| {
-                self.placements.iter().zip(&wanted).all(|(placement, wanted)| {
-                    let outcome = simulate_chain(&shorter.route, placement, self.mode);
-                    self.meets_goal(&outcome)
-                        && outcome.behaves_like(wanted)
+                self.role_placements.iter().zip(&wanted).all(|(placement, wanted)| {
+                    let outcome = simulate_chain(&shorter.route, placement, self.kdc_mode);
+                    self.is_chain_fixed(&outcome)
+                        && outcome.same_verdict_and_protocols(wanted)
                         && (wanted.uses_forwarded_tgt() || !outcome.uses_forwarded_tgt())
                 })
             };
@@ -180,7 +192,7 @@ fn chains_broken_by(
     mode: KdcMode,
 ) -> Vec<Vec<String>> {
     let breaks = |(route, placement): &&WorkingChain<'_>| {
-        changes.iter().any(|change| change.affects(route)) && {
+        changes.iter().any(|change| change.affects_route(route)) && {
             let mut changed = (*route).clone();
             changes.iter().for_each(|change| change.apply(&mut changed));
             !simulate_chain(&changed, placement, mode).verdict.is_success()

@@ -26,7 +26,7 @@ pub struct CallRoute {
     /// The domain accounts that can affect the chain.
     pub directory: Directory,
     /// The settings of the domain controllers.
-    pub policy: DomainPolicy,
+    pub domain_policy: DomainPolicy,
     pub(super) context: Arc<RouteContext>,
 }
 
@@ -39,12 +39,12 @@ pub struct RouteLeg {
     pub service: CalledService,
 }
 
-/// The facts that all routes of an estate share.
+/// The domain and node names, and the account facts, that all call chains of an estate share.
 #[derive(Debug)]
 pub(super) struct RouteContext {
-    pub(super) dns_name: Option<String>,
+    pub(super) dns_domain: Option<String>,
     netbios_name: Option<String>,
-    nodes: Vec<String>,
+    node_names: Vec<String>,
     /// The accounts that the estate lists, in lower case.
     listed_accounts: BTreeSet<String>,
     /// The accounts whose SPNs the estate lists, in lowercase.
@@ -57,9 +57,9 @@ impl RouteContext {
     fn from_estate(estate: &Estate) -> RouteContext {
         let stated = || estate.domain.stated.iter();
         RouteContext {
-            dns_name: estate.domain.dns_name.clone(),
+            dns_domain: estate.domain.dns_name.clone(),
             netbios_name: estate.call_graph.netbios_name.clone(),
-            nodes: estate.cluster.nodes.iter().map(|node| node.name.clone()).collect(),
+            node_names: estate.cluster.nodes.iter().map(|node| node.name.clone()).collect(),
             listed_accounts: stated().map(|account| account.name.to_lowercase()).collect(),
             accounts_with_stated_spns: stated()
                 .filter(|one| one.spns.is_some())
@@ -70,7 +70,7 @@ impl RouteContext {
     }
 
     pub(super) fn is_node_name(&self, host: &str) -> bool {
-        self.nodes.iter().any(|node| short_host_name(node).eq_ignore_ascii_case(short_host_name(host)))
+        self.node_names.iter().any(|node| short_host_name(node).eq_ignore_ascii_case(short_host_name(host)))
     }
 
     pub(super) fn is_account_listed(&self, account: &str) -> bool {
@@ -106,9 +106,9 @@ impl CallRoute {
         let node = service.role.and_then(|role| placement.owner(role));
         Endpoint {
             service,
-            computer: node.map_or(&service.host, |node| &self.context.nodes[node.index()]),
+            computer: node.map_or(&service.host, |node| &self.context.node_names[node.index()]),
             identity: service.identity(node),
-            dns_name: self.context.dns_name.as_deref(),
+            dns_name: self.context.dns_domain.as_deref(),
         }
     }
 
@@ -136,16 +136,19 @@ impl CallRoute {
 
 /// Lists every call chain of an estate, sorted by the names on its path.
 pub fn all_routes(estate: &Estate) -> Vec<CallRoute> {
-    routes_through(estate, |_| true)
+    routes_through_services(estate, |_| true)
 }
 
 /// Lists the call chains that pass through a service for which `is_wanted` holds.
-pub(super) fn routes_through(estate: &Estate, is_wanted: impl Fn(&CalledService) -> bool) -> Vec<CallRoute> {
+pub(super) fn routes_through_services(
+    estate: &Estate,
+    is_wanted: impl Fn(&CalledService) -> bool,
+) -> Vec<CallRoute> {
     let graph = &estate.call_graph;
     let mut paths = Vec::new();
     for client in 0..graph.clients.len() {
-        extend_path(graph, CallOrigin::Client(client), &mut Vec::new(), &mut |calls| {
-            if calls.iter().any(|call| is_wanted(&graph.services[call.to])) {
+        visit_complete_routes(graph, CallOrigin::Client(client), &mut Vec::new(), &mut |calls| {
+            if calls.iter().any(|call| is_wanted(&graph.services[call.target_service_index])) {
                 paths.push((client, calls.to_vec()));
             }
         });
@@ -156,17 +159,26 @@ pub(super) fn routes_through(estate: &Estate, is_wanted: impl Fn(&CalledService)
     let (accounts, context) =
         (AccountIndex::from_estate(estate), Arc::new(RouteContext::from_estate(estate)));
     let route = |(client, calls): (usize, Vec<&Call>)| {
-        let leg = |call: &Call| RouteLeg { call: call.clone(), service: graph.services[call.to].clone() };
+        let leg = |call: &Call| RouteLeg {
+            call: call.clone(),
+            service: graph.services[call.target_service_index].clone(),
+        };
         let (client, legs) = (graph.clients[client].clone(), calls.into_iter().map(leg).collect::<Vec<_>>());
-        let directory = accounts.directory_for_chain(&client, &legs, &context.nodes);
-        CallRoute { client, legs, directory, policy: estate.domain.policy, context: Arc::clone(&context) }
+        let directory = accounts.directory_for_chain(&client, &legs, &context.node_names);
+        CallRoute {
+            client,
+            legs,
+            directory,
+            domain_policy: estate.domain.controller_policy,
+            context: Arc::clone(&context),
+        }
     };
     paths.into_iter().map(route).collect()
 }
 
 /// Calls `found` with each complete call chain that begins with `path`. The limit on the length of a chain
 /// bounds the recursion.
-fn extend_path<'a>(
+fn visit_complete_routes<'a>(
     graph: &'a CallGraph,
     end: CallOrigin,
     path: &mut Vec<&'a Call>,
@@ -178,7 +190,7 @@ fn extend_path<'a>(
     }
     for call in calls {
         path.push(call);
-        extend_path(graph, CallOrigin::Service(call.to), path, found);
+        visit_complete_routes(graph, CallOrigin::Service(call.target_service_index), path, found);
         path.pop();
     }
 }

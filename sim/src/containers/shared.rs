@@ -13,13 +13,13 @@ use crate::model::ids::Id;
 const CHUNK_LEN: usize = 8;
 
 /// A copy-on-write vector indexed by an id. Clones share each chunk until one of them writes to it.
-pub struct Shared<I, T> {
+pub struct CowIdVec<I, T> {
     chunks: Vec<Arc<[T; CHUNK_LEN]>>,
     len: usize,
-    index: std::marker::PhantomData<fn(I) -> I>,
+    id_type: std::marker::PhantomData<fn(I) -> I>,
 }
 
-impl<I: Id, T> Shared<I, T> {
+impl<I: Id, T> CowIdVec<I, T> {
     /// The number of items.
     pub fn len(&self) -> usize {
         self.len
@@ -86,9 +86,9 @@ impl<I: Id, T> Shared<I, T> {
     }
 }
 
-impl<I, T> Clone for Shared<I, T> {
+impl<I, T> Clone for CowIdVec<I, T> {
     fn clone(&self) -> Self {
-        Shared { chunks: self.chunks.clone(), len: self.len, index: self.index }
+        CowIdVec { chunks: self.chunks.clone(), len: self.len, id_type: self.id_type }
     }
 
     /// Copies `other` into `self`, skipping the chunks that they already share.
@@ -105,7 +105,7 @@ impl<I, T> Clone for Shared<I, T> {
     }
 }
 
-impl<I: Id, T> Index<I> for Shared<I, T> {
+impl<I: Id, T> Index<I> for CowIdVec<I, T> {
     type Output = T;
     #[inline]
     fn index(&self, id: I) -> &T {
@@ -113,14 +113,14 @@ impl<I: Id, T> Index<I> for Shared<I, T> {
     }
 }
 
-impl<I: Id, T: Clone> IndexMut<I> for Shared<I, T> {
+impl<I: Id, T: Clone> IndexMut<I> for CowIdVec<I, T> {
     #[inline]
     fn index_mut(&mut self, id: I) -> &mut T {
         &mut Arc::make_mut(&mut self.chunks[id.index() / CHUNK_LEN])[id.index() % CHUNK_LEN]
     }
 }
 
-impl<I: Id, T: Clone> FromIterator<T> for Shared<I, T> {
+impl<I: Id, T: Clone> FromIterator<T> for CowIdVec<I, T> {
     fn from_iter<It: IntoIterator<Item = T>>(items: It) -> Self {
         let mut items = items.into_iter().peekable();
         let (mut chunks, mut len) = (Vec::new(), 0);
@@ -135,11 +135,11 @@ impl<I: Id, T: Clone> FromIterator<T> for Shared<I, T> {
             };
             chunks.push(Arc::new(std::array::from_fn(next)));
         }
-        Shared { chunks, len, index: std::marker::PhantomData }
+        CowIdVec { chunks, len, id_type: std::marker::PhantomData }
     }
 }
 
-impl<I: Id, T: PartialEq> PartialEq for Shared<I, T> {
+impl<I: Id, T: PartialEq> PartialEq for CowIdVec<I, T> {
     fn eq(&self, other: &Self) -> bool {
         let same = |(number, (mine, theirs)): (usize, (&Arc<_>, &Arc<_>))| {
             Arc::ptr_eq(mine, theirs) || self.chunk_items(number, mine) == other.chunk_items(number, theirs)
@@ -148,20 +148,25 @@ impl<I: Id, T: PartialEq> PartialEq for Shared<I, T> {
     }
 }
 
-impl<I: Id, T: Eq> Eq for Shared<I, T> {}
+impl<I: Id, T: Eq> Eq for CowIdVec<I, T> {}
 
-impl<I: Id, T: Hash> Hash for Shared<I, T> {
+impl<I: Id, T: Hash> Hash for CowIdVec<I, T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.len.hash(state);
         self.iter().for_each(|item| item.hash(state));
     }
 }
 
-impl<I: Id, T: fmt::Debug> fmt::Debug for Shared<I, T> {
+impl<I: Id, T: fmt::Debug> fmt::Debug for CowIdVec<I, T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_list().entries(self.iter()).finish()
     }
 }
+
+/// Former name of [`CowIdVec`].
+#[deprecated(note = "renamed: `CowIdVec`")]
+#[doc(hidden)]
+pub use self::CowIdVec as Shared;
 
 #[cfg(test)]
 mod tests {
@@ -174,7 +179,7 @@ mod tests {
 
     #[test]
     fn a_copy_shares_what_neither_has_written_to() {
-        let first: Shared<ResourceId, usize> = (0..20).collect();
+        let first: CowIdVec<ResourceId, usize> = (0..20).collect();
         let mut copy = first.clone();
         assert!(copy.is_same(&first));
         copy[id(9)] = 90;
@@ -189,10 +194,10 @@ mod tests {
 
     #[test]
     fn items_come_in_the_order_of_their_ids() {
-        let items: Shared<ResourceId, usize> = (100..117).collect();
+        let items: CowIdVec<ResourceId, usize> = (100..117).collect();
         assert_eq!(items.len(), 17);
         assert_eq!(items.iter().copied().collect::<Vec<_>>(), (100..117).collect::<Vec<_>>());
         assert!(items.pairs().all(|(at, item)| *item == at.index() + 100));
-        assert!((0..0).collect::<Shared<ResourceId, usize>>().is_empty());
+        assert!((0..0).collect::<CowIdVec<ResourceId, usize>>().is_empty());
     }
 }

@@ -4,11 +4,11 @@ use crate::model::ids::Id;
 
 /// A map from ids to values, stored as a vector sorted by id.
 #[derive(Debug, PartialEq, Eq, Hash)]
-pub struct Sparse<I, T>(Vec<(I, T)>);
+pub struct SparseIdMap<I, T>(Vec<(I, T)>);
 
-impl<I: Clone, T: Clone> Clone for Sparse<I, T> {
+impl<I: Clone, T: Clone> Clone for SparseIdMap<I, T> {
     fn clone(&self) -> Self {
-        Sparse(self.0.clone())
+        SparseIdMap(self.0.clone())
     }
 
     /// Copies `other` into `self`, reusing the existing allocation.
@@ -17,7 +17,7 @@ impl<I: Clone, T: Clone> Clone for Sparse<I, T> {
     }
 }
 
-impl<I: Id, T> Sparse<I, T> {
+impl<I: Id, T> SparseIdMap<I, T> {
     fn binary_search(&self, id: I) -> Result<usize, usize> {
         self.0.binary_search_by_key(&id, |(known, _)| *known)
     }
@@ -88,8 +88,13 @@ impl<I: Id, T> Sparse<I, T> {
     }
 }
 
-impl<I, T> Default for Sparse<I, T> {
+impl<I, T> Default for SparseIdMap<I, T> {
     fn default() -> Self {
-        Sparse(Vec::new())
+        SparseIdMap(Vec::new())
     }
 }
+
+/// Former name of [`SparseIdMap`].
+#[deprecated(note = "renamed: `SparseIdMap`")]
+#[doc(hidden)]
+pub use self::SparseIdMap as Sparse;

@@ -17,7 +17,7 @@ pub fn anti_affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -
             })
         }
     };
-    rules_with_other_groups(estate, group, true).fold(by_class, |nodes, (rule, other)| {
+    affinity_rule_partners(estate, group, true).fold(by_class, |nodes, (rule, other)| {
         nodes.union(widen_to_sites(estate, rule, current_and_target_nodes(estate, world, other)))
     })
 }
@@ -25,7 +25,7 @@ pub fn anti_affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -
 /// Returns the nodes that affinity rules out for a group, because a group that it must stay with is
 /// elsewhere.
 pub fn affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
-    rules_with_other_groups(estate, group, false).fold(NodeSet::EMPTY, |nodes, (rule, other)| {
+    affinity_rule_partners(estate, group, false).fold(NodeSet::EMPTY, |nodes, (rule, other)| {
         let nodes_apart_from = |host: NodeId| {
             estate.cluster.all_nodes().difference(widen_to_sites(estate, rule, [host].into_iter().collect()))
         };
@@ -37,7 +37,7 @@ pub fn affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> Nod
 
 /// Pairs each anti-affinity rule of a group (or affinity rule, if not `separates`) with each other group in
 /// that rule.
-fn rules_with_other_groups(
+fn affinity_rule_partners(
     estate: &Estate,
     group: GroupId,
     separates: bool,

@@ -13,7 +13,7 @@ use crate::world::{Machine, ResourceState, RunningService, World};
 
 /// The outcome of a client's attempt to connect to the SSIS service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Connect {
+pub enum ConnectOutcome {
     /// The SSIS service accepts the connection.
     Ok,
     /// The node's DCOM permissions do not let this client in (`ssis:S-20`).
@@ -22,13 +22,13 @@ pub enum Connect {
     Unavailable,
 }
 
-impl Connect {
+impl ConnectOutcome {
     /// Returns the name of the connection outcome in output and in scenario expectations.
     pub fn name(self) -> &'static str {
         match self {
-            Connect::Ok => "ok",
-            Connect::DeniedDcom => "denied-dcom",
-            Connect::Unavailable => "unavailable",
+            ConnectOutcome::Ok => "ok",
+            ConnectOutcome::DeniedDcom => "denied-dcom",
+            ConnectOutcome::Unavailable => "unavailable",
         }
     }
 }
@@ -78,7 +78,7 @@ impl RequestVerdict {
         }
     }
 
-    /// Returns the wording of the request's result in sentences for people.
+    /// Returns the result of a client's request as a phrase for messages, such as "denied (double hop)".
     pub fn human_readable(self) -> &'static str {
         match self {
             RequestVerdict::Allowed => "allowed",
@@ -110,7 +110,7 @@ pub struct Answer {
     /// The node that the client's server name resolved to, if it responded.
     pub node: Option<NodeId>,
     /// The result of connecting to the SSIS service.
-    pub connect: Connect,
+    pub connect: ConnectOutcome,
     /// Whether the client's request was allowed, or the kind of its failure.
     pub verdict: RequestVerdict,
     /// The package store that the request reached, if any.
@@ -131,8 +131,8 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// Describes the result of a client's request and its cause for people. The cause already names the kind
-    /// of a denial.
+    /// Describes the result of a client's request and its cause for people. The kind of a denial is left out,
+    /// because the cause names it.
     pub fn human_readable(&self) -> String {
         let verdict = match self.verdict {
             RequestVerdict::DeniedDoubleHop
@@ -152,14 +152,15 @@ impl Answer {
 }
 
 /// The cause of a request's result as a phrase for users, and the ids of the documented rules behind it.
-type Explanation = (&'static str, &'static [&'static str]);
+type CauseAndRuleIds = (&'static str, &'static [&'static str]);
 
 /// A running SQL Server instance that a client's request has reached.
-struct ReachedInstance {
-    store: StoreId,
+struct ReachedSqlInstance {
+    msdb_store: StoreId,
     node: NodeId,
-    /// Whether the SSIS service and the SQL Server instance count as one (virtual) server.
-    same_server: bool,
+    /// Whether the SSIS service and the SQL Server instance count as one (virtual) server, so that the user's
+    /// credentials need no second hop.
+    is_same_server_as_ssis: bool,
 }
 
 /// The package store that a request is directed to.
@@ -167,9 +168,9 @@ struct ReachedInstance {
 pub enum RequestedStore {
     /// The package store that the SSIS service's loaded configuration names.
     AsConfigured,
-    /// The msdb database of this SQL Server instance, as if the SSIS configuration named it.
+    /// The msdb database of this SQL Server instance, whichever store SSIS is configured to use.
     Instance(SqlTarget),
-    /// This package folder, as if the SSIS configuration named it.
+    /// This package folder, whichever store SSIS is configured to use.
     Folder(StoreId),
 }
 
@@ -182,13 +183,13 @@ struct RequestEvaluation<'a> {
 }
 
 /// Evaluates a client's request against the SSIS service at the client's server name.
-pub fn ask(estate: &Estate, world: &World, client: ClientId, request: Request) -> Answer {
-    ask_for(estate, world, client, request, RequestedStore::AsConfigured)
+pub fn evaluate_client_request(estate: &Estate, world: &World, client: ClientId, request: Request) -> Answer {
+    evaluate_request_to_store(estate, world, client, request, RequestedStore::AsConfigured)
 }
 
-/// Evaluates a client's request like [`ask`], but can direct it to a given package store regardless of the
-/// SSIS configuration.
-pub fn ask_for(
+/// Evaluates a client's request like [`evaluate_client_request`], but can direct it to a given package store
+/// regardless of the SSIS configuration.
+pub fn evaluate_request_to_store(
     estate: &Estate,
     world: &World,
     client: ClientId,
@@ -199,7 +200,7 @@ pub fn ask_for(
         client,
         request,
         node: None,
-        connect: Connect::Unavailable,
+        connect: ConnectOutcome::Unavailable,
         verdict: RequestVerdict::Unavailable,
         store: None,
         location: None,
@@ -258,7 +259,7 @@ impl RequestEvaluation<'_> {
                 Access::Granted => {}
                 Access::NotStated => self.answer.dcom_not_stated = true,
                 Access::Denied => {
-                    self.answer.connect = Connect::DeniedDcom;
+                    self.answer.connect = ConnectOutcome::DeniedDcom;
                     return self.finish_with_verdict(
                         RequestVerdict::DeniedDcom,
                         "the user has no DCOM access to SSIS on this node (Access is denied)",
@@ -267,7 +268,7 @@ impl RequestEvaluation<'_> {
                 }
             }
         }
-        self.answer.connect = Connect::Ok;
+        self.answer.connect = ConnectOutcome::Ok;
         let is_unknown = running.loaded.is_some_and(|loaded| ssis::is_content_unknown(self.estate, loaded))
             || running.by.is_some_and(|by| ssis::missing_information(self.estate, self.world, by).is_some());
         if is_unknown && self.requested_store == RequestedStore::AsConfigured {
@@ -283,18 +284,18 @@ impl RequestEvaluation<'_> {
         }
     }
 
-    fn configured_folders(&self, running: RunningService) -> &[TopLevelFolder] {
+    fn configured_package_folders(&self, running: RunningService) -> &[TopLevelFolder] {
         running.loaded.map_or(&[], |loaded| &self.estate.configuration(loaded.content).folders)
     }
 
     /// Returns the SQL Server instances that the loaded SSIS configuration names, each with its `ServerName`.
-    fn configured_instances(&self, node: NodeId, running: RunningService) -> Vec<(String, SqlTarget)> {
+    fn configured_sql_instances(&self, node: NodeId, running: RunningService) -> Vec<(String, SqlTarget)> {
         let named = |folder: &TopLevelFolder| {
             let target = ssis::sql_target(self.estate, &folder.store, running.by, node)?;
             let FolderStore::SqlServer { server_name, .. } = &folder.store else { return None };
             Some((server_name.clone(), target))
         };
-        self.configured_folders(running).iter().filter_map(named).collect()
+        self.configured_package_folders(running).iter().filter_map(named).collect()
     }
 
     fn evaluate_msdb_request(mut self, node: NodeId, service: ServiceId, running: RunningService) -> Answer {
@@ -302,7 +303,7 @@ impl RequestEvaluation<'_> {
             RequestedStore::Instance(target) => Some(target),
             _ => None,
         };
-        let configured = self.configured_instances(node, running);
+        let configured = self.configured_sql_instances(node, running);
         let listed: Vec<_> = configured.iter().map(|(_, target)| (*target, target.store())).collect();
         let intended = requested_target
             .or_else(|| self.choose_folder_to_open(&listed, self.intended_sql_instance(service, running.by)));
@@ -319,7 +320,7 @@ impl RequestEvaluation<'_> {
             }
         };
         self.answer.location = server_name;
-        let ReachedInstance { store, node: sql_node, same_server } =
+        let ReachedSqlInstance { msdb_store: store, node: sql_node, is_same_server_as_ssis: same_server } =
             match self.resolve_running_instance(target, service, running) {
                 Ok(reached) => reached,
                 Err((detail, rules)) => {
@@ -337,7 +338,7 @@ impl RequestEvaluation<'_> {
                 &["seed:039", "seed:040", "seed:041", "ssis:S-21"],
             );
         }
-        let allowed_because: Explanation = match (same_server, client_node == Some(node)) {
+        let allowed_because: CauseAndRuleIds = match (same_server, client_node == Some(node)) {
             (true, _) => {
                 ("SSIS and SQL Server count as one server (no double hop)", &["seed:014", "ssis:S-22"])
             }
@@ -347,7 +348,11 @@ impl RequestEvaluation<'_> {
                 &["seed:041", "ssis:S-21"],
             ),
         };
-        self.finish_in_store(store, intended.is_some_and(|intended| intended != target), allowed_because)
+        self.finish_request_at_store(
+            store,
+            intended.is_some_and(|intended| intended != target),
+            allowed_because,
+        )
     }
 
     /// Resolves a `ServerName` to a running instance, or explains why it is unavailable.
@@ -356,7 +361,7 @@ impl RequestEvaluation<'_> {
         target: SqlTarget,
         service: ServiceId,
         running: RunningService,
-    ) -> Result<ReachedInstance, Explanation> {
+    ) -> Result<ReachedSqlInstance, CauseAndRuleIds> {
         match target {
             SqlTarget::Nothing => Err((
                 "the SQL Server specified in the service configuration is not present or is not available",
@@ -368,7 +373,11 @@ impl RequestEvaluation<'_> {
             SqlTarget::Clustered { resource, store } => {
                 let group_of = |resource: ResourceId| self.estate.resources[resource].group;
                 let same_server = running.by.is_some_and(|by| group_of(by) == group_of(resource));
-                Ok(ReachedInstance { store, node: self.world.owner_of(self.estate, resource), same_server })
+                Ok(ReachedSqlInstance {
+                    msdb_store: store,
+                    node: self.world.owner_of(self.estate, resource),
+                    is_same_server_as_ssis: same_server,
+                })
             }
             SqlTarget::Local { service: engine, .. }
                 if self.world.services[engine].is_none_or(|running| running.hung) =>
@@ -380,7 +389,11 @@ impl RequestEvaluation<'_> {
             }
             SqlTarget::Local { service: engine, store } => {
                 let node = self.estate.services[engine].node;
-                Ok(ReachedInstance { store, node, same_server: node == self.estate.services[service].node })
+                Ok(ReachedSqlInstance {
+                    msdb_store: store,
+                    node,
+                    is_same_server_as_ssis: node == self.estate.services[service].node,
+                })
             }
         }
     }
@@ -399,8 +412,8 @@ impl RequestEvaluation<'_> {
             .map_or(self.estate.stand_alone_sql, |intended_config| intended_config.sql)
     }
 
-    /// Returns the package folder that the user opens: the intended one, unless it lacks the package and
-    /// another listed folder has it.
+    /// Returns the SSIS package folder that the user opens: the one that the service is meant to use, unless
+    /// it lacks the package and another listed folder has it.
     fn choose_folder_to_open<T: Copy + PartialEq>(
         &self,
         listed: &[(T, Option<StoreId>)],
@@ -422,7 +435,7 @@ impl RequestEvaluation<'_> {
 
     fn evaluate_file_system_request(mut self, node: NodeId, running: RunningService) -> Answer {
         let folders: Vec<(String, Option<StoreId>)> = self
-            .configured_folders(running)
+            .configured_package_folders(running)
             .iter()
             .filter_map(|folder| match &folder.store {
                 FolderStore::FileSystem { store_path, folder } => {
@@ -487,7 +500,7 @@ impl RequestEvaluation<'_> {
             );
         }
         if rights[self.answer.client.index()]
-            .is_some_and(|rights| !rights_permit(rights, self.answer.request.action))
+            .is_some_and(|rights| !rights_permit_action(rights, self.answer.request.action))
         {
             return self.finish_with_verdict(
                 RequestVerdict::DeniedPermission,
@@ -495,15 +508,20 @@ impl RequestEvaluation<'_> {
                 &["ssis:S-14", "seed:069"],
             );
         }
-        self.finish_in_store(
+        self.finish_request_at_store(
             store,
             is_wrong_store,
             ("SSIS can reach the folder, and the user has permission", &["ssis:S-14", "ssis:S-16"]),
         )
     }
 
-    /// Completes a client's request that has reached a package store, which may be the wrong one.
-    fn finish_in_store(mut self, store: StoreId, is_wrong_store: bool, allowed: Explanation) -> Answer {
+    /// Sets the result of a client's request that has reached an SSIS package store, intended or not.
+    fn finish_request_at_store(
+        mut self,
+        store: StoreId,
+        is_wrong_store: bool,
+        allowed: CauseAndRuleIds,
+    ) -> Answer {
         let package = self.answer.request.package;
         if self.answer.request.action == RequestAction::Save {
             self.answer.saved = package.map(|package| (store, package));
@@ -548,11 +566,15 @@ pub(crate) fn ssis_service_for_client(
             running.by.is_some_and(|by| estate.resources[by].group == role)
         })
     };
-    in_named_role().or_else(|| ssis_on(estate, world, node))
+    in_named_role().or_else(|| ssis_service_on_node(estate, world, node))
 }
 
 /// Returns the SSIS service that runs on a node. If several do, the one of the estate's release is preferred.
-pub fn ssis_on(estate: &Estate, world: &World, node: NodeId) -> Option<(ServiceId, RunningService)> {
+pub fn ssis_service_on_node(
+    estate: &Estate,
+    world: &World,
+    node: NodeId,
+) -> Option<(ServiceId, RunningService)> {
     find_ssis_service(estate, world, node, &|_| true)
 }
 
@@ -563,7 +585,9 @@ fn find_ssis_service(
     is_wanted: &dyn Fn(&RunningService) -> bool,
 ) -> Option<(ServiceId, RunningService)> {
     let is_other_release = |service: &ServiceId| match (&estate.services[*service].kind, estate.sql_server) {
-        (ServiceKind::Ssis(version), Some(wanted)) => version.literals().number != wanted.literals().number,
+        (ServiceKind::Ssis(version), Some(wanted)) => {
+            version.ssis_names().number != wanted.ssis_names().number
+        }
         _ => true,
     };
     estate
@@ -585,7 +609,7 @@ fn folder_path(estate: &Estate, store: StoreId) -> String {
     }
 }
 
-fn rights_permit(rights: Rights, action: RequestAction) -> bool {
+fn rights_permit_action(rights: Rights, action: RequestAction) -> bool {
     match action {
         RequestAction::List => rights.list_folders,
         RequestAction::Load => rights.list_folders && rights.read,
@@ -602,3 +626,23 @@ pub use self::RequestedStore as Meant;
 #[deprecated(note = "renamed: `RequestVerdict`")]
 #[doc(hidden)]
 pub use self::RequestVerdict as Verdict;
+
+/// Former name of [`ConnectOutcome`].
+#[deprecated(note = "renamed: `ConnectOutcome`")]
+#[doc(hidden)]
+pub use self::ConnectOutcome as Connect;
+
+/// Former name of [`evaluate_client_request`].
+#[deprecated(note = "renamed: `evaluate_client_request`")]
+#[doc(hidden)]
+pub use self::evaluate_client_request as ask;
+
+/// Former name of [`evaluate_request_to_store`].
+#[deprecated(note = "renamed: `evaluate_request_to_store`")]
+#[doc(hidden)]
+pub use self::evaluate_request_to_store as ask_for;
+
+/// Former name of [`ssis_service_on_node`].
+#[deprecated(note = "renamed: `ssis_service_on_node`")]
+#[doc(hidden)]
+pub use self::ssis_service_on_node as ssis_on;

@@ -12,9 +12,9 @@ use crate::world::{ClusterService, NodeWorld, World};
 pub struct Eligibility<'a> {
     estate: &'a Estate,
     world: &'a World,
-    owner: NodeId,
+    current_owner: NodeId,
     /// The cluster members whose heartbeats the group's owner node no longer receives.
-    missed_by_owner: NodeSet,
+    nodes_unheard_by_owner: NodeSet,
     is_owner_running: bool,
     possible_owners: NodeSet,
 }
@@ -57,8 +57,12 @@ impl<'a> Eligibility<'a> {
         Eligibility {
             estate,
             world,
-            owner,
-            missed_by_owner: if world.view.contains(owner) { world.missed(owner) } else { NodeSet::EMPTY },
+            current_owner: owner,
+            nodes_unheard_by_owner: if world.view.contains(owner) {
+                world.peers_with_missed_heartbeats(owner)
+            } else {
+                NodeSet::EMPTY
+            },
             is_owner_running: world.working_members().contains(owner),
             possible_owners: possible,
         }
@@ -66,9 +70,10 @@ impl<'a> Eligibility<'a> {
 
     /// Returns the nodes that may become the group's owner.
     pub fn nodes(&self) -> NodeSet {
-        let members = self.world.view.intersection(self.possible_owners).difference(self.missed_by_owner);
+        let members =
+            self.world.view.intersection(self.possible_owners).difference(self.nodes_unheard_by_owner);
         let connected = match self.is_owner_running && !self.world.links.is_intact() {
-            true => self.world.links.reached(&self.estate.cluster, self.owner, members),
+            true => self.world.links.reachable_nodes(&self.estate.cluster, self.current_owner, members),
             false => members,
         };
         let add_if_excluded =
@@ -86,11 +91,11 @@ impl<'a> Eligibility<'a> {
             let in_quarantine = state.quarantined_until.is_some_and(|until| until > self.world.now);
             return Some(if in_quarantine { Exclusion::InQuarantine } else { Exclusion::NotAMember });
         }
-        if self.missed_by_owner.contains(node) {
+        if self.nodes_unheard_by_owner.contains(node) {
             return Some(Exclusion::NotHeard);
         }
-        let is_connected =
-            !self.is_owner_running || self.world.links.connect(&self.estate.cluster, self.owner, node);
+        let is_connected = !self.is_owner_running
+            || self.world.links.connect(&self.estate.cluster, self.current_owner, node);
         exclusion_from_all_groups(state).or((!is_connected).then_some(Exclusion::CutOff))
     }
 

@@ -41,7 +41,7 @@ pub fn eligible(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
 }
 
 /// Returns whether enforced anti-affinity forbids a group to come online on a node (`wsfc:W-PLC-10`).
-pub fn forbidden(estate: &Estate, world: &World, group: GroupId, node: NodeId) -> bool {
+pub fn is_forbidden_by_anti_affinity(estate: &Estate, world: &World, group: GroupId, node: NodeId) -> bool {
     estate.cluster.enforced_anti_affinity && anti_affinity_conflicts(estate, world, group).contains(node)
 }
 
@@ -60,14 +60,14 @@ pub fn choose(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) 
             candidates: candidate_order.nodes,
             draw: 0,
             blocked: false,
-            rules: candidate_order.rules,
+            rules: candidate_order.rule_ids,
         },
         false => rank_candidates(estate, world, group, candidate_order),
     }
 }
 
 /// Returns the reason why no other node can take a group that is to move.
-pub(crate) fn reason_for_no_target(estate: &Estate, world: &World, group: GroupId) -> Reason {
+pub(crate) fn reason_for_no_candidate(estate: &Estate, world: &World, group: GroupId) -> Reason {
     let mut others = world.view.intersection(possible_owners(estate, group));
     others.remove(world.groups[group].owner);
     if choose(estate, world, group, MoveCause::Operator).blocked {
@@ -84,11 +84,12 @@ struct CandidateOrder {
     nodes: Vec<NodeId>,
     /// Whether the cluster picks at random among equally good nodes.
     breaks_ties_randomly: bool,
-    rules: &'static [&'static str],
+    rule_ids: &'static [&'static str],
     is_cold_start: bool,
 }
 
-/// Orders the nodes in `among`, which includes the current owner, according to the cause of the move.
+/// Returns the order in which the cluster considers the nodes in `among` as a group's next owner, which
+/// depends on the cause of the move. `among` includes the current owner.
 fn candidate_order(
     estate: &Estate,
     world: &World,
@@ -105,7 +106,7 @@ fn candidate_order(
         return CandidateOrder {
             nodes: order,
             breaks_ties_randomly: false,
-            rules: &["wsfc:W-Q-25"],
+            rule_ids: &["wsfc:W-Q-25"],
             is_cold_start: false,
         };
     }
@@ -131,7 +132,7 @@ fn candidate_order(
     CandidateOrder {
         nodes: order,
         breaks_ties_randomly: random,
-        rules,
+        rule_ids: rules,
         is_cold_start: cause == MoveCause::ColdStart,
     }
 }
@@ -144,7 +145,8 @@ pub struct Drawbacks {
     pub apart: bool,
     /// Whether a group that has affinity with the group being placed is on another node (`wsfc:W-PLC-11`).
     pub parted: bool,
-    /// Whether the node is outside the site that has priority for the group's move (`wsfc:W-PLC-12`).
+    /// Whether the node is outside the site in which the cluster prefers to place the group
+    /// (`wsfc:W-PLC-12`).
     pub site: bool,
 }
 
@@ -160,7 +162,7 @@ impl Drawbacks {
 struct LessSuitableNodes {
     anti_affinity_conflicts: NodeSet,
     affinity_conflicts: NodeSet,
-    outside_site: NodeSet,
+    outside_preferred_site: NodeSet,
 }
 
 impl LessSuitableNodes {
@@ -171,7 +173,7 @@ impl LessSuitableNodes {
         LessSuitableNodes {
             anti_affinity_conflicts: anti_affinity_conflicts(estate, world, group),
             affinity_conflicts: affinity_conflicts(estate, world, group),
-            outside_site: favored_site
+            outside_preferred_site: favored_site
                 .into_iter()
                 .flat_map(|_| estate.cluster.nodes.ids().filter(elsewhere))
                 .collect(),
@@ -179,20 +181,24 @@ impl LessSuitableNodes {
     }
 
     fn has_any_node(&self) -> bool {
-        !self.anti_affinity_conflicts.union(self.affinity_conflicts).union(self.outside_site).is_empty()
+        !self
+            .anti_affinity_conflicts
+            .union(self.affinity_conflicts)
+            .union(self.outside_preferred_site)
+            .is_empty()
     }
 
     fn drawbacks_of_node(&self, node: NodeId) -> Drawbacks {
         Drawbacks {
             apart: self.anti_affinity_conflicts.contains(node),
             parted: self.affinity_conflicts.contains(node),
-            site: self.outside_site.contains(node),
+            site: self.outside_preferred_site.contains(node),
         }
     }
 }
 
-/// Ranks nodes without an affinity conflict first, then nodes in the right site. Ties keep the candidate
-/// order (`wsfc:W-PLC-09` to `W-PLC-12`).
+/// Ranks nodes without an affinity conflict first, then nodes in the site that the group should run in.
+/// Equally good nodes keep their order (`wsfc:W-PLC-09` to `W-PLC-12`).
 fn rank_candidates(
     estate: &Estate,
     world: &World,
@@ -216,7 +222,7 @@ fn rank_candidates(
         blocked: had_candidates && candidates.is_empty(),
         candidates,
         draw,
-        rules: candidate_order.rules,
+        rules: candidate_order.rule_ids,
     }
 }
 
@@ -333,3 +339,8 @@ pub use self::ExplainedPlacement as Explained;
 #[deprecated(note = "renamed: `choose_at_cold_start`")]
 #[doc(hidden)]
 pub use self::choose_at_cold_start as cold;
+
+/// Former name of [`is_forbidden_by_anti_affinity`].
+#[deprecated(note = "renamed: `is_forbidden_by_anti_affinity`")]
+#[doc(hidden)]
+pub use self::is_forbidden_by_anti_affinity as forbidden;

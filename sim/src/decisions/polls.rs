@@ -10,13 +10,18 @@ use crate::model::ids::*;
 use crate::model::resource::MaintenanceMode;
 use crate::model::time::{Millis, SimTime};
 use crate::world::diagnostics::ServerResult;
-pub use crate::world::diagnostics::{PollResults, Polls};
+pub use crate::world::diagnostics::{HealthCheckMode, HealthCheckResults};
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 
+/// Former name of [`HealthCheckMode`].
+#[deprecated(note = "renamed: `HealthCheckMode`")]
+#[doc(hidden)]
+pub use self::HealthCheckMode as Polls;
+
 /// Returns whether a resource gets health checks: it is Online on a running member, and not in maintenance
 /// mode 2 or 3.
-fn is_polled(estate: &Estate, world: &World, resource: ResourceId) -> bool {
+fn gets_health_checks(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
     state.state == ResourceState::Online
         && state.maintenance <= MaintenanceMode::HealthIgnored
@@ -24,7 +29,7 @@ fn is_polled(estate: &Estate, world: &World, resource: ResourceId) -> bool {
 }
 
 /// Returns the first time after `after` in the periodic series `phase + n * interval`.
-fn next_tick_after(phase: SimTime, interval: Millis, after: SimTime) -> SimTime {
+fn next_periodic_time(phase: SimTime, interval: Millis, after: SimTime) -> SimTime {
     phase + interval.times(after.since(phase).0 / interval.0 + 1)
 }
 
@@ -41,7 +46,7 @@ fn health_check_intervals(estate: &Estate, resource: ResourceId) -> impl Iterato
 
 /// Returns the period after which all health checks of a resource repeat (their least common multiple);
 /// `None` on overflow.
-pub(crate) fn poll_period(estate: &Estate, resource: ResourceId) -> Option<Millis> {
+pub(crate) fn health_check_cycle_length(estate: &Estate, resource: ResourceId) -> Option<Millis> {
     let results = estate.resources[resource].sql_health().map(|health| health.repeat_interval());
     let mut all_intervals = health_check_intervals(estate, resource)
         .chain(reservation_renewal_interval(estate, resource))
@@ -60,7 +65,7 @@ fn least_common_multiple(a: u64, b: u64) -> Option<u64> {
 fn next_health_check_time(estate: &Estate, world: &World, resource: ResourceId, after: SimTime) -> SimTime {
     let phase = world.resources[resource].since;
     let polls = health_check_intervals(estate, resource)
-        .map(|interval| next_tick_after(phase, interval, after.max(phase)));
+        .map(|interval| next_periodic_time(phase, interval, after.max(phase)));
     polls.min().expect("IsAlive is always polled")
 }
 
@@ -70,10 +75,10 @@ fn reservation_renewal_interval(estate: &Estate, resource: ResourceId) -> Option
 
 /// Returns the start time of a resource's health check that has still not returned at `at` (`wsfc:W-HP-06`).
 pub fn stuck_since(estate: &Estate, world: &World, resource: ResourceId, at: SimTime) -> Option<SimTime> {
-    if let Polls::Every(seen) = &world.polls {
+    if let HealthCheckMode::Every(seen) = &world.polls {
         return seen[resource].stuck_since;
     }
-    if !is_polled(estate, world, resource) {
+    if !gets_health_checks(estate, world, resource) {
         return None;
     }
     let since = world.resources[resource].faults.dll_hangs?;
@@ -90,8 +95,8 @@ fn last_diagnostics_result(
 ) -> ServerResult {
     let Some(health) = estate.resources[resource].sql_health() else { return ServerResult::default() };
     match &world.polls {
-        Polls::Every(seen) => seen[resource].result,
-        Polls::Skipped => {
+        HealthCheckMode::Every(seen) => seen[resource].result,
+        HealthCheckMode::Skipped => {
             let state = &world.resources[resource];
             state.diagnostics.last(state.since, health.repeat_interval(), at)
         }
@@ -106,7 +111,7 @@ pub fn failure_detected_at(
     resource: ResourceId,
     at: SimTime,
 ) -> Option<Reason> {
-    if !is_polled(estate, world, resource) {
+    if !gets_health_checks(estate, world, resource) {
         return None;
     }
     let info = &estate.resources[resource];
@@ -168,7 +173,7 @@ fn failure_seen_by_is_alive(world: &World, resource: ResourceId, interval: Milli
 
 /// Returns the time of the next health check that detects a failure, assuming nothing changes.
 pub fn next_detection_time(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
-    if is_healthy(estate, world, resource) || !is_polled(estate, world, resource) {
+    if is_resource_healthy(estate, world, resource) || !gets_health_checks(estate, world, resource) {
         return None;
     }
     let mut moments = possible_detection_times(estate, world, resource);
@@ -176,7 +181,7 @@ pub fn next_detection_time(estate: &Estate, world: &World, resource: ResourceId)
     moments.into_iter().find(|at| failure_detected_at(estate, world, resource, *at).is_some())
 }
 
-fn is_healthy(estate: &Estate, world: &World, resource: ResourceId) -> bool {
+fn is_resource_healthy(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
     let is_sql_server_healthy = || {
         estate.resources[resource].sql_health().is_none_or(|health| {
@@ -192,8 +197,8 @@ fn is_healthy(estate: &Estate, world: &World, resource: ResourceId) -> bool {
         && is_sql_server_healthy()
 }
 
-/// Returns the times at which a failure may be detected: the first check of each kind after each time at
-/// which its result can change.
+/// Returns the times at which a resource's health checks may detect a failure. For each kind of check, that
+/// is its first run after each moment at which its result can change.
 fn possible_detection_times(estate: &Estate, world: &World, resource: ResourceId) -> Vec<SimTime> {
     let (now, phase) = (world.now, world.resources[resource].since);
     let info = &estate.resources[resource];
@@ -202,17 +207,18 @@ fn possible_detection_times(estate: &Estate, world: &World, resource: ResourceId
         let timeout_at =
             last_diagnostics_result(estate, world, resource, now).at + health.health_check_timeout;
         // A health check at the same time as a result already sees that result.
-        let result = next_tick_after(phase, health.repeat_interval(), now) - Millis(1);
+        let result = next_periodic_time(phase, health.repeat_interval(), now) - Millis(1);
         changes.extend([timeout_at.max(now), result.max(now)]);
     }
     let polls = |after: &SimTime| {
         health_check_intervals(estate, resource)
-            .map(|interval| next_tick_after(phase, interval, *after))
+            .map(|interval| next_periodic_time(phase, interval, *after))
             .collect::<Vec<_>>()
     };
     let mut moments: Vec<SimTime> = changes.iter().flat_map(polls).collect();
     moments.extend(
-        reservation_renewal_interval(estate, resource).map(|interval| next_tick_after(phase, interval, now)),
+        reservation_renewal_interval(estate, resource)
+            .map(|interval| next_periodic_time(phase, interval, now)),
     );
     if let Some(since) = world.resources[resource].faults.dll_hangs {
         let call = next_health_check_time(estate, world, resource, since);
@@ -224,7 +230,7 @@ fn possible_detection_times(estate: &Estate, world: &World, resource: ResourceId
 /// Returns the time of a resource's next health check of any kind, for runs that simulate every check
 /// ([`Polls::Every`]).
 pub(crate) fn next_poll_of_any_kind(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
-    if !is_polled(estate, world, resource) {
+    if !gets_health_checks(estate, world, resource) {
         return None;
     }
     let info = &estate.resources[resource];
@@ -235,7 +241,7 @@ pub(crate) fn next_poll_of_any_kind(estate: &Estate, world: &World, resource: Re
         .chain(results);
     let stuck = stuck_since(estate, world, resource, world.now).map(|call| call + info.deadlock_timeout);
     let stuck = stuck.filter(|end| *end > world.now);
-    all_intervals.map(|interval| next_tick_after(phase, interval, world.now)).chain(stuck).min()
+    all_intervals.map(|interval| next_periodic_time(phase, interval, world.now)).chain(stuck).min()
 }
 
 /// Updates a resource's health check results with the checks that run now, for runs that simulate every check
@@ -244,8 +250,8 @@ pub(crate) fn update_poll_results(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
-    seen: PollResults,
-) -> PollResults {
+    seen: HealthCheckResults,
+) -> HealthCheckResults {
     let state = &world.resources[resource];
     let (at, phase) = (world.now, state.since);
     let result_due = |interval: Millis| is_poll_time(phase, interval, at) && !state.diagnostics.hung;
@@ -257,13 +263,13 @@ pub(crate) fn update_poll_results(
     };
     let called = health_check_intervals(estate, resource).any(|interval| is_poll_time(phase, interval, at));
     let stuck = (called && state.faults.dll_hangs.is_some()).then_some(at);
-    PollResults { result, stuck_since: seen.stuck_since.or(stuck) }
+    HealthCheckResults { result, stuck_since: seen.stuck_since.or(stuck) }
 }
 
 /// Former name of [`PollResults`].
 #[deprecated(note = "renamed: `PollResults`")]
 #[doc(hidden)]
-pub use self::PollResults as Seen;
+pub use self::HealthCheckResults as Seen;
 
 /// Former name of [`failure_detected_at`].
 #[deprecated(note = "renamed: `failure_detected_at`")]

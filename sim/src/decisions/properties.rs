@@ -9,7 +9,7 @@ use crate::world::{ClusterService, ResourceState, World};
 
 /// An invariant of the simulation state.
 #[derive(Debug, Clone, Copy)]
-pub struct Property {
+pub struct Invariant {
     /// A sentence that states the invariant of the simulation state.
     pub name: &'static str,
     /// The function that returns the names of the objects that violate the invariant.
@@ -17,54 +17,59 @@ pub struct Property {
 }
 
 /// All invariants that can be checked on a single simulation state.
-pub const INVARIANTS: &[Property] = &[
-    Property {
+pub const INVARIANTS: &[Invariant] = &[
+    Invariant {
         name: "nothing runs on a node outside possible owners",
-        violations: find_outside_possible_owners,
+        violations: find_resources_on_disallowed_owner,
     },
-    Property {
+    Invariant {
         name: "nothing stays online after the cluster lost quorum",
-        violations: find_online_without_membership,
+        violations: find_resources_on_non_member,
     },
-    Property {
+    Invariant {
         name: "every cluster member has quorum, or is losing it",
         violations: find_membership_without_quorum,
     },
-    Property {
+    Invariant {
         name: "a member that cannot reach another is about to remove it from cluster membership",
-        violations: find_unreachable_without_regroup,
+        violations: find_members_missing_regroup,
     },
-    Property {
+    Invariant {
         name: "a stable cluster holds a majority of the votes in force",
-        violations: find_stable_without_majority,
+        violations: find_cluster_running_without_majority,
     },
-    Property { name: "a pending resource has a scheduled event", violations: find_pending_without_timer },
-    Property {
+    Invariant {
+        name: "a pending resource has a scheduled event",
+        violations: find_pending_resources_without_timer,
+    },
+    Invariant {
         name: "the state of the Cluster service is known for every node",
         violations: find_inconsistent_alive_flags,
     },
-    Property {
+    Invariant {
         name: "a service runs for at most one resource, on the owner node of its role",
         violations: find_services_on_wrong_node,
     },
 ];
 
-fn is_active(state: ResourceState) -> bool {
+fn is_online_or_pending(state: ResourceState) -> bool {
     matches!(state, ResourceState::Online | ResourceState::OnlinePending | ResourceState::OfflinePending)
 }
 
-fn find_outside_possible_owners(estate: &Estate, world: &World) -> Vec<String> {
+fn find_resources_on_disallowed_owner(estate: &Estate, world: &World) -> Vec<String> {
     let outside = |resource: &ResourceId| {
-        is_active(world.resources[*resource].state)
+        is_online_or_pending(world.resources[*resource].state)
             && !estate.resources[*resource].possible_owners.contains(world.owner_of(estate, *resource))
     };
     world.resources.ids().filter(outside).map(|resource| estate.resources[resource].name.clone()).collect()
 }
 
-fn find_online_without_membership(estate: &Estate, world: &World) -> Vec<String> {
+fn find_resources_on_non_member(estate: &Estate, world: &World) -> Vec<String> {
     let orphan = |resource: &ResourceId| {
         let group = &world.groups[estate.resources[*resource].group];
-        is_active(world.resources[*resource].state) && !world.view.contains(group.owner) && !group.unmonitored
+        is_online_or_pending(world.resources[*resource].state)
+            && !world.view.contains(group.owner)
+            && !group.unmonitored
     };
     world.resources.ids().filter(orphan).map(|resource| estate.resources[resource].name.clone()).collect()
 }
@@ -82,9 +87,9 @@ fn find_membership_without_quorum(_: &Estate, world: &World) -> Vec<String> {
     }
 }
 
-fn find_stable_without_majority(estate: &Estate, world: &World) -> Vec<String> {
+fn find_cluster_running_without_majority(estate: &Estate, world: &World) -> Vec<String> {
     let held = world.votes.held_by(world.view, quorum::holds_witness(estate, world, world.view));
-    let runs = !world.forced && !world.working_members().difference(world.links.frozen).is_empty();
+    let runs = !world.forced && !world.working_members().difference(world.links.frozen_nodes).is_empty();
     match runs && held < world.votes.needed() && quiescence::of(world) < Quiescence::UnderWay {
         true => vec![format!("{held} of {} votes", world.votes.total())],
         false => Vec::new(),
@@ -92,21 +97,21 @@ fn find_stable_without_majority(estate: &Estate, world: &World) -> Vec<String> {
 }
 
 fn are_all_members_connected(world: &World) -> bool {
-    world.view.iter().all(|node| world.missed(node).intersection(world.view).is_empty())
+    world.view.iter().all(|node| world.peers_with_missed_heartbeats(node).intersection(world.view).is_empty())
 }
 
-fn find_unreachable_without_regroup(estate: &Estate, world: &World) -> Vec<String> {
+fn find_members_missing_regroup(estate: &Estate, world: &World) -> Vec<String> {
     let under_way =
         world.queue.has(|event| matches!(event, Event::RegroupSettled(_) | Event::WitnessArbitrated(_)));
     let misses = |node: &NodeId| {
         let view = world.partition_of(*node).map_or(NodeSet::EMPTY, |partition| partition.view);
-        !world.missed(*node).intersection(view).is_empty()
+        !world.peers_with_missed_heartbeats(*node).intersection(view).is_empty()
     };
     let stuck = world.alive().iter().filter(misses).filter(|_| !under_way);
     stuck.map(|node| estate.cluster.nodes[node].name.clone()).collect()
 }
 
-fn find_pending_without_timer(estate: &Estate, world: &World) -> Vec<String> {
+fn find_pending_resources_without_timer(estate: &Estate, world: &World) -> Vec<String> {
     let stuck = |resource: &ResourceId| {
         let state = &world.resources[*resource];
         let alive = world.is_alive(world.owner_of(estate, *resource));
@@ -129,7 +134,7 @@ fn find_services_on_wrong_node(estate: &Estate, world: &World) -> Vec<String> {
         Some(_) if !world.nodes[estate.services[*service].node].stale_roles.is_empty() => false,
         Some(resource) => {
             world.owner_of(estate, resource) != estate.services[*service].node
-                || !is_active(world.resources[resource].state)
+                || !is_online_or_pending(world.resources[resource].state)
         }
         None => false,
     };
@@ -138,7 +143,7 @@ fn find_services_on_wrong_node(estate: &Estate, world: &World) -> Vec<String> {
 
 /// Asserts that a starting or online resource is on a member that is a possible owner, and that an online one
 /// has its dependencies.
-pub(crate) fn assert_may_run(estate: &Estate, world: &World, resource: ResourceId) {
+pub(crate) fn assert_resource_may_run(estate: &Estate, world: &World, resource: ResourceId) {
     let name = || &estate.resources[resource].name;
     let owner = world.owner_of(estate, resource);
     let is_possible = estate.resources[resource].possible_owners.contains(owner);
@@ -153,3 +158,8 @@ pub(crate) fn assert_may_run(estate: &Estate, world: &World, resource: ResourceI
 #[deprecated(note = "renamed: `INVARIANTS`")]
 #[doc(hidden)]
 pub use self::INVARIANTS as ALWAYS;
+
+/// Former name of [`Invariant`].
+#[deprecated(note = "renamed: `Invariant`")]
+#[doc(hidden)]
+pub use self::Invariant as Property;

@@ -31,7 +31,7 @@ fn is_witness_winnable(estate: &Estate, world: &World) -> bool {
 }
 
 /// Returns whether the witness share is on a node or role of this cluster that does not serve it now.
-pub(crate) fn is_share_host_down(estate: &Estate, world: &World) -> bool {
+pub(crate) fn is_witness_share_host_down(estate: &Estate, world: &World) -> bool {
     let is_down = |node: NodeId| world.nodes[node].machine != Machine::On || world.nodes[node].cut_off;
     match estate.cluster.witness_share_host() {
         None => false,
@@ -66,7 +66,8 @@ pub(crate) fn can_reach_witness(estate: &Estate, world: &World, nodes: NodeSet) 
     let faults = &world.resources[witness.resource].faults;
     match witness.kind {
         WitnessKind::Disk => {
-            !faults.corrupt && !nodes.difference(faults.no_path).difference(world.links.frozen).is_empty()
+            !faults.corrupt
+                && !nodes.difference(faults.no_path).difference(world.links.frozen_nodes).is_empty()
         }
         _ => {
             let host = witness_share_node(estate, world);
@@ -111,7 +112,8 @@ pub struct VoteAssignment {
     pub votes: Votes,
     /// The nodes of which one loses its vote at random, in ascending order; empty if there is no tie break.
     pub tie_breakers: Vec<NodeId>,
-    /// The assumption that decided whether there is a tie break, if any.
+    /// The assumption about undocumented Windows behavior, if any, that decided whether a node loses its vote
+    /// to make the total odd.
     pub knob: Option<Assumption>,
 }
 
@@ -250,7 +252,8 @@ impl WitnessState {
         WitnessState { holder, may_be_won: is_witness_winnable(estate, world) }
     }
 
-    /// Decides whether `members` of a partition have quorum. A forced partition always has (`wsfc:W-Q-21`).
+    /// Decides whether `members` of a partition have quorum. A partition that was started with forced quorum
+    /// always has it (`wsfc:W-Q-21`).
     pub fn count(self, partition: Partition, members: NodeSet) -> VoteResult {
         let votes = partition.votes;
         let is_enough = |witness| partition.forced || votes.held_by(members, witness) >= votes.needed();

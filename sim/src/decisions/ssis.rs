@@ -8,10 +8,14 @@ use crate::model::ssis::{
     Configuration, FolderStore, IntendedConfig, ServiceConfig, SqlTarget, built_in_defaults,
 };
 use crate::world::reason::Reason;
-use crate::world::{Loaded, LoadedFrom, ResourceState, World};
+use crate::world::{LoadedSsisConfig, ResourceState, SsisConfigOrigin, World};
 
 /// Returns the configuration that an SSIS service would read if it started now, with the reason.
-pub fn would_read(estate: &Estate, world: &World, service: ServiceId) -> (Loaded, Reason) {
+pub fn config_if_started_now(
+    estate: &Estate,
+    world: &World,
+    service: ServiceId,
+) -> (LoadedSsisConfig, Reason) {
     let node = estate.services[service].node;
     let registry = &world.nodes[node].registry;
     let named = estate.configuration_entries[service].iter().find_map(|entry| registry[*entry]);
@@ -19,18 +23,20 @@ pub fn would_read(estate: &Estate, world: &World, service: ServiceId) -> (Loaded
         Some(path) => {
             let file = path.on(node);
             match read_config_file(estate, world, node, file) {
-                Ok(content) => {
-                    (Loaded { source: LoadedFrom::Configured(file), content }, Reason::ReadAtStart)
-                }
+                Ok(content) => (
+                    LoadedSsisConfig { source: SsisConfigOrigin::Configured(file), content },
+                    Reason::ReadAtStart,
+                ),
                 Err((event, reason)) => (built_in_config(event, Some(file)), reason),
             }
         }
         None => match estate.default_files[service]
             .map(|file| (file, read_config_file(estate, world, node, file)))
         {
-            Some((file, Ok(content))) => {
-                (Loaded { source: LoadedFrom::DefaultFile(file), content }, Reason::NoRegistryEntry)
-            }
+            Some((file, Ok(content))) => (
+                LoadedSsisConfig { source: SsisConfigOrigin::DefaultFile(file), content },
+                Reason::NoRegistryEntry,
+            ),
             Some((file, Err((event, _)))) => (built_in_config(event, Some(file)), Reason::NoRegistryEntry),
             None => (built_in_config(FILE_MISSING_EVENT, None), Reason::NoRegistryEntry),
         },
@@ -40,8 +46,8 @@ pub fn would_read(estate: &Estate, world: &World, service: ServiceId) -> (Loaded
 const FILE_MISSING_EVENT: u16 = 272;
 const FILE_INVALID_EVENT: u16 = 273;
 
-fn built_in_config(event: u16, tried: Option<FileId>) -> Loaded {
-    Loaded { source: LoadedFrom::BuiltIn { event, tried }, content: built_in_defaults() }
+fn built_in_config(event: u16, tried: Option<FileId>) -> LoadedSsisConfig {
+    LoadedSsisConfig { source: SsisConfigOrigin::BuiltIn { event, tried }, content: built_in_defaults() }
 }
 
 fn read_config_file(
@@ -80,7 +86,8 @@ pub enum EffectiveConfig {
 }
 
 impl EffectiveConfig {
-    /// Returns the name of this kind of SSIS configuration in output and in scenario expectations.
+    /// Returns the keyword, such as `wrong-file`, that says in output and in scenario expectations how an
+    /// SSIS service's configuration compares with the intended one.
     pub fn name(self) -> &'static str {
         match self {
             EffectiveConfig::AsIntended => "as-intended",
@@ -97,7 +104,8 @@ impl EffectiveConfig {
         !matches!(self, EffectiveConfig::AsIntended | EffectiveConfig::Unknown)
     }
 
-    /// Every kind of SSIS configuration except [`EffectiveConfig::Unknown`].
+    /// Every result of comparing an SSIS service's configuration with the intended one, except
+    /// [`EffectiveConfig::Unknown`].
     pub const ALL: [EffectiveConfig; 5] = [
         EffectiveConfig::AsIntended,
         EffectiveConfig::WrongFile,
@@ -108,7 +116,11 @@ impl EffectiveConfig {
 }
 
 /// Returns the SSIS service of a resource and the configuration that it loaded, while the resource is Online.
-pub fn running(estate: &Estate, world: &World, resource: ResourceId) -> Option<(ServiceId, Loaded)> {
+pub fn running_service_and_config(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+) -> Option<(ServiceId, LoadedSsisConfig)> {
     if world.resources[resource].state != ResourceState::Online {
         return None;
     }
@@ -116,18 +128,19 @@ pub fn running(estate: &Estate, world: &World, resource: ResourceId) -> Option<(
     Some((service, world.services[service]?.loaded?))
 }
 
-/// Returns the effective configuration of a clustered SSIS service that is Online; `None` for anything else.
-pub fn effective(estate: &Estate, world: &World, resource: ResourceId) -> Option<EffectiveConfig> {
+/// Returns how the configuration that a clustered SSIS service has loaded compares with the intended one, if
+/// its resource is Online; `None` for anything else.
+pub fn effective_config(estate: &Estate, world: &World, resource: ResourceId) -> Option<EffectiveConfig> {
     let intended = estate.intended_config(resource)?;
-    let (service, loaded) = running(estate, world, resource)?;
-    Some(compare_with_intended(estate, intended, service, loaded))
+    let (service, loaded) = running_service_and_config(estate, world, resource)?;
+    Some(compare_with_intended_config(estate, intended, service, loaded))
 }
 
-fn compare_with_intended(
+fn compare_with_intended_config(
     estate: &Estate,
     intended: &IntendedConfig,
     service: ServiceId,
-    loaded: Loaded,
+    loaded: LoadedSsisConfig,
 ) -> EffectiveConfig {
     let resource = intended.resource;
     let configuration = estate.configuration(loaded.content);
@@ -136,16 +149,16 @@ fn compare_with_intended(
         intended.sql.is_none_or(|sql| config_names_instance(estate, configuration, resource, node, sql))
             && intended.store.is_none_or(|store| config_names_folder(configuration, node, store));
     let found = match loaded.source {
-        LoadedFrom::BuiltIn { .. } => EffectiveConfig::Defaults,
-        LoadedFrom::DefaultFile(_) => EffectiveConfig::DefaultFile,
-        LoadedFrom::Configured(file)
+        SsisConfigOrigin::BuiltIn { .. } => EffectiveConfig::Defaults,
+        SsisConfigOrigin::DefaultFile(_) => EffectiveConfig::DefaultFile,
+        SsisConfigOrigin::Configured(file)
             if intended.configuration_file.is_some_and(|intended_file| intended_file != file) =>
         {
             EffectiveConfig::WrongFile
         }
-        LoadedFrom::Configured(_) if is_content_unknown(estate, loaded) => EffectiveConfig::Unknown,
-        LoadedFrom::Configured(_) if has_intended_values => EffectiveConfig::AsIntended,
-        LoadedFrom::Configured(_) => EffectiveConfig::WrongValues,
+        SsisConfigOrigin::Configured(_) if is_content_unknown(estate, loaded) => EffectiveConfig::Unknown,
+        SsisConfigOrigin::Configured(_) if has_intended_values => EffectiveConfig::AsIntended,
+        SsisConfigOrigin::Configured(_) => EffectiveConfig::WrongValues,
     };
     if found.is_wrong() && missing_registry_information(estate, resource, node, loaded).is_some() {
         EffectiveConfig::Unknown
@@ -167,7 +180,7 @@ pub enum MissingInformation {
 
 /// Returns whether the loaded configuration file is in a place for which the estate lists no files, so that
 /// its content is unknown.
-pub(crate) fn is_content_unknown(estate: &Estate, loaded: Loaded) -> bool {
+pub(crate) fn is_content_unknown(estate: &Estate, loaded: LoadedSsisConfig) -> bool {
     matches!(estate.contents[loaded.content], ServiceConfig::Unknown)
 }
 
@@ -177,7 +190,7 @@ fn missing_registry_information(
     estate: &Estate,
     resource: ResourceId,
     node: NodeId,
-    loaded: Loaded,
+    loaded: LoadedSsisConfig,
 ) -> Option<MissingInformation> {
     let info = &estate.resources[resource];
     let first_owner = estate.groups[info.group].owner_node;
@@ -193,7 +206,7 @@ fn missing_registry_information(
             Some(_) => first_owner,
             None => node,
         };
-    let has_no_entry = matches!(loaded.source, LoadedFrom::DefaultFile(_));
+    let has_no_entry = matches!(loaded.source, SsisConfigOrigin::DefaultFile(_));
     (has_no_entry && !estate.cluster.nodes[origin].registry_known)
         .then_some(MissingInformation::Registry(origin))
 }
@@ -205,10 +218,10 @@ pub fn missing_information(
     world: &World,
     resource: ResourceId,
 ) -> Option<MissingInformation> {
-    effective(estate, world, resource).filter(|found| *found == EffectiveConfig::Unknown)?;
-    let (service, loaded) = running(estate, world, resource)?;
+    effective_config(estate, world, resource).filter(|found| *found == EffectiveConfig::Unknown)?;
+    let (service, loaded) = running_service_and_config(estate, world, resource)?;
     match loaded.source {
-        LoadedFrom::Configured(file) if is_content_unknown(estate, loaded) => {
+        SsisConfigOrigin::Configured(file) if is_content_unknown(estate, loaded) => {
             Some(MissingInformation::File(file))
         }
         _ => missing_registry_information(estate, resource, estate.services[service].node, loaded),
@@ -223,7 +236,7 @@ pub fn missing_information_on_any_owner(
     resource: ResourceId,
 ) -> Option<MissingInformation> {
     let missing_on = |node| {
-        let (loaded, _) = would_read(estate, world, estate.service_of(resource, node)?);
+        let (loaded, _) = config_if_started_now(estate, world, estate.service_of(resource, node)?);
         missing_registry_information(estate, resource, node, loaded)
     };
     missing_information(estate, world, resource)
@@ -232,13 +245,13 @@ pub fn missing_information_on_any_owner(
 
 /// Returns whether restarting an SSIS service would load a different configuration than it runs with; `None`
 /// if it is not running.
-pub fn stale(estate: &Estate, world: &World, resource: ResourceId) -> Option<bool> {
-    let (service, loaded) = running(estate, world, resource)?;
-    Some(would_read(estate, world, service).0 != loaded)
+pub fn is_loaded_config_stale(estate: &Estate, world: &World, resource: ResourceId) -> Option<bool> {
+    let (service, loaded) = running_service_and_config(estate, world, resource)?;
+    Some(config_if_started_now(estate, world, service).0 != loaded)
 }
 
-/// Resolves a folder's `ServerName` on a node. The result depends on whether the service sees the node's name
-/// or a network name.
+/// Resolves the `ServerName` of an SSIS package folder to a SQL Server instance, as seen from a node. The
+/// result depends on whether the service sees the node's name or a network name.
 pub fn sql_target(
     estate: &Estate,
     folder: &FolderStore,
@@ -291,3 +304,23 @@ pub use self::missing_information as gap;
 #[deprecated(note = "renamed: `missing_information_on_any_owner`")]
 #[doc(hidden)]
 pub use self::missing_information_on_any_owner as gap_on_any_owner;
+
+/// Former name of [`config_if_started_now`].
+#[deprecated(note = "renamed: `config_if_started_now`")]
+#[doc(hidden)]
+pub use self::config_if_started_now as would_read;
+
+/// Former name of [`running_service_and_config`].
+#[deprecated(note = "renamed: `running_service_and_config`")]
+#[doc(hidden)]
+pub use self::running_service_and_config as running;
+
+/// Former name of [`effective_config`].
+#[deprecated(note = "renamed: `effective_config`")]
+#[doc(hidden)]
+pub use self::effective_config as effective;
+
+/// Former name of [`is_loaded_config_stale`].
+#[deprecated(note = "renamed: `is_loaded_config_stale`")]
+#[doc(hidden)]
+pub use self::is_loaded_config_stale as stale;

@@ -8,8 +8,8 @@ use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 
 /// Returns the configuration error, if any, that keeps a resource from coming online on every node.
-pub(crate) fn defect_reason(estate: &Estate, resource: ResourceId) -> Option<Reason> {
-    Some(match estate.resources[resource].defect? {
+pub(crate) fn misconfiguration_reason(estate: &Estate, resource: ResourceId) -> Option<Reason> {
+    Some(match estate.resources[resource].configuration_defect? {
         ConfigurationDefect::MissingDependency(kind) => Reason::DependencyMissing { kind },
         ConfigurationDefect::InvalidAddress => Reason::AddressInvalid,
         ConfigurationDefect::InvalidSubnetMask => Reason::SubnetMaskInvalid,
@@ -21,7 +21,7 @@ pub(crate) fn defect_reason(estate: &Estate, resource: ResourceId) -> Option<Rea
 
 /// Finds another resource that holds the address, DNS name or volume of this one now, with the reason to
 /// fail.
-pub(crate) fn find_identifier_conflict(
+pub(crate) fn find_address_name_or_volume_conflict(
     estate: &Estate,
     world: &World,
     resource: ResourceId,

@@ -59,7 +59,7 @@ impl ReasonCollector<'_> {
         let (state, is_member) = (&self.world.nodes[node], self.world.view.contains(node));
         let runs = state.machine == Machine::On;
         self.add_reason_if(state.machine == Machine::Off, "the machine is off", &["wsfc:W-NODE-04"]);
-        let is_frozen = self.world.links.frozen.contains(node);
+        let is_frozen = self.world.links.frozen_nodes.contains(node);
         self.add_reason_if(runs && is_frozen, "the machine stands still", &[]);
         self.add_reason_if(runs && !is_frozen && state.cut_off, "none of its network adapters works", &[]);
         self.add_reason_if(state.machine == Machine::Booting, "Windows is starting", &[]);
@@ -142,7 +142,7 @@ impl ReasonCollector<'_> {
         let mut own = ReasonCollector { estate: self.estate, world: self.world, reasons: Vec::new() };
         let is_online = state == ResourceState::Online;
         if is_online {
-            own.explain_hidden_problems(resource);
+            own.explain_problems_while_online(resource);
         } else {
             own.explain_start_failures(resource);
         }
@@ -199,7 +199,8 @@ impl ReasonCollector<'_> {
 
     /// Adds a reason if the owner node is running but unreachable.
     fn explain_unreachable_owner(&mut self, owner: NodeId) {
-        let how = if self.world.links.frozen.contains(owner) { "stands still" } else { "has no network" };
+        let how =
+            if self.world.links.frozen_nodes.contains(owner) { "stands still" } else { "has no network" };
         let text = format!("its owner node {} {how}", self.node_name(owner));
         self.add_reason_if(self.world.is_alive(owner) && self.world.nodes[owner].cut_off, text, &[]);
     }
@@ -227,7 +228,7 @@ impl ReasonCollector<'_> {
         let text = format!("its owner node {name} is down, but the other nodes have not detected that yet");
         self.add_reason_if(gone, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
         self.explain_unreachable_owner(owner);
-        self.explain_hidden_problems(resource);
+        self.explain_problems_while_online(resource);
         let going = self.world.resources[resource].going_down;
         self.add_reason_if(
             going,
@@ -237,7 +238,7 @@ impl ReasonCollector<'_> {
     }
 
     /// Adds the problems that a resource has although its state is Online.
-    fn explain_hidden_problems(&mut self, resource: ResourceId) {
+    fn explain_problems_while_online(&mut self, resource: ResourceId) {
         let broken = self.world.resources[resource].broken;
         self.add_reason_if(
             broken,
@@ -263,18 +264,18 @@ impl ReasonCollector<'_> {
             &["wsfc:W-IP-02"],
         );
         if let Some(wrong) =
-            ssis::effective(self.estate, self.world, resource).filter(|found| found.is_wrong())
+            ssis::effective_config(self.estate, self.world, resource).filter(|found| found.is_wrong())
         {
             let text = format!("it is online with the wrong configuration ({})", wrong.name());
             self.add_reason_if(true, text, &["tension:T13", "tension:T14"]);
         }
-        let stale = ssis::stale(self.estate, self.world, resource) == Some(true);
+        let stale = ssis::is_loaded_config_stale(self.estate, self.world, resource) == Some(true);
         self.add_reason_if(
             stale,
             "a restart would load a different configuration",
             &["wsfc:W-GS-02", "tension:T14"],
         );
-        if let Some(reason) = start_failures::defect_reason(self.estate, resource) {
+        if let Some(reason) = start_failures::misconfiguration_reason(self.estate, resource) {
             self.add_reason_if(true, format!("its next start will fail, because {reason}"), reason.rules());
         }
     }
@@ -305,10 +306,12 @@ impl ReasonCollector<'_> {
                 return true;
             }
         }
-        if let Some(reason) = start_failures::defect_reason(estate, resource) {
+        if let Some(reason) = start_failures::misconfiguration_reason(estate, resource) {
             self.add_reason(reason);
         }
-        if let Some((holder, reason)) = start_failures::find_identifier_conflict(estate, world, resource) {
+        if let Some((holder, reason)) =
+            start_failures::find_address_name_or_volume_conflict(estate, world, resource)
+        {
             self.add_reason_if(true, format!("{reason} ({})", estate.resources[holder].name), reason.rules());
         }
         if world.witness_is_lost()
@@ -333,7 +336,7 @@ impl ReasonCollector<'_> {
         }
         if let Some(group) = self.estate.availability_group(resource) {
             let view = AvailabilityGroupView { estate: self.estate, world: self.world, group };
-            if let Err(reason) = view.check_online_on(view.owner_node()) {
+            if let Err(reason) = view.check_may_come_online(view.owner_node()) {
                 let text =
                     format!("it cannot come online on {}: {reason}", self.node_name(view.owner_node()));
                 self.add_reason_if(self.world.view.contains(view.owner_node()), text, reason.rules());

@@ -53,7 +53,7 @@ impl Directory {
     }
 
     /// Returns a directory with only the named accounts and the owners of the given SPNs.
-    pub fn subset_for(&self, accounts: &[&str], spns: &[&str]) -> Directory {
+    pub fn with_only_accounts(&self, accounts: &[&str], spns: &[&str]) -> Directory {
         let mut wanted: Vec<String> = spns.iter().map(|spn| (*spn).to_owned()).collect();
         wanted.extend(spns.iter().filter_map(|spn| spn::host_form(spn)));
         let owns = |account: &Account, wanted: &str| {
@@ -68,11 +68,11 @@ impl Directory {
         Directory { accounts: self.accounts.iter().filter(matters).cloned().collect() }
     }
 
-    /// Former name of [`Self::subset_for`].
-    #[deprecated(note = "renamed: `subset_for`")]
+    /// Former name of [`Self::with_only_accounts`].
+    #[deprecated(note = "renamed: `with_only_accounts`")]
     #[doc(hidden)]
     pub fn about(&self, accounts: &[&str], spns: &[&str]) -> Directory {
-        self.subset_for(accounts, spns)
+        self.with_only_accounts(accounts, spns)
     }
 
     /// Looks up the owner of an SPN. A name without a slash is taken as the name of a service account.

@@ -21,7 +21,7 @@ impl EncTypes {
     /// The value 28, which allows AES and RC4. Windows computers and managed service accounts have it.
     pub const AES_AND_RC4: Self = Self(0x1C);
     /// The bits for DES, RC4 and AES tickets. The higher ones announce other features.
-    const TICKET_TYPES: u32 = 0x1F;
+    const TICKET_CIPHER_BITS: u32 = 0x1F;
 
     /// Wraps a raw bit mask of encryption types, from an attribute, a registry value or a policy.
     pub fn from_bits(bits: u32) -> Self {
@@ -44,10 +44,10 @@ impl EncTypes {
         Self(self.0 | other.0)
     }
 
-    /// Whether the set names any encryption type for tickets. Windows treats other values, such as 0, as not
-    /// set.
+    /// Whether the bit mask includes any encryption type for tickets. Windows treats other values, such as 0,
+    /// as not set.
     pub fn is_set(self) -> bool {
-        self.0 & Self::TICKET_TYPES != 0
+        self.0 & Self::TICKET_CIPHER_BITS != 0
     }
 }
 
@@ -115,8 +115,8 @@ impl Kdc<'_> {
         allowed.find(|cipher| service.has_key(*cipher)).or_else(fallback).ok_or(CipherMismatch::NoAesKeys)
     }
 
-    /// Checks that a client has a key to log on with. Only the policy restricts this, not the default
-    /// (`chains:C-85`).
+    /// Checks that a client's account has a key of an allowed encryption type to log on with. Only the
+    /// domain's policy restricts the types here, not its default encryption types (`chains:C-85`).
     pub(super) fn check_logon_key(self, client: &Account) -> Result<(), Refusal> {
         if self.allowed_ciphers().any(|cipher| client.has_key(cipher)) {
             return Ok(());
@@ -129,7 +129,7 @@ impl Kdc<'_> {
     /// Returns the encryption types for an account that sets none of its own (`chains:C-81`, `C-84`).
     fn default_enc_types(self) -> EncTypes {
         let has_update = |update| self.policy.effective_kdc_update() >= update;
-        let is_configurable = self.mode.is_samba() || has_update(KdcUpdate::CONFIGURABLE_DEFAULT);
+        let is_configurable = self.mode.is_samba() || has_update(KdcUpdate::CONFIGURABLE_DEFAULT_ENC_TYPES);
         match self.policy.default_enc_types.filter(|types| is_configurable && types.is_set()) {
             Some(configured) => configured,
             None if !self.mode.is_samba() && has_update(KdcUpdate::AES_BY_DEFAULT) => EncTypes::AES,

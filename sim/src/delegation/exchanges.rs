@@ -12,7 +12,7 @@ use super::ticket::Ticket;
 const KRBTGT: &str = "krbtgt";
 
 /// The sender of a step, its recipient, and the account in whose name it is sent.
-pub(crate) type Parties<'a> = [&'a str; 3];
+pub(crate) type ExchangeAccounts<'a> = [&'a str; 3];
 
 /// Performs Kerberos and NTLM exchanges against a KDC, and records each as a step.
 pub(crate) struct ExchangeRecorder<'a> {
@@ -120,7 +120,7 @@ impl<'a> ExchangeRecorder<'a> {
     pub(crate) fn record_kdc_reply(
         &mut self,
         kind: StepKind,
-        parties: Parties<'_>,
+        parties: ExchangeAccounts<'_>,
         reply: Reply,
     ) -> Result<Ticket, Refusal> {
         match reply {
@@ -133,7 +133,12 @@ impl<'a> ExchangeRecorder<'a> {
     }
 
     /// Records a step that succeeds without a ticket.
-    pub(crate) fn record_success(&mut self, kind: StepKind, parties: Parties<'_>, rules: &[&'static str]) {
+    pub(crate) fn record_success(
+        &mut self,
+        kind: StepKind,
+        parties: ExchangeAccounts<'_>,
+        rules: &[&'static str],
+    ) {
         self.push_step(kind, parties, StepResult::Accepted, rules.to_vec());
     }
 
@@ -141,7 +146,7 @@ impl<'a> ExchangeRecorder<'a> {
     pub(crate) fn record_refusal(
         &mut self,
         kind: StepKind,
-        parties: Parties<'_>,
+        parties: ExchangeAccounts<'_>,
         refusal: Refusal,
     ) -> Refusal {
         self.push_step(kind, parties, StepResult::Refused(refusal.clone()), refusal.rules.to_vec());
@@ -151,7 +156,7 @@ impl<'a> ExchangeRecorder<'a> {
     fn push_step(
         &mut self,
         kind: StepKind,
-        parties: Parties<'_>,
+        parties: ExchangeAccounts<'_>,
         result: StepResult,
         rules: Vec<&'static str>,
     ) {

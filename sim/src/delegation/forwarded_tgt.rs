@@ -52,11 +52,11 @@ pub enum TgtWithheldReason {
 impl TgtWithheldReason {
     /// Returns the reason why `client` keeps `tgt` when it presents `ticket`; `None` if it forwards the TGT.
     pub fn for_request(client: &ClientSettings, tgt: &Ticket, ticket: &Ticket) -> Option<TgtWithheldReason> {
-        if !ticket.flags.ok_as_delegate && client.forwarding != TgtForwarding::Always {
+        if !ticket.flags.ok_as_delegate && client.tgt_forwarding != TgtForwarding::Always {
             Some(TgtWithheldReason::NotOkAsDelegate)
         } else if !tgt.flags.forwardable {
             Some(TgtWithheldReason::NotForwardable)
-        } else if client.forwarding == TgtForwarding::Never {
+        } else if client.tgt_forwarding == TgtForwarding::Never {
             Some(TgtWithheldReason::NeverForwards)
         } else if client.level < ImpersonationLevel::Delegate {
             Some(TgtWithheldReason::LevelBelowDelegate)

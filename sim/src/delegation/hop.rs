@@ -44,7 +44,7 @@ pub struct ClientSettings {
     /// Whether Credential Guard is on (`delegation:D-62`).
     pub credential_guard: bool,
     /// The services to which the client program sends the TGT.
-    pub forwarding: TgtForwarding,
+    pub tgt_forwarding: TgtForwarding,
 }
 
 impl ClientSettings {
@@ -57,7 +57,7 @@ impl ClientSettings {
             asks_forwardable_ticket: None,
             level: ImpersonationLevel::Delegate,
             credential_guard: false,
-            forwarding: TgtForwarding::IfTrusted,
+            tgt_forwarding: TgtForwarding::IfTrusted,
         }
     }
 }
@@ -76,7 +76,8 @@ pub struct MiddleService {
     pub acts_as: String,
     /// The name for which the service requests an S4U2Self ticket; `None` for its own account name.
     pub s4u2self_spn: Option<String>,
-    /// Whether the service announces support for resource-based delegation (`delegation:D-24`).
+    /// Whether the middle service tells the KDC that it supports resource-based constrained delegation
+    /// (`delegation:D-24`).
     pub resource_based: bool,
     /// Whether the service's DCOM permissions admit the client (`delegation:D-54`).
     pub lets_in: bool,
@@ -200,13 +201,13 @@ pub struct Hop {
     /// cases turn this off, because they cover only the Kerberos exchanges.
     pub negotiates: bool,
     /// The settings of the domain in which the hop is made.
-    pub policy: DomainPolicy,
+    pub domain_policy: DomainPolicy,
 }
 
 impl Hop {
     /// Creates a hop with the behavior of Windows and the default domain policy.
     pub fn new(client: ClientSettings, front: MiddleService, back: TargetService) -> Self {
-        Hop { client, front, back, method: None, negotiates: true, policy: DomainPolicy::default() }
+        Hop { client, front, back, method: None, negotiates: true, domain_policy: DomainPolicy::default() }
     }
 
     /// Creates a single hop, in which the client connects directly to `back` with the user's own credentials.

@@ -1,6 +1,6 @@
 //! The error messages and log entries that a refused hop produces.
 
-use super::played::{Arrival, HopTrace};
+use super::played::{HopTrace, IdentityAtTarget};
 use super::refusal::{ErrorCode, KrbError};
 use super::step::{HopStep, StepKind};
 
@@ -15,9 +15,9 @@ pub struct Message {
     pub rules: &'static [&'static str],
 }
 
-const SSMS: &str = "Management Studio";
-const SYSTEM_LOG: &str = "System log of the SSIS node";
-const DC_LOG: &str = "System log of the domain controller";
+const SSMS_DISPLAY_NAME: &str = "Management Studio";
+const SSIS_NODE_LOG_NAME: &str = "System log of the SSIS node";
+const DOMAIN_CONTROLLER_LOG_NAME: &str = "System log of the domain controller";
 
 /// Lists the messages of a failed hop: the user's error first, then the log entries.
 pub fn messages(trace: &HopTrace) -> Vec<Message> {
@@ -38,15 +38,15 @@ pub fn messages_of_release(trace: &HopTrace, release: Option<u16>) -> Vec<Messag
             "Security-Kerberos event 3 (only with Kerberos logging on): KDC_ERR_BADOPTION (0xd){}",
             extended.unwrap_or_default()
         );
-        messages.push(Message { at: SYSTEM_LOG, text, rules: refusal.rules });
+        messages.push(Message { at: SSIS_NODE_LOG_NAME, text, rules: refusal.rules });
     }
     if refusal.krb_error() == Some(KrbError::KRB_AP_ERR_MODIFIED) {
         let text = "Security-Kerberos event 4: KRB_AP_ERR_MODIFIED".to_owned();
-        messages.push(Message { at: SYSTEM_LOG, text, rules: &["delegation:D-32"] });
+        messages.push(Message { at: SSIS_NODE_LOG_NAME, text, rules: &["delegation:D-32"] });
     }
     if refusal.rules.contains(&"delegation:D-33") {
         let text = "Kerberos-Key-Distribution-Center event 11".to_owned();
-        messages.push(Message { at: DC_LOG, text, rules: &["delegation:D-33"] });
+        messages.push(Message { at: DOMAIN_CONTROLLER_LOG_NAME, text, rules: &["delegation:D-33"] });
     }
     messages
 }
@@ -54,13 +54,13 @@ pub fn messages_of_release(trace: &HopTrace, release: Option<u16>) -> Vec<Messag
 /// Returns the error that a user without DCOM access sees (`delegation:D-54`).
 pub fn access_denied() -> Message {
     let text = "Connecting to the Integration Services service on the computer failed with the following error: \"Access is denied.\"";
-    Message { at: SSMS, text: text.to_owned(), rules: &["delegation:D-54"] }
+    Message { at: SSMS_DISPLAY_NAME, text: text.to_owned(), rules: &["delegation:D-54"] }
 }
 
 /// Returns the error that a user sees when the server does not respond.
 pub fn server_unavailable() -> Message {
     let text = "The RPC server is unavailable. (0x800706BA)";
-    Message { at: SSMS, text: text.to_owned(), rules: &["ssis:M-5"] }
+    Message { at: SSMS_DISPLAY_NAME, text: text.to_owned(), rules: &["ssis:M-5"] }
 }
 
 /// Returns the text of SQL Server error 18452, which changed in SQL Server 2017.
@@ -81,7 +81,7 @@ fn user_visible_error(
     error: ErrorCode,
     release: Option<u16>,
 ) -> Option<Message> {
-    let message = |text: &str, rules| Some(Message { at: SSMS, text: text.to_owned(), rules });
+    let message = |text: &str, rules| Some(Message { at: SSMS_DISPLAY_NAME, text: text.to_owned(), rules });
     match (kind, error) {
         (StepKind::ClientDcom, _) => Some(access_denied()),
         (StepKind::FrontAccept | StepKind::BackAccept, _) => message(
@@ -91,7 +91,7 @@ fn user_visible_error(
         (StepKind::BackLocal, ErrorCode::Sql(_)) => {
             message(&untrusted_domain_text(release), &["delegation:D-61"])
         }
-        _ if trace.arrival == Arrival::Anonymous => {
+        _ if trace.arrival == IdentityAtTarget::Anonymous => {
             let refusal = trace.step(StepKind::BackNtlm).and_then(HopStep::refusal);
             let text = match refusal.map(|refusal| refusal.error) {
                 Some(ErrorCode::Sql(_)) => "Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'. (18456)",

@@ -6,7 +6,7 @@ use super::step::{HopStep, StepKind};
 
 /// The identity that reaches the target service.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Arrival {
+pub enum IdentityAtTarget {
     /// The target sees this account: the user's, or the middle service's if that does not impersonate.
     As(String),
     /// Nothing reaches the target, because the middle service only requested a ticket to itself.
@@ -27,7 +27,7 @@ pub struct HopTrace {
     /// The Kerberos and NTLM exchanges, in order.
     pub steps: Vec<HopStep>,
     /// The identity that reaches the target service.
-    pub arrival: Arrival,
+    pub arrival: IdentityAtTarget,
     /// The index in `steps` of the step at which the hop failed, if it did.
     pub(super) failed_step_index: Option<usize>,
 }
@@ -53,3 +53,8 @@ impl HopTrace {
 #[deprecated(note = "renamed: `HopTrace`")]
 #[doc(hidden)]
 pub use self::HopTrace as Played;
+
+/// Former name of [`IdentityAtTarget`].
+#[deprecated(note = "renamed: `IdentityAtTarget`")]
+#[doc(hidden)]
+pub use self::IdentityAtTarget as Arrival;

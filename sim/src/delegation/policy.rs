@@ -44,7 +44,7 @@ pub struct KdcUpdate {
 
 impl KdcUpdate {
     /// The update KB5021131, which introduced `DefaultDomainSupportedEncTypes`.
-    pub const CONFIGURABLE_DEFAULT: Self = Self { year: 2022, month: 11 };
+    pub const CONFIGURABLE_DEFAULT_ENC_TYPES: Self = Self { year: 2022, month: 11 };
     /// The update KB5073381, since which an account without its own encryption types gets AES instead of RC4.
     pub const AES_BY_DEFAULT: Self = Self { year: 2026, month: 4 };
     /// The newest update with a known effect. Later ones are simulated like this one.

@@ -1,4 +1,5 @@
-//! The rules of Kerberos delegation, each with a summary, its grade and its coverage.
+//! The rules of Kerberos delegation, each with a summary, the kind of evidence for it, and how far it is
+//! simulated.
 
 /// The kind of evidence for a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -14,9 +15,10 @@ pub enum RuleEvidence {
 /// The extent to which the simulation implements a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum DelegationRuleCoverage {
-    /// The rule decides simulated steps, which cite it.
+    /// The simulation applies the rule to Kerberos or NTLM exchanges, and their results cite its id.
     Decides,
-    /// The rule follows from a default, a name or a type of the model.
+    /// The rule needs no logic of its own: the simulator's default values, naming or data types already
+    /// satisfy it.
     Holds,
     /// The rule is only explained to users, and not simulated.
     Carried,
@@ -37,7 +39,7 @@ pub struct DelegationRule {
 
 /// Looks up a delegation rule by its id.
 pub fn by_id(id: &str) -> Option<&'static DelegationRule> {
-    RULES.iter().chain(DIRECTORY_RULES).chain(CHAIN_RULES).find(|rule| rule.id == id)
+    RULES.iter().chain(ACTIVE_DIRECTORY_RULES).chain(CALL_CHAIN_RULES).find(|rule| rule.id == id)
 }
 
 const fn rule(
@@ -49,8 +51,8 @@ const fn rule(
     DelegationRule { id, mark, standing, says }
 }
 
-use Mark::{Documented, Inferred, Observed};
-use Standing::{Carried, Decides, Holds};
+use DelegationRuleCoverage::{Carried, Decides, Holds};
+use RuleEvidence::{Documented, Inferred, Observed};
 
 /// The rules about delegation, in the order of their ids.
 #[rustfmt::skip]
@@ -115,7 +117,7 @@ pub const RULES: [DelegationRule; 56] = [
 
 /// The rules about encryption types, hardening updates and read access to users.
 #[rustfmt::skip]
-pub const DIRECTORY_RULES: &[DelegationRule] = &[
+pub const ACTIVE_DIRECTORY_RULES: &[DelegationRule] = &[
     rule("chains:C-72", Documented, Decides, "S4U2Self needs read access to the user's tokenGroupsGlobalAndUniversal"),
     rule("chains:C-80", Documented, Decides, "msDS-SupportedEncryptionTypes of the account that owns the SPN limits the encryption type of its tickets"),
     rule("chains:C-81", Documented, Decides, "the KDC uses the account's encryption types, else DefaultDomainSupportedEncTypes, else RC4 before April 2026 and AES since; its policy then removes types"),
@@ -130,7 +132,7 @@ pub const DIRECTORY_RULES: &[DelegationRule] = &[
 
 /// The rules about particular kinds of service in a chain of calls.
 #[rustfmt::skip]
-pub const CHAIN_RULES: &[DelegationRule] = &[
+pub const CALL_CHAIN_RULES: &[DelegationRule] = &[
     rule("chains:C-01", Documented, Holds, "each kind of service has its own SPN class, and a computer's HOST/ SPNs cover only some of them"),
     rule("chains:C-02", Documented, Decides, "built-in and virtual accounts use the computer account on the network; LocalService is anonymous"),
     rule("chains:C-03", Documented, Decides, "if a computer account arrives, the program did not try to delegate"),

@@ -158,9 +158,9 @@ impl<'a> Kdc<'a> {
         Some(self.bad_option_refusal(why, status, rules))
     }
 
-    /// Returns the refusal of a user's ticket that is not forwardable. Without the resource-based bit, the
-    /// specification and the tests that model Windows name different status codes (`delegation:D-21`); this
-    /// follows the tests.
+    /// Returns the S4U2Proxy refusal of a user's ticket that is not forwardable. If the request does not ask
+    /// for resource-based delegation, the specification and the tests that model Windows name different
+    /// status codes (`delegation:D-21`); this follows the tests.
     fn not_forwardable_refusal(self, resource_based: bool) -> Refusal {
         let rules: &'static [&'static str] =
             if resource_based { &["delegation:D-23"] } else { &["delegation:D-21", "delegation:D-23"] };

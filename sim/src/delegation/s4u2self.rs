@@ -17,9 +17,11 @@ pub enum S4u2SelfForwardability {
     /// The service has neither protocol transition nor `msDS-AllowedToDelegateTo`. Windows then issues a
     /// forwardable ticket, for resource-based delegation.
     NoList,
-    /// The service is set to constrained delegation with "Kerberos only".
+    /// The S4U2Self ticket is not forwardable: the service is set to constrained delegation with "Kerberos
+    /// only".
     KerberosOnly,
-    /// The service has neither protocol transition nor `msDS-AllowedToDelegateTo`, and the KDC is Samba.
+    /// The S4U2Self ticket is not forwardable: the service has neither protocol transition nor
+    /// `msDS-AllowedToDelegateTo`, and the KDC is Samba.
     NotTrusted,
     /// The user is sensitive and cannot be delegated.
     Sensitive,

@@ -65,7 +65,7 @@ pub struct SpnParts<'a> {
     /// The short or full host name.
     pub host: &'a str,
     /// The port or the instance name.
-    pub endpoint: Option<&'a str>,
+    pub port_or_instance: Option<&'a str>,
 }
 
 impl<'a> SpnParts<'a> {
@@ -75,7 +75,7 @@ impl<'a> SpnParts<'a> {
         let (class, target) = (parts.next()?, parts.next()?);
         let (host, endpoint) =
             target.split_once(':').map_or((target, None), |(host, rest)| (host, Some(rest)));
-        Some(SpnParts { class, host, endpoint })
+        Some(SpnParts { class, host, port_or_instance: endpoint })
     }
 
     /// The host name without its domain.

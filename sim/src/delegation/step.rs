@@ -133,7 +133,7 @@ impl Protocol {
     }
 }
 
-/// The result of a step.
+/// The result of one Kerberos, NTLM or DCOM exchange.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum StepResult {
     /// The KDC issued a ticket.

@@ -3,7 +3,7 @@
 //! Times are made relative to a fixed reference, expired history is dropped, and scheduled events are
 //! renumbered.
 
-use crate::containers::sparse::Sparse;
+use crate::containers::sparse::SparseIdMap;
 use crate::decisions::polls;
 use crate::decisions::quorum;
 use crate::engine::membership::quarantine::QUARANTINE_WINDOW;
@@ -26,19 +26,19 @@ pub const NOW: SimTime = SimTime(DAY.0 << 14);
 pub fn canonical(estate: &Estate, world: &World) -> World {
     let now = world.now;
     let mut normalized = world.clone();
-    let poll_period = |resource| polls::poll_period(estate, resource);
+    let poll_period = |resource| polls::health_check_cycle_length(estate, resource);
     let resources =
         world.resources.ids().map(|resource| normalized_resource(estate, world, resource, poll_period));
     normalized.resources = resources.collect();
-    normalize_histories(estate, now, &mut normalized.failovers, &mut normalized.restarts);
-    for (node, state) in world.nodes.pairs().filter(|(_, node)| has_membership_history(node)) {
+    normalize_failovers_and_restarts(estate, now, &mut normalized.failovers, &mut normalized.restarts);
+    for (node, state) in world.nodes.pairs().filter(|(_, node)| has_past_membership_losses(node)) {
         normalized.nodes[node] = normalized_node(state, now);
     }
     normalized.witness_lost_at = normalized_witness_loss_time(estate, world);
     normalized.running.iter_mut().flatten().for_each(|run| run.since = rebase_time(now, run.since));
     normalized.clock = if depends_on_time_of_day(estate) { world.time_of_day() } else { Millis::ZERO };
     normalized.now = NOW;
-    normalized.queue = renumbered_queue(world, &mut normalized);
+    normalized.queue = normalized_event_queue(world, &mut normalized);
     normalized
 }
 
@@ -47,28 +47,30 @@ pub(crate) fn rebase_time(now: SimTime, at: SimTime) -> SimTime {
     NOW + at.since(now) - now.since(at)
 }
 
-/// Drops expired failovers and restarts, and makes the times of the others relative to [`NOW`].
-pub(crate) fn normalize_histories(
+/// Drops the past failovers and restarts that no longer count toward a threshold, and makes the times of the
+/// others relative to the fixed [`NOW`].
+pub(crate) fn normalize_failovers_and_restarts(
     estate: &Estate,
     now: SimTime,
-    failovers: &mut Sparse<GroupId, Failovers>,
-    restarts: &mut Sparse<ResourceId, Restarts>,
+    failovers: &mut SparseIdMap<GroupId, Failovers>,
+    restarts: &mut SparseIdMap<ResourceId, Restarts>,
 ) {
     let rebase_time = |at| rebase_time(now, at);
-    normalize_and_prune(failovers, |group, failovers| {
-        failovers.normalize(now, estate.groups[group].failover_period, rebase_time);
+    normalize_and_drop_empty(failovers, |group, failovers| {
+        failovers.expire_and_rebase(now, estate.groups[group].failover_period, rebase_time);
     });
-    normalize_and_prune(restarts, |resource, restarts| {
-        restarts.normalize(now, estate.resources[resource].restart_period, rebase_time);
+    normalize_and_drop_empty(restarts, |resource, restarts| {
+        restarts.expire_and_rebase(now, estate.resources[resource].restart_period, rebase_time);
     });
 }
 
 /// Returns whether a node has membership losses or a quarantine on record.
-pub(crate) fn has_membership_history(node: &NodeWorld) -> bool {
+pub(crate) fn has_past_membership_losses(node: &NodeWorld) -> bool {
     !node.losses.is_empty() || node.quarantined_until.is_some()
 }
 
-/// Returns a copy of a node without expired membership losses, with its times relative to [`NOW`].
+/// Returns a copy of a node without expired membership losses, with its times relative to the fixed
+/// [`NOW`].
 pub(crate) fn normalized_node(node: &NodeWorld, now: SimTime) -> NodeWorld {
     let mut state = node.clone();
     state.losses.retain(|at| now.since(*at) < QUARANTINE_WINDOW);
@@ -84,8 +86,8 @@ pub(crate) fn normalized_witness_loss_time(estate: &Estate, world: &World) -> Op
 }
 
 /// Applies `normalize` to each failover or restart history, and removes those that become empty.
-fn normalize_and_prune<I: Id, T: Default + PartialEq>(
-    histories: &mut Sparse<I, T>,
+fn normalize_and_drop_empty<I: Id, T: Default + PartialEq>(
+    histories: &mut SparseIdMap<I, T>,
     normalize: impl Fn(I, &mut T),
 ) {
     for id in histories.ids().collect::<Vec<_>>() {
@@ -102,8 +104,8 @@ pub fn depends_on_time_of_day(estate: &Estate) -> bool {
     estate.groups.iter().any(|group| matches!(group.failback, Some(FailbackWindow::Hours { .. })))
 }
 
-/// Returns the normalized state of a resource: times relative to [`NOW`], without history that no longer
-/// matters.
+/// Returns the normalized state of a resource: times relative to [`NOW`], without history that no
+/// longer matters.
 pub(crate) fn normalized_resource(
     estate: &Estate,
     world: &World,
@@ -115,10 +117,10 @@ pub(crate) fn normalized_resource(
     let mut state = *before;
     state.faults.dll_hangs = before.faults.dll_hangs.map(rebase_time);
     let is_on_schedule =
-        before.state == ResourceState::Online && are_checks_on_schedule(estate, world, resource);
+        before.state == ResourceState::Online && are_health_checks_on_schedule(estate, world, resource);
     state.since = match before.state {
         ResourceState::Online if is_on_schedule => {
-            NOW - reduce_to_period(world.since(before.since), poll_period(resource))
+            NOW - reduce_modulo_poll_period(world.since(before.since), poll_period(resource))
         }
         ResourceState::Online | ResourceState::OnlinePending | ResourceState::OfflinePending => {
             rebase_time(before.since)
@@ -134,19 +136,20 @@ pub(crate) fn normalized_resource(
     state
 }
 
-/// Returns whether a resource's health checks run on schedule, so that only their phase matters.
-pub(crate) fn are_checks_on_schedule(estate: &Estate, world: &World, resource: ResourceId) -> bool {
+/// Returns whether a resource's health checks run on schedule, so that only the current position in their
+/// cycle matters.
+pub(crate) fn are_health_checks_on_schedule(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
     let results = estate.resources[resource].sql_health();
     let answers = results.is_none_or(|health| {
-        state.diagnostics.is_on_schedule(state.since, health.repeat_interval(), world.now)
+        state.diagnostics.are_results_current(state.since, health.repeat_interval(), world.now)
     });
     state.faults.dll_hangs.is_none() && answers
 }
 
 /// Reduces a resource's time online modulo its health check period. A nonzero multiple of the period becomes
 /// one period, not zero.
-fn reduce_to_period(age: Millis, poll_period: Option<Millis>) -> Millis {
+fn reduce_modulo_poll_period(age: Millis, poll_period: Option<Millis>) -> Millis {
     match poll_period {
         Some(poll_period) if age > poll_period => Millis((age.0 - 1) % poll_period.0 + 1),
         _ => age,
@@ -155,12 +158,12 @@ fn reduce_to_period(age: Millis, poll_period: Option<Millis>) -> Millis {
 
 /// Rebuilds the event queue with relative times and fresh sequence numbers, and updates the timers stored in
 /// the `normalized` state.
-fn renumbered_queue(world: &World, normalized: &mut World) -> Queue {
+fn normalized_event_queue(world: &World, normalized: &mut World) -> Queue {
     let mut queue = Queue::default();
     invalidate_timers(normalized);
     for (due, event) in world.queue.find(|_| true) {
         let timer = queue.schedule(rebase_time(world.now, due), event);
-        if let Some(owned) = timer_field(normalized, event) {
+        if let Some(owned) = stored_timer_of_event(normalized, event) {
             *owned = Some(timer);
         }
     }
@@ -186,7 +189,7 @@ pub(crate) fn invalidate_timers(world: &mut World) {
 }
 
 /// Returns the field of the simulation state that stores an event's timer, if there is one and it is set.
-pub(crate) fn timer_field(world: &mut World, event: Event) -> Option<&mut Option<Timer>> {
+pub(crate) fn stored_timer_of_event(world: &mut World, event: Event) -> Option<&mut Option<Timer>> {
     let kept = match (event, event.timed_resource()) {
         (_, Some(resource)) => &mut world.resources[resource].timer,
         (Event::GroupWaitOver(group), _) => &mut world.waiting.get_mut(group)?.timer,
@@ -207,7 +210,8 @@ mod tests {
 
     #[test]
     fn an_age_keeps_its_phase_and_only_zero_becomes_zero() {
-        let reduce_to_period = |age, poll_period| reduce_to_period(Millis(age), Some(Millis(poll_period))).0;
+        let reduce_to_period =
+            |age, poll_period| reduce_modulo_poll_period(Millis(age), Some(Millis(poll_period))).0;
         assert_eq!(
             [
                 reduce_to_period(0, 5),

@@ -9,7 +9,7 @@ use crate::world::event::Event;
 
 /// A scheduled event, with its time and the object that it concerns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Due {
+pub struct UpcomingEvent {
     /// The time at which the event fires.
     pub at: SimTime,
     /// The simulation event that is scheduled.
@@ -19,9 +19,11 @@ pub struct Due {
 }
 
 /// Returns all scheduled events except script steps, soonest first.
-pub fn all(estate: &Estate, world: &World) -> Vec<Due> {
+pub fn all(estate: &Estate, world: &World) -> Vec<UpcomingEvent> {
     let due = world.queue.find(|event| !matches!(event, Event::ScriptStepDue(_) | Event::ScenarioStarted));
-    due.into_iter().map(|(at, event)| Due { at, event, object: event_object(estate, world, event) }).collect()
+    due.into_iter()
+        .map(|(at, event)| UpcomingEvent { at, event, object: event_object(estate, world, event) })
+        .collect()
 }
 
 fn event_object(estate: &Estate, world: &World, event: Event) -> Object {
@@ -73,7 +75,7 @@ fn event_object(estate: &Estate, world: &World, event: Event) -> Object {
 }
 
 /// Describes what will happen when a scheduled event fires.
-pub fn text(estate: &Estate, due: &Due) -> String {
+pub fn text(estate: &Estate, due: &UpcomingEvent) -> String {
     let name = object_name(estate, due.object);
     match due.event {
         Event::ScenarioStarted | Event::ScriptStepDue(_) => "the next step of the script runs".to_owned(),
@@ -165,3 +167,8 @@ pub fn rules(event: Event) -> &'static [&'static str] {
         | Event::PackageFinished(_) => &[],
     }
 }
+
+/// Former name of [`UpcomingEvent`].
+#[deprecated(note = "renamed: `UpcomingEvent`")]
+#[doc(hidden)]
+pub use self::UpcomingEvent as Due;

@@ -1,5 +1,5 @@
 //! The discrete-event engine. [`step::step`] simulates the next event, and is the only function that changes
-//! a world.
+//! the simulation state.
 //!
 //! The handlers form four layers, each of which calls only those below it: `operator`, `membership`,
 //! `groups`, `resources`. A lower layer informs a higher one through notifications, which [`step`] delivers

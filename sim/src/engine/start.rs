@@ -4,8 +4,8 @@ use crate::engine::resources::health;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::containers::sparse::Sparse;
-use crate::decisions::polls::{PollResults, Polls};
+use crate::containers::sparse::SparseIdMap;
+use crate::decisions::polls::{HealthCheckMode, HealthCheckResults};
 use crate::decisions::{quorum, ssis};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -34,7 +34,7 @@ impl InitialState {
 
     /// Returns the simulation state with a scenario's script scheduled. The scenario must have the estate
     /// that this state was built from.
-    pub(crate) fn into_scripted_world(self, scenario: &Scenario) -> World {
+    pub(crate) fn into_world_with_script(self, scenario: &Scenario) -> World {
         let InitialState(mut world) = self;
         world.schedule_script(scenario);
         schedule_health_checks(&scenario.estate, &mut world);
@@ -45,7 +45,7 @@ impl InitialState {
 impl World {
     /// Creates the initial simulation state of a scenario, with every script step scheduled.
     pub fn new(scenario: &Scenario) -> World {
-        InitialState::new(scenario).into_scripted_world(scenario)
+        InitialState::new(scenario).into_world_with_script(scenario)
     }
 
     /// Creates the initial simulation state of a scenario, without scheduling its script. The caller
@@ -61,11 +61,11 @@ impl World {
     pub fn with_every_poll(scenario: &Scenario) -> World {
         let mut world = World::without_health_checks(scenario);
         world.schedule_script(scenario);
-        let seen = |resource| PollResults {
+        let seen = |resource| HealthCheckResults {
             result: initial_diagnostics_result(&scenario.estate, resource),
             stuck_since: None,
         };
-        world.polls = Polls::Every(world.resources.ids().map(seen).collect());
+        world.polls = HealthCheckMode::Every(world.resources.ids().map(seen).collect());
         schedule_health_checks(&scenario.estate, &mut world);
         world
     }
@@ -85,13 +85,13 @@ impl World {
             before_force: None,
             forming: false,
             others: Vec::new(),
-            missed: Sparse::default(),
-            drains: Sparse::default(),
-            waiting: Sparse::default(),
-            blocked: Sparse::default(),
-            failbacks: Sparse::default(),
-            failovers: Sparse::default(),
-            restarts: Sparse::default(),
+            missed: SparseIdMap::default(),
+            drains: SparseIdMap::default(),
+            waiting: SparseIdMap::default(),
+            blocked: SparseIdMap::default(),
+            failbacks: SparseIdMap::default(),
+            failovers: SparseIdMap::default(),
+            restarts: SparseIdMap::default(),
             links: Links::default(),
             networks: estate.cluster.networks.iter().map(|_| initial_network_state()).collect(),
             leaving: NodeSet::EMPTY,
@@ -106,7 +106,7 @@ impl World {
             running: Vec::new(),
             dns_lost: false,
             ad_lost: false,
-            polls: Polls::Skipped,
+            polls: HealthCheckMode::Skipped,
             group_sets: estate.group_sets.iter().map(|_| GroupSetWorld::default()).collect(),
             clock: Millis::ZERO,
             queue: Queue::default(),
@@ -129,7 +129,7 @@ impl World {
         for node in estate.cluster.all_nodes().difference(world.database).iter() {
             world.nodes[node].old_copies = Some(world.checkpoints.clone());
         }
-        crate::engine::groups::group_sets::mark_initially_ready(estate, &mut world);
+        crate::engine::groups::group_sets::mark_running_sets_ready(estate, &mut world);
         world.queue.schedule(SimTime::START, Event::ScenarioStarted);
         world
     }
@@ -218,7 +218,8 @@ fn initial_resource_state(info: &Resource) -> ResourceWorld {
 fn start_automatic_services(estate: &Estate, world: &mut World) {
     for (service, info) in estate.services.pairs() {
         if info.start_type == StartType::Automatic && world.nodes[info.node].machine == Machine::On {
-            let loaded = estate.is_ssis(service).then(|| ssis::would_read(estate, world, service).0);
+            let loaded =
+                estate.is_ssis(service).then(|| ssis::config_if_started_now(estate, world, service).0);
             world.services[service] = Some(RunningService { by: None, loaded, hung: false });
         }
     }
@@ -231,7 +232,7 @@ fn mark_witness_initially_lost(estate: &Estate, world: &mut World) -> Option<Res
     let is_host_down = estate.cluster.witness_share_host().is_some() && {
         let mut running = world.clone();
         start_initially_online_resources(estate, &mut running);
-        quorum::is_share_host_down(estate, &running)
+        quorum::is_witness_share_host_down(estate, &running)
     };
     world.witness_reachable = is_host_down || !estate.resources[witness].starts_failed;
     world.witness_lost_at = (is_host_down || !world.witness_reachable).then_some(SimTime::START);
@@ -281,8 +282,9 @@ fn start_initially_online_resources(estate: &Estate, world: &mut World) {
     }
 }
 
-/// Initializes one resource, and returns whether its state is final. If so, its waiting dependents with lower
-/// ids are queued for the next pass.
+/// Sets the initial state of a resource that starts online; returns `false` if it must wait for its
+/// dependencies. Otherwise, waiting dependents that this pass over the resources has already visited are
+/// queued for the next pass.
 fn start_and_queue_dependents(
     estate: &Estate,
     world: &mut World,
@@ -334,7 +336,8 @@ fn try_start_initially_online(estate: &Estate, world: &mut World, resource: Reso
         match estate.service_of(resource, node).filter(|service| free(*service)) {
             Some(service) => {
                 state.state = ResourceState::Online;
-                let loaded = estate.is_ssis(service).then(|| ssis::would_read(estate, world, service).0);
+                let loaded =
+                    estate.is_ssis(service).then(|| ssis::config_if_started_now(estate, world, service).0);
                 world.services[service] = Some(RunningService { by: Some(resource), loaded, hung: false });
             }
             None => {

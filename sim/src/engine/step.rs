@@ -1,6 +1,6 @@
 //! The transition function of the simulation.
 
-use crate::engine::context::{Notification, StepContext};
+use crate::engine::context::{LayerNotification, StepContext};
 use crate::engine::groups;
 use crate::engine::groups::{drain, failback, failover, group_sets, moves, start_order};
 use crate::engine::membership::{
@@ -89,20 +89,22 @@ fn simulate_event(
 /// Applies all immediate consequences of the event that was just handled.
 pub(crate) fn apply_immediate_consequences(cx: &mut StepContext<'_>) {
     deliver_notifications(cx);
-    if witness::sync_with_share_host(cx) {
+    if witness::update_witness_from_share_host(cx) {
         deliver_notifications(cx);
     }
-    forced::stop_unaware_cluster_if_due(cx);
+    forced::stop_unforced_cluster_if_due(cx);
     regroup::start_missing_regroups(cx);
     deliver_notifications(cx);
     cx.record_settled_groups();
-    forming::finish_forming_if_settled(cx);
-    while groups::advance_groups(cx) || witness::sync_with_share_host(cx) {
+    forming::finish_forming_if_core_group_settled(cx);
+    while groups::continue_pending_group_actions(cx) || witness::update_witness_from_share_host(cx) {
         deliver_notifications(cx);
     }
     deliver_notifications(cx);
     // Replicas must also see the changes caused by the last notifications.
-    while !cx.world.replication.is_empty() && (groups::advance_groups(cx) || cx.has_notifications()) {
+    while !cx.world.replication.is_empty()
+        && (groups::continue_pending_group_actions(cx) || cx.has_notifications())
+    {
         deliver_notifications(cx);
     }
     cx.record_settled_groups();
@@ -118,20 +120,20 @@ fn deliver_notifications(cx: &mut StepContext<'_>) {
 
 /// Delivers one notification to its handler. It is never inlined, because most steps have none.
 #[inline(never)]
-fn deliver_notification(cx: &mut StepContext<'_>, notification: Notification) {
+fn deliver_notification(cx: &mut StepContext<'_>, notification: LayerNotification) {
     match notification {
-        Notification::GroupDown(group) => moves::on_group_down(cx, group),
+        LayerNotification::GroupWentOffline(group) => moves::on_group_down(cx, group),
         // The same failure may have stopped the cluster, which then does not fail over.
-        Notification::RestartThresholdReached(resource)
+        LayerNotification::RestartThresholdReached(resource)
             if !cx.world.resources[resource].parked && cx.world.view.is_empty() => {}
-        Notification::RestartThresholdReached(resource) => failover::fail_over_group(cx, resource),
-        Notification::WitnessChanged => votes::recount_votes(cx, Reason::WitnessChanged),
-        Notification::HeartbeatsStopped => heartbeats::start_heartbeat_timeouts(cx),
-        Notification::WitnessFailed => votes::on_witness_failed(cx),
-        Notification::SettingsRestored(before) => {
-            settings::on_settings_changed(cx, cx.scenario.estate_version(before))
+        LayerNotification::RestartThresholdReached(resource) => failover::fail_over_group(cx, resource),
+        LayerNotification::WitnessUsabilityChanged => votes::recount_votes(cx, Reason::WitnessChanged),
+        LayerNotification::HeartbeatsStopped => heartbeats::start_heartbeat_timeouts(cx),
+        LayerNotification::WitnessFailed => votes::on_witness_failed(cx),
+        LayerNotification::OlderSettingsRestored(before) => {
+            settings::on_settings_changed(cx, cx.scenario.estate_version(before));
         }
-        Notification::NodeEmpty(node) => nodes::finish_clean_stop(cx, node),
+        LayerNotification::StoppingNodeEmptied(node) => nodes::finish_clean_stop(cx, node),
     }
 }
 
@@ -144,26 +146,26 @@ fn dispatch_event(cx: &mut StepContext<'_>, event: Event) {
         Event::ScriptStepDue(line) => script::on_script_step_due(cx, line),
         Event::HeartbeatsMissed(observer, node) => heartbeats::on_heartbeats_missed(cx, observer, node),
         Event::HeartbeatsLate(observer, node) => heartbeats::on_heartbeats_late(cx, observer, node),
-        Event::RegroupSettled(leader) => regroup::on_regroup_settled(cx, leader),
+        Event::RegroupSettled(leader) => regroup::on_regroup_timer_expired(cx, leader),
         Event::WitnessArbitrated(leader) => arbitration::on_witness_arbitrated(cx, leader),
-        Event::NetworkNoticed(network) => network::on_network_noticed(cx, network),
+        Event::NetworkNoticed(network) => network::on_network_change_detected(cx, network),
         Event::ClusterServiceHangSeen(node) => hangs::on_hang_detected(cx, node),
-        Event::RepliesTimedOut(node) => hangs::on_replies_timed_out(cx, node),
+        Event::RepliesTimedOut(node) => hangs::on_request_reply_timeout(cx, node),
         Event::ResiliencyPeriodEnded(group) => isolation::on_resiliency_period_ended(cx, group),
         Event::QuarantineEnded(node) => quarantine::on_quarantine_ended(cx, node),
         Event::NodeLeft(node) => regroup::on_node_left(cx, node),
         Event::ShutdownTimeoutExpired(node) => drain::on_shutdown_timeout_expired(cx, node),
         Event::NodeBooted(node) => nodes::on_node_booted(cx, node),
-        Event::JoinSettled(node) => joining::on_join_settled(cx, node),
+        Event::JoinSettled(node) => joining::on_join_attempt_ended(cx, node),
         Event::WitnessRetryDue => witness::on_witness_retry_due(cx),
-        Event::HelpArrived(group) => orders::on_administrator_arrived(cx, group),
-        Event::GroupArrived(group) => moves::on_group_arrived(cx, group),
-        Event::GroupWaitOver(group) => start_order::on_group_wait_over(cx, group),
+        Event::HelpArrived(group) => orders::on_manual_recovery_due(cx, group),
+        Event::GroupArrived(group) => moves::on_group_reached_new_owner(cx, group),
+        Event::GroupWaitOver(group) => start_order::on_start_wait_expired(cx, group),
         Event::GroupSetReady(set) => group_sets::on_group_set_ready(cx, set),
         Event::FailbackWindowOpened(group) => failback::on_window_opened(cx, group),
         Event::OnlineCompleted(resource) => online::on_online_completed(cx, resource),
         Event::OfflineCompleted(resource) => offline::on_offline_completed(cx, resource),
-        Event::PendingExpired(resource) => pending::on_pending_expired(cx, resource),
+        Event::PendingExpired(resource) => pending::on_pending_timeout_expired(cx, resource),
         Event::CallDeadlocked(resource) => monitors::on_call_deadlocked(cx, resource),
         Event::HealthCheckDue(resource) => health::on_health_check_due(cx, resource),
         Event::RestartDue(resource) => restart::on_restart_due(cx, resource),
@@ -171,13 +173,13 @@ fn dispatch_event(cx: &mut StepContext<'_>, event: Event) {
         Event::ServiceRecoveryDue(service) => services::on_service_recovery_due(cx, service),
         Event::CheckpointSaveDue(checkpoint) => checkpoints::on_checkpoint_save_due(cx, checkpoint),
         Event::HeartbeatsMissedOneWay(observer, node) => {
-            heartbeats::notice_missed_peers(cx, &[(observer, node)]);
+            heartbeats::mark_silent_peers_unreachable(cx, &[(observer, node)]);
         }
         Event::ClusterServiceRestartDue(node) => cluster_service::on_restart_due(cx, node),
         Event::VotesDue => votes::recount_votes(cx, Reason::WitnessChanged),
         Event::LeaseExpired(resource) => lease::on_lease_expired(cx, resource),
-        Event::TerminateEnded(resource) => lease::on_terminate_ended(cx, resource),
-        Event::InterruptionEnded(line) => script::on_interruption_ended(cx, line),
+        Event::TerminateEnded(resource) => lease::on_terminate_call_completed(cx, resource),
+        Event::InterruptionEnded(line) => script::on_temporary_fault_ended(cx, line),
         Event::SessionTimedOut(replica) => sessions::on_session_timed_out(cx, replica),
         Event::CaughtUp(replica) => sessions::on_caught_up(cx, replica),
         Event::PackageFinished(number) => packages::on_package_finished(cx, number),

@@ -10,7 +10,7 @@ use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, IdVec, NodeId, ReplicaId, ResourceId};
 use crate::model::time::{Millis, SimTime};
 use crate::world::reason::Reason;
-use crate::world::replicas::Session;
+use crate::world::replicas::ReplicaSessionState;
 use crate::world::{MoveCause, ResourceState, World};
 
 /// A failover of an availability group: one that happened, or one that is still needed at the end of a run.
@@ -19,7 +19,7 @@ pub struct Failover {
     /// The resource of the availability group.
     pub availability_group: ResourceId,
     /// The node of the new primary replica.
-    pub to: NodeId,
+    pub new_primary_node: NodeId,
     /// The new primary replica; `None` if the estate states no replicas.
     pub replica: Option<ReplicaId>,
     /// Whether the failover is automatic, planned or forced. A move or a drain counts as planned.
@@ -27,14 +27,14 @@ pub struct Failover {
     /// The time of the failover; `None` if it is waiting for a person.
     pub at: Option<SimTime>,
     /// The committed data that the failover can lose.
-    pub loss: DataLoss,
+    pub data_loss: DataLoss,
     /// The fact that the estate lacks and on which the failover's success depends, if any.
-    pub missing_fact: Option<MissingFact>,
+    pub missing_fact: Option<MissingFailoverInput>,
 }
 
 /// Information that the estate lacks, without which the success of a failover is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum MissingFact {
+pub enum MissingFailoverInput {
     /// The synchronization state of the new primary was not read.
     SynchronizationState,
     /// The estate states neither replicas nor possible owners.
@@ -45,16 +45,16 @@ pub enum MissingFact {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListenerChange {
     /// The listener's DNS registration at the start of the run.
-    pub first: DnsRegistration,
+    pub initial_registration: DnsRegistration,
     /// The listener's latest DNS registration.
-    pub last: DnsRegistration,
+    pub latest_registration: DnsRegistration,
 }
 
 impl ListenerChange {
     /// Returns the reconnection delay at the end of the run for a client that was connected at the start,
     /// with or without `MultiSubnetFailover=True`.
-    pub fn delay(&self, multi_subnet_failover: bool) -> ClientDelay {
-        self.last.client_delay(&self.first, multi_subnet_failover)
+    pub fn reconnect_delay(&self, multi_subnet_failover: bool) -> ClientDelay {
+        self.latest_registration.client_delay(&self.initial_registration, multi_subnet_failover)
     }
 }
 
@@ -62,7 +62,7 @@ impl ListenerChange {
 #[derive(Debug, Clone, Copy)]
 struct ReplicaLag {
     /// The replica's lag when it last received the log.
-    while_connected: Option<Millis>,
+    last_connected_lag: Option<Millis>,
     /// The time that the primary has since run without the replica.
     time_disconnected: Millis,
     is_disconnected: bool,
@@ -74,15 +74,16 @@ struct ReplicaLag {
 pub(crate) struct FailoverLog {
     has_availability_groups: bool,
     now: SimTime,
-    lags: IdVec<ReplicaId, ReplicaLag>,
+    replica_lags: IdVec<ReplicaId, ReplicaLag>,
     /// The availability groups without replicas, each with the node on which it was last online.
     groups_without_replicas: Vec<(ResourceId, NodeId)>,
     /// The roles whose last move was planned: a command, a drain or a failback.
     roles_moved_as_planned: Vec<GroupId>,
-    /// The replicas that were forced online in a second cluster, which has not taken over yet.
-    second_primaries: Vec<ReplicaId>,
+    /// The replicas that were forced online on the other side of a network split, while that side has not yet
+    /// replaced the running cluster.
+    split_brain_primaries: Vec<ReplicaId>,
     failovers: Vec<Failover>,
-    listeners: Vec<ListenerChange>,
+    listener_changes: Vec<ListenerChange>,
 }
 
 impl FailoverLog {
@@ -96,7 +97,7 @@ impl FailoverLog {
             let is_ready = world.replica(replica).is_failover_ready;
             let connected = info.estimated_data_loss.or(is_ready.then_some(Millis::ZERO));
             ReplicaLag {
-                while_connected: connected,
+                last_connected_lag: connected,
                 time_disconnected: Millis::ZERO,
                 is_disconnected: false,
                 is_failover_ready: is_ready,
@@ -107,9 +108,14 @@ impl FailoverLog {
         let mut log = FailoverLog {
             has_availability_groups: !unstated.is_empty() || !estate.replicas.is_empty(),
             now: world.now,
-            lags: estate.replicas.pairs().map(lag).collect(),
+            replica_lags: estate.replicas.pairs().map(lag).collect(),
             groups_without_replicas: unstated,
-            listeners: listeners.map(|first| ListenerChange { last: first.clone(), first }).collect(),
+            listener_changes: listeners
+                .map(|first| ListenerChange {
+                    latest_registration: first.clone(),
+                    initial_registration: first,
+                })
+                .collect(),
             ..FailoverLog::default()
         };
         log.observe(estate, world, &[]);
@@ -121,7 +127,7 @@ impl FailoverLog {
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World, records: &[Record]) {
         if self.has_availability_groups {
             let passed = world.now.since(std::mem::replace(&mut self.now, world.now));
-            self.lags
+            self.replica_lags
                 .iter_mut()
                 .filter(|lag| lag.is_disconnected)
                 .for_each(|lag| lag.time_disconnected = lag.time_disconnected + passed);
@@ -133,17 +139,20 @@ impl FailoverLog {
     fn update_lags(&mut self, view: AvailabilityGroupView<'_>) {
         let is_active = view.has_active_primary();
         for replica in view.group.replicas.iter().copied() {
-            let (state, lag) = (view.world.replica(replica), &mut self.lags[replica]);
+            let (state, lag) = (view.world.replica(replica), &mut self.replica_lags[replica]);
             let is_ready = view.has_all_commits(replica);
-            lag.is_disconnected =
-                is_active && matches!(state.session, Session::Silent | Session::Disconnected);
+            lag.is_disconnected = is_active
+                && matches!(
+                    state.session,
+                    ReplicaSessionState::Unresponsive | ReplicaSessionState::Disconnected
+                );
             if is_ready && (!lag.is_failover_ready || replica == view.primary()) {
-                lag.while_connected = Some(Millis::ZERO);
+                lag.last_connected_lag = Some(Millis::ZERO);
             }
-            if is_active && state.session == Session::Connected {
+            if is_active && state.session == ReplicaSessionState::Connected {
                 lag.time_disconnected = Millis::ZERO;
                 if !is_ready {
-                    lag.while_connected = view.estate.replicas[replica].estimated_data_loss;
+                    lag.last_connected_lag = view.estate.replicas[replica].estimated_data_loss;
                 }
             }
             lag.is_failover_ready = is_ready;
@@ -151,10 +160,10 @@ impl FailoverLog {
     }
 
     fn estimate_data_loss(&self, replica: ReplicaId, is_possible: bool, is_unknown: bool) -> DataLoss {
-        let lag = self.lags[replica];
+        let lag = self.replica_lags[replica];
         match is_possible {
             true => DataLoss::Possible {
-                estimate: lag.while_connected.map(|connected| connected + lag.time_disconnected),
+                estimate: lag.last_connected_lag.map(|connected| connected + lag.time_disconnected),
             },
             false if is_unknown => DataLoss::Unknown,
             false => DataLoss::None,
@@ -170,21 +179,21 @@ impl FailoverLog {
                 }
             }
             (&RecordKind::PrimaryChanged { to, kind, can_lose_data, state_is_unknown, .. }, Some(node)) => {
-                if let Some(known) = self.second_primaries.iter().position(|replica| *replica == to) {
-                    self.second_primaries.remove(known);
+                if let Some(known) = self.split_brain_primaries.iter().position(|replica| *replica == to) {
+                    self.split_brain_primaries.remove(known);
                     if kind == FailoverKind::Forced {
                         return;
                     }
                 }
                 let is_second = record.reason == Reason::SecondPrimary;
-                self.second_primaries.extend(is_second.then_some(to));
+                self.split_brain_primaries.extend(is_second.then_some(to));
                 let resource = estate.replicas[to].availability_group;
                 // SQL Server refuses any other failover to a replica that is not synchronized, so only a
                 // forced one loses data.
                 let is_forced = kind == FailoverKind::Forced;
                 self.failovers.push(Failover {
                     availability_group: resource,
-                    to: node,
+                    new_primary_node: node,
                     replica: Some(to),
                     kind: if kind == FailoverKind::Automatic {
                         self.failover_kind_of_move(estate, resource)
@@ -192,12 +201,12 @@ impl FailoverLog {
                         kind
                     },
                     at: Some(record.at),
-                    loss: self.estimate_data_loss(
+                    data_loss: self.estimate_data_loss(
                         to,
                         can_lose_data || is_second,
                         state_is_unknown && is_forced,
                     ),
-                    missing_fact: state_is_unknown.then_some(MissingFact::SynchronizationState),
+                    missing_fact: state_is_unknown.then_some(MissingFailoverInput::SynchronizationState),
                 });
             }
             (&RecordKind::ResourceStateChanged { resource, to: ResourceState::Online, .. }, Some(node)) => {
@@ -221,11 +230,13 @@ impl FailoverLog {
         resource: ResourceId,
         node: NodeId,
     ) {
-        if let Some(change) =
-            self.listeners.iter_mut().find(|change| change.first.listener.resource == resource)
+        if let Some(change) = self
+            .listener_changes
+            .iter_mut()
+            .find(|change| change.initial_registration.listener.resource == resource)
             && let Some(listener) = estate.listeners.iter().find(|listener| listener.resource == resource)
         {
-            change.last = DnsRegistration::new(estate, world, *listener);
+            change.latest_registration = DnsRegistration::new(estate, world, *listener);
         }
         let Ok(position) = self.groups_without_replicas.binary_search_by_key(&resource, |(group, _)| *group)
         else {
@@ -234,21 +245,21 @@ impl FailoverLog {
         if std::mem::replace(&mut self.groups_without_replicas[position].1, node) != node {
             self.failovers.push(Failover {
                 availability_group: resource,
-                to: node,
+                new_primary_node: node,
                 replica: None,
                 kind: self.failover_kind_of_move(estate, resource),
                 at: Some(world.now),
-                loss: DataLoss::Unknown,
+                data_loss: DataLoss::Unknown,
                 missing_fact: estate
-                    .unplaced_availability_groups
+                    .availability_groups_with_unknown_owners
                     .contains(&resource)
-                    .then_some(MissingFact::Replicas),
+                    .then_some(MissingFailoverInput::Replicas),
             });
         }
     }
 
     /// Returns the failovers so far, followed by those that offline availability groups still need.
-    pub(crate) fn completed_and_needed(&self, estate: &Estate, world: &World) -> Vec<Failover> {
+    pub(crate) fn completed_and_pending_failovers(&self, estate: &Estate, world: &World) -> Vec<Failover> {
         let awaited = AvailabilityGroupView::all(estate, world).filter_map(|view| {
             let RecoveryProcedure { replica, action, can_lose_data, .. } = view.recovery_procedure()?;
             let kind = match action {
@@ -256,25 +267,25 @@ impl FailoverLog {
                 RecoveryAction::PlannedFailover => FailoverKind::Planned,
                 RecoveryAction::ForcedFailover => FailoverKind::Forced,
             };
-            let is_unknown = world.replica(replica).state_is_unknown;
+            let is_unknown = world.replica(replica).sync_state_is_unknown;
             Some(Failover {
                 availability_group: view.group.resource,
-                to: view.replica_node(replica),
+                new_primary_node: view.replica_node(replica),
                 replica: Some(replica),
                 kind,
                 at: None,
-                loss: self.estimate_data_loss(
+                data_loss: self.estimate_data_loss(
                     replica,
                     can_lose_data,
                     is_unknown && kind == FailoverKind::Forced,
                 ),
-                missing_fact: is_unknown.then_some(MissingFact::SynchronizationState),
+                missing_fact: is_unknown.then_some(MissingFailoverInput::SynchronizationState),
             })
         });
         self.failovers.iter().copied().chain(awaited).collect()
     }
 
-    pub(crate) fn into_listeners(self) -> Vec<ListenerChange> {
-        self.listeners
+    pub(crate) fn into_listener_changes(self) -> Vec<ListenerChange> {
+        self.listener_changes
     }
 }

@@ -24,21 +24,21 @@ pub struct Overlap {
 
 /// Collects the periods of a run in which two nodes both ran the same role.
 #[derive(Default)]
-pub(crate) struct OverlapLog {
-    ongoing: BTreeMap<(NodeId, GroupId), Overlap>,
-    ended: Vec<Overlap>,
+pub(crate) struct SplitBrainLog {
+    ongoing_periods: BTreeMap<(NodeId, GroupId), Overlap>,
+    ended_periods: Vec<Overlap>,
 }
 
-impl OverlapLog {
+impl SplitBrainLog {
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
         // A frozen machine runs nothing.
-        let outside = world.alive().difference(world.view).difference(world.links.frozen);
+        let outside = world.alive().difference(world.view).difference(world.links.frozen_nodes);
         let is_shared =
             |node, role: GroupId| outside.contains(node) && world.view.contains(world.groups[role].owner);
-        self.ongoing.retain(|&(node, role), overlap| {
+        self.ongoing_periods.retain(|&(node, role), overlap| {
             let goes_on = is_shared(node, role);
             if !goes_on && overlap.from < world.now {
-                self.ended.push(Overlap { to: Some(world.now), ..*overlap });
+                self.ended_periods.push(Overlap { to: Some(world.now), ..*overlap });
             }
             goes_on
         });
@@ -48,7 +48,7 @@ impl OverlapLog {
                 .iter()
                 .filter(|role| !estate.groups[**role].core && is_shared(node, **role))
             {
-                let overlap = self.ongoing.entry((node, role)).or_insert(Overlap {
+                let overlap = self.ongoing_periods.entry((node, role)).or_insert(Overlap {
                     from: world.now,
                     role,
                     node,
@@ -62,9 +62,9 @@ impl OverlapLog {
         }
     }
 
-    pub(crate) fn into_overlaps(mut self) -> Vec<Overlap> {
-        self.ended.extend(self.ongoing.into_values());
-        self.ended.sort();
-        self.ended
+    pub(crate) fn into_periods(mut self) -> Vec<Overlap> {
+        self.ended_periods.extend(self.ongoing_periods.into_values());
+        self.ended_periods.sort();
+        self.ended_periods
     }
 }

@@ -12,7 +12,7 @@ use crate::model::verb::Verb;
 use crate::second_hop::follow::CredentialPath;
 use crate::world::links::NetworkState;
 use crate::world::reason::Reason;
-use crate::world::{GroupState, Loaded, MoveCause, NodeState, ResourceState, StartStage, Votes};
+use crate::world::{GroupState, LoadedSsisConfig, MoveCause, NodeState, ResourceState, StartStage, Votes};
 
 /// One entry in the trace of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,7 +30,8 @@ pub struct Record {
 }
 
 impl Record {
-    /// The ids of the rules behind this record. For a client request, they come from the answer.
+    /// The ids of the Windows behaviors that explain this trace record, such as `wsfc:W-HB-01`. For a client
+    /// request, they come from its result.
     pub fn rules(&self) -> &'static [&'static str] {
         match &self.what {
             RecordKind::ClientAnswered { answer, .. } => answer.rules,
@@ -41,7 +42,7 @@ impl Record {
 
 /// The level of detail that a simulation step records. It does not affect the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
-pub enum Detail {
+pub enum TraceDetailLevel {
     /// Records no trace, only the assumptions that were used.
     Nothing,
     /// Records the trace without Windows events.
@@ -58,37 +59,38 @@ pub struct StepOutput {
     pub records: Vec<Record>,
     /// The assumptions that affected the step.
     pub assumptions: AssumptionSet,
-    /// Whether the step consulted past failovers or membership losses.
-    pub(crate) used_history: bool,
-    /// Whether the step found any past failovers or membership losses.
-    pub(crate) found_history: bool,
+    /// Whether the simulation step looked at the history of failovers or of nodes losing cluster membership.
+    pub(crate) read_failure_history: bool,
+    /// Whether the simulation step found any earlier failover, or any earlier loss of a node's cluster
+    /// membership.
+    pub(crate) found_past_failures: bool,
     /// The level of detail that the step records.
-    pub(crate) detail: Detail,
+    pub(crate) trace_detail: TraceDetailLevel,
     /// Groups whose resources changed, with the state they had before.
     pub(crate) changed_groups: Vec<(GroupId, GroupState)>,
     /// The Windows services that stopped during the step, at any level of detail.
-    pub(crate) services_ended: Vec<(ServiceId, Reason)>,
+    pub(crate) stopped_services: Vec<(ServiceId, Reason)>,
 }
 
 impl StepOutput {
-    /// Creates an empty step that records at the given level of detail.
-    pub fn with_detail(detail: Detail) -> StepOutput {
-        StepOutput { detail, ..StepOutput::default() }
+    /// Creates an empty step output that records the trace at the given level of detail.
+    pub fn with_detail(detail: TraceDetailLevel) -> StepOutput {
+        StepOutput { trace_detail: detail, ..StepOutput::default() }
     }
 
     /// Former name of [`Self::with_detail`].
     #[deprecated(note = "renamed: `with_detail`")]
     #[doc(hidden)]
-    pub fn telling(detail: Detail) -> StepOutput {
+    pub fn telling(detail: TraceDetailLevel) -> StepOutput {
         Self::with_detail(detail)
     }
 
-    /// Empties the step for reuse.
+    /// Empties the output, so that it can be reused for the next simulation step.
     pub(crate) fn clear(&mut self) {
         self.records.clear();
-        self.services_ended.clear();
+        self.stopped_services.clear();
         self.assumptions = AssumptionSet::default();
-        (self.used_history, self.found_history) = (false, false);
+        (self.read_failure_history, self.found_past_failures) = (false, false);
     }
 }
 
@@ -99,7 +101,7 @@ pub struct WindowsEvent {
     pub source: &'static str,
     /// The event id.
     pub id: u16,
-    /// The node that logs it.
+    /// The node that logs the event.
     pub node: NodeId,
 }
 
@@ -108,21 +110,21 @@ pub struct WindowsEvent {
 pub enum RecordKind {
     /// A script step was executed.
     Injected {
-        /// The verb of the script step.
+        /// The kind of command or fault that the script step executed.
         verb: Verb,
         /// The object that the script step applies to.
         object: Object,
     },
     /// A script step was refused; the record's reason says why.
     Refused {
-        /// The verb of the script step.
+        /// The kind of command or fault that was refused.
         verb: Verb,
         /// The object that the refused script step applies to.
         object: Object,
     },
     /// A persistent fault has ended.
     FaultEnded {
-        /// The verb of the script step that started the fault.
+        /// The kind of script step that started the fault.
         verb: Verb,
         /// The object that had the fault.
         object: Object,
@@ -219,7 +221,7 @@ pub enum RecordKind {
         /// The votes of the nodes and the witness.
         votes: Votes,
     },
-    /// Forced quorum has ended, because a majority is back.
+    /// The cluster no longer runs with forced quorum, because a majority of the votes is present again.
     ForcedQuorumEnded,
     /// A node with quorum reconnected to a partition with forced quorum, and stops.
     ForcedPartitionMet {
@@ -402,7 +404,7 @@ pub enum RecordKind {
         /// The affected service.
         service: ServiceId,
         /// The configuration that the service read.
-        loaded: Loaded,
+        loaded: LoadedSsisConfig,
     },
     /// An SSIS package started to run.
     PackageStarted {
@@ -439,7 +441,7 @@ pub enum RecordKind {
     },
     /// A client's request to the SSIS service was answered.
     ClientAnswered {
-        /// The result according to Microsoft's documented rules.
+        /// The result of the client's request according to Microsoft's documentation of SSIS.
         answer: Box<Answer>,
         /// The simulated Kerberos or NTLM exchange; `None` if the request failed before authentication.
         way: Option<Box<CredentialPath>>,
@@ -463,7 +465,7 @@ pub enum RecordKind {
     },
     /// Groups of lower priority are waiting for those of higher priority.
     LowerPrioritiesWait,
-    /// A group was excluded from the automatic start.
+    /// A group was left offline when the cluster started its groups automatically.
     GroupHeld {
         /// The affected group.
         group: GroupId,
@@ -499,11 +501,12 @@ pub enum RecordKind {
         /// The time since midnight.
         time_of_day: Millis,
     },
-    /// Members that have no majority, or none yet, removed other members that still run.
+    /// Cluster members that have no quorum, or none yet, removed other nodes from membership although those
+    /// still run.
     PeersDropped {
         /// The removed nodes.
         nodes: NodeSet,
-        /// The members that removed them.
+        /// The cluster members that removed the other nodes.
         by: NodeSet,
     },
     /// A node has booted, and Windows has not started its Cluster service.
@@ -563,3 +566,8 @@ pub use self::RecordKind as What;
 #[deprecated(note = "renamed: `StepOutput`")]
 #[doc(hidden)]
 pub use self::StepOutput as Step;
+
+/// Former name of [`TraceDetailLevel`].
+#[deprecated(note = "renamed: `TraceDetailLevel`")]
+#[doc(hidden)]
+pub use self::TraceDetailLevel as Detail;

@@ -11,7 +11,7 @@ use crate::model::time::Millis;
 use crate::second_hop::follow::CredentialPath;
 use crate::second_hop::words;
 use crate::world::reason::Reason;
-use crate::world::{Loaded, LoadedFrom, MoveCause, Votes};
+use crate::world::{LoadedSsisConfig, MoveCause, SsisConfigOrigin, Votes};
 
 /// A trace record as text fields: its kind, its object, and the old and new value.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub fn object_name(estate: &Estate, object: Object) -> String {
         Object::Service(service) => estate.services[service].name.clone(),
         Object::Checkpoint(checkpoint) => estate.checkpoints[checkpoint].key.clone(),
         Object::File(file) => estate.files[file].path.clone(),
-        Object::Entry(entry) => entry_name(estate, entry),
+        Object::Entry(entry) => registry_value_name(estate, entry),
         Object::Client(client) => estate.clients[client].name.clone(),
         Object::Package(package) => estate.packages[package].clone(),
     }
@@ -55,7 +55,7 @@ fn node_name(estate: &Estate, node: NodeId) -> String {
     estate.cluster.nodes[node].name.clone()
 }
 
-fn entry_name(estate: &Estate, entry: EntryId) -> String {
+fn registry_value_name(estate: &Estate, entry: EntryId) -> String {
     let entry = &estate.entries[entry];
     match entry.value.is_empty() {
         true => entry.key.clone(),
@@ -91,16 +91,16 @@ pub fn values_text(configuration: &Configuration) -> String {
 }
 
 /// Describes the source of an SSIS configuration: a file path, or the built-in defaults.
-pub fn source_text(estate: &Estate, loaded: Loaded) -> String {
+pub fn source_text(estate: &Estate, loaded: LoadedSsisConfig) -> String {
     match loaded.source {
-        LoadedFrom::Configured(file) => estate.files[file].path.clone(),
-        LoadedFrom::DefaultFile(file) => format!("default file {}", estate.files[file].path),
-        LoadedFrom::BuiltIn { .. } => "built-in defaults".to_owned(),
+        SsisConfigOrigin::Configured(file) => estate.files[file].path.clone(),
+        SsisConfigOrigin::DefaultFile(file) => format!("default file {}", estate.files[file].path),
+        SsisConfigOrigin::BuiltIn { .. } => "built-in defaults".to_owned(),
     }
 }
 
 /// Formats a time of day such as `22:30:00`, with milliseconds if there are any.
-fn clock_text(time: Millis) -> String {
+fn time_of_day_text(time: Millis) -> String {
     let (seconds, rest) = (time.0 / 1000, time.0 % 1000);
     let clock = format!("{:02}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
     if rest == 0 { clock } else { format!("{clock}.{rest:03}") }
@@ -513,18 +513,18 @@ fn record_template(estate: &Estate, record: &Record) -> RecordTemplate {
         ),
         RecordKind::ClockSet { time_of_day } => {
             plain("clock-set", Object::Cluster, "the local time of day is {to}")
-                .with_new_value(clock_text(*time_of_day))
+                .with_new_value(time_of_day_text(*time_of_day))
         }
         RecordKind::ClientAnswered { answer, way } => {
             plain("client-answered", Object::Client(answer.client), "{object} {more}")
                 .with_new_value(answer.verdict.name())
-                .with_extra_text(answer_text(answer, way.as_deref()))
+                .with_extra_text(request_result_text(answer, way.as_deref()))
         }
     }
 }
 
 /// Describes a client's request and its result, adding the KDC's answer after an anonymous logon.
-fn answer_text(answer: &Answer, path: Option<&CredentialPath>) -> String {
+fn request_result_text(answer: &Answer, path: Option<&CredentialPath>) -> String {
     let action = match answer.request.action {
         RequestAction::List => "lists",
         RequestAction::Load => "loads from",

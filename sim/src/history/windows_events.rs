@@ -8,7 +8,7 @@ use crate::model::service::ServiceKind;
 use crate::model::states::NodeStatus;
 use crate::world::links::NetworkState;
 use crate::world::reason::{EventTrigger, Reason};
-use crate::world::{GroupState, LoadedFrom, MoveCause, NodeState, ResourceState, StartStage};
+use crate::world::{GroupState, MoveCause, NodeState, ResourceState, SsisConfigOrigin, StartStage};
 
 /// The event ids that a Cluster service can log before it is a member.
 pub(crate) const EVENTS_BEFORE_JOINING: &[u16] = &[1061, 1553, 1554, 1561, 1573, 5398];
@@ -37,10 +37,10 @@ pub(crate) fn events_for_record(
     use EventTrigger::*;
     match what {
         RecordKind::NodeStateChanged { to: NodeState::Up | NodeState::Paused, .. } => {
-            here(CLUSTER_EVENT_SOURCE, reason_events(Joined))
+            here(CLUSTER_EVENT_SOURCE, reason_events(NodeJoined))
         }
         RecordKind::NodeStateChanged { .. } => {
-            reason_events(Removed).iter().flat_map(|id| everywhere(*id)).collect()
+            reason_events(NodeRemoved).iter().flat_map(|id| everywhere(*id)).collect()
         }
         RecordKind::ClusterServiceStopped { .. } if *reason == Reason::ClusterServiceEnded => {
             here(SCM_EVENT_SOURCE, &[7031])
@@ -75,12 +75,12 @@ pub(crate) fn events_for_record(
         RecordKind::CheckpointNotRestored { .. } => here(CLUSTER_EVENT_SOURCE, &[1024]),
         RecordKind::NodeQuarantined { .. } => everywhere(1672),
         RecordKind::JoinRefused { .. } => here(CLUSTER_EVENT_SOURCE, &[1676, 1675]),
-        RecordKind::FormingRefused { .. } => here(CLUSTER_EVENT_SOURCE, reason_events(NotFormed)),
+        RecordKind::FormingRefused { .. } => here(CLUSTER_EVENT_SOURCE, reason_events(ClusterNotFormed)),
         RecordKind::ForcedPartitionMet { .. } => here(CLUSTER_EVENT_SOURCE, &[5396]),
         RecordKind::StaleDatabase { .. } => here(CLUSTER_EVENT_SOURCE, &[1561]),
         RecordKind::ClusterFormed => here(CLUSTER_EVENT_SOURCE, &[1061]),
         RecordKind::QuorumLost { .. } if has_share_witness(estate) => {
-            here(CLUSTER_EVENT_SOURCE, &[reason_events(ShareNotWon), &[1177]].concat())
+            here(CLUSTER_EVENT_SOURCE, &[reason_events(WitnessArbitrationLost), &[1177]].concat())
         }
         RecordKind::QuorumLost { .. } => here(CLUSTER_EVENT_SOURCE, &[1177]),
         RecordKind::WitnessReachable { reachable: false } => {
@@ -94,7 +94,7 @@ pub(crate) fn events_for_record(
             let witness = estate.cluster.witness.filter(|_| *from == ResourceState::OnlinePending);
             let not_started =
                 witness.map_or(&[][..], |witness| reason_events(WitnessNotStarted(witness.kind)));
-            here(CLUSTER_EVENT_SOURCE, &[not_started, reason_events(Failed), &[1069, 1637]].concat())
+            here(CLUSTER_EVENT_SOURCE, &[not_started, reason_events(ResourceFailed), &[1069, 1637]].concat())
         }
         RecordKind::ResourceStateChanged { .. } => here(CLUSTER_EVENT_SOURCE, &[1637]),
         RecordKind::GroupStateChanged { from, to, .. } => match to {
@@ -135,9 +135,11 @@ pub(crate) fn events_for_record(
         RecordKind::MaintenanceChanged { on, .. } => {
             here(CLUSTER_EVENT_SOURCE, &[if *on { 1237 } else { 1238 }])
         }
-        RecordKind::Refused { .. } => here(CLUSTER_EVENT_SOURCE, reason_events(Refused)),
+        RecordKind::Refused { .. } => here(CLUSTER_EVENT_SOURCE, reason_events(CommandRefused)),
         RecordKind::FailoverRefused { .. } => here(CLUSTER_EVENT_SOURCE, &[1254, 1205]),
-        RecordKind::RestartsExhausted { .. } if reason.is_policy() => here(CLUSTER_EVENT_SOURCE, &[1638]),
+        RecordKind::RestartsExhausted { .. } if reason.is_due_to_restart_policy() => {
+            here(CLUSTER_EVENT_SOURCE, &[1638])
+        }
         RecordKind::ServiceStarted { .. } if *reason == Reason::AdoptedRunning => Vec::new(),
         RecordKind::ServiceStarted { service } if estate.is_ssis(*service) => {
             [ssis(&[256, 257]), here(SCM_EVENT_SOURCE, &[7036])].concat()
@@ -152,9 +154,11 @@ pub(crate) fn events_for_record(
             events => here(SCM_EVENT_SOURCE, events),
         },
         RecordKind::ConfigurationRead { loaded, .. } => match loaded.source {
-            LoadedFrom::Configured(_) => Vec::new(),
-            LoadedFrom::DefaultFile(_) => ssis(&[274]),
-            LoadedFrom::BuiltIn { event, .. } => ssis(&[reason_events(DefaultsRead), &[event]].concat()),
+            SsisConfigOrigin::Configured(_) => Vec::new(),
+            SsisConfigOrigin::DefaultFile(_) => ssis(&[274]),
+            SsisConfigOrigin::BuiltIn { event, .. } => {
+                ssis(&[reason_events(DefaultConfigUsed), &[event]].concat())
+            }
         },
         RecordKind::PackageLost { .. } => ssis(reason_events(PackageLost)),
         _ => Vec::new(),
@@ -193,7 +197,7 @@ fn ssis_event_source(estate: &Estate, what: &RecordKind) -> &'static str {
         },
         _ => estate.sql_server,
     };
-    release.map_or("SQLISService*", |release| release.literals().event_source)
+    release.map_or("SQLISService*", |release| release.ssis_names().event_source)
 }
 
 fn has_share_witness(estate: &Estate) -> bool {

@@ -1,4 +1,5 @@
-//! The results that need every state of a run: promises, wrong configurations, overloads, and later recovery.
+//! The consequences of a run that are found by replaying it step by step: broken availability promises, wrong
+//! SSIS configurations, overloads, and later recovery.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +9,7 @@ use super::roles::{is_used, wrong_configurations};
 use crate::decisions::ssis::{self, EffectiveConfig, MissingInformation};
 use crate::engine::start::InitialState;
 use crate::engine::step::step_into;
-use crate::history::record::{Detail, RecordKind, StepOutput};
+use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
 use crate::judge::Judgement;
 use crate::judge::promise::PromiseWatch;
 use crate::model::estate::Estate;
@@ -21,19 +22,20 @@ use crate::world::event::Event;
 use crate::world::{ResourceState, World};
 
 /// The time for which the simulation continues after a run, to see whether the cluster's own retries succeed.
-const RETRY_TIMEOUT: Millis = Millis::hours(6);
+const LATE_RECOVERY_WINDOW: Millis = Millis::hours(6);
 
 /// The consequences of a run: broken promises, wrong configurations, overloads and later recovery.
 #[derive(Debug, Clone, Default)]
-pub struct Aftermath {
+pub struct RunConsequences {
     /// The results of the availability promises that the run broke.
     pub broken_promises: Vec<Judgement>,
-    /// The indexes of the broken promises in the estate.
+    /// The indexes, in the estate's list, of the availability promises that the run broke.
     pub broken: BTreeSet<usize>,
     /// The SSIS services that started with a wrong configuration at any time, each with its node and the kind
     /// of error.
     pub wrong_starts: BTreeMap<ResourceId, (NodeId, EffectiveConfig)>,
-    /// Each SSIS service that starts with a configuration that the estate doesn't show.
+    /// The SSIS services that start with a configuration that is unknown, each with the information that the
+    /// estate lacks.
     pub unknown_starts: BTreeMap<ResourceId, MissingInformation>,
     /// The highest overload of each node in CPU and in memory, with its time.
     pub overloads: Vec<(SimTime, Overload)>,
@@ -41,14 +43,16 @@ pub struct Aftermath {
     pub back_later: BTreeMap<ResourceId, SimTime>,
     /// The nodes on which resources of each role come online.
     pub owners: BTreeMap<GroupId, NodeSet>,
-    /// The further failures that would take a role offline during or after the run.
+    /// The additional failures that would take a role offline if they happened during or after the run.
     pub risks: Vec<Risk>,
-    /// Whether the cluster's survival depends on which node randomly loses its vote.
+    /// Whether the cluster keeps quorum only by chance: it depends on which node's vote dynamic quorum
+    /// removes at random.
     pub by_coin_toss: bool,
 }
 
-impl Aftermath {
-    /// Replays a run, given its script and choices equal to its own. It overwrites the scenario's time limit.
+impl RunConsequences {
+    /// Replays a run step by step to find its consequences. `scenario` and `choices` must have the script and
+    /// the random outcomes of that run. It overwrites the scenario's time limit.
     ///
     /// Also returns the state before each script step and each node boot, and the final state.
     pub(crate) fn from_replay(
@@ -56,8 +60,8 @@ impl Aftermath {
         scenario: &mut Scenario,
         run: &Run,
         choices: &mut impl Choices,
-    ) -> (Aftermath, Vec<World>) {
-        let mut aftermath = Aftermath::default();
+    ) -> (RunConsequences, Vec<World>) {
+        let mut aftermath = RunConsequences::default();
         if run.given_up {
             return (aftermath, Vec::new());
         }
@@ -71,7 +75,8 @@ impl Aftermath {
             }
         }
         scenario.horizon = run.last.now;
-        let states = aftermath.observe_every_step(initial.into_scripted_world(scenario), scenario, choices);
+        let states =
+            aftermath.observe_every_step(initial.into_world_with_script(scenario), scenario, choices);
         (aftermath, states)
     }
 
@@ -81,10 +86,10 @@ impl Aftermath {
         scenario: &Scenario,
         choices: &mut impl Choices,
     ) -> Vec<World> {
-        let mut output = StepOutput::with_detail(Detail::Nothing);
+        let mut output = StepOutput::with_detail(TraceDetailLevel::Nothing);
         let mut promises = PromiseWatch::all_for_scenario(scenario);
         let mut wrong = wrong_configurations(&scenario.estate, &world);
-        let mut unknown = configuration_gaps(&scenario.estate, &world);
+        let mut unknown = unknown_ssis_configurations(&scenario.estate, &world);
         let (mut states, mut kept_at) = (Vec::new(), None);
         loop {
             if let Some((at, Event::ScriptStepDue(_) | Event::NodeBooted(_))) = world.queue.peek()
@@ -98,7 +103,7 @@ impl Aftermath {
             let estate = scenario.estate_version(world.estate);
             promises.iter_mut().for_each(|watch| watch.observe(estate, &world));
             overload::update_peak_overloads(&mut self.overloads, estate, &world);
-            let earlier = std::mem::replace(&mut unknown, configuration_gaps(estate, &world));
+            let earlier = std::mem::replace(&mut unknown, unknown_ssis_configurations(estate, &world));
             self.unknown_starts.extend(unknown.iter().copied().filter(|one| !earlier.contains(one)));
             let earlier = std::mem::replace(&mut wrong, wrong_configurations(estate, &world));
             for (resource, effective) in wrong.iter().filter(|one| !earlier.contains(one)) {
@@ -122,8 +127,8 @@ impl Aftermath {
         if run.given_up {
             return;
         }
-        scenario.horizon = run.last.now + RETRY_TIMEOUT;
-        let (mut world, mut output) = (run.last.clone(), StepOutput::with_detail(Detail::Nothing));
+        scenario.horizon = run.last.now + LATE_RECOVERY_WINDOW;
+        let (mut world, mut output) = (run.last.clone(), StepOutput::with_detail(TraceDetailLevel::Nothing));
         world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
         let estate = scenario.estate_version(world.estate);
         let offline: Vec<ResourceId> = run
@@ -147,7 +152,7 @@ impl Aftermath {
     }
 }
 
-fn configuration_gaps(estate: &Estate, world: &World) -> Vec<(ResourceId, MissingInformation)> {
+fn unknown_ssis_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, MissingInformation)> {
     estate
         .intended
         .iter()

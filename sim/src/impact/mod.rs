@@ -5,9 +5,14 @@ mod overload;
 mod risk;
 mod roles;
 
-pub use aftermath::Aftermath;
+pub use aftermath::RunConsequences;
 pub use overload::{Overload, overloads, overloads_during};
 pub use risk::Risk;
 pub use roles::{
     RoleImpact, RoleOutage, is_used, lost_access, role_outages, roles, services, wrong_configurations,
 };
+
+/// Former name of [`RunConsequences`].
+#[deprecated(note = "renamed: `RunConsequences`")]
+#[doc(hidden)]
+pub use self::RunConsequences as Aftermath;

@@ -1,7 +1,7 @@
 //! Finds nodes whose load exceeds their capacity. The cluster ignores both, so everything stays Online.
 
 use crate::engine::step::step_into;
-use crate::history::record::{Detail, StepOutput};
+use crate::history::record::{StepOutput, TraceDetailLevel};
 use crate::model::capacity::Units;
 use crate::model::estate::Estate;
 use crate::model::ids::{IdVec, NodeId, ResourceId};
@@ -9,7 +9,7 @@ use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
 use crate::run::step_limit;
 use crate::world::World;
-use crate::world::choices::Stated;
+use crate::world::choices::FixedChoices;
 
 /// A node whose load exceeds its capacity.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,8 +51,8 @@ pub fn overloads(estate: &Estate, world: &World) -> Vec<Overload> {
 
 /// Simulates a scenario and returns the highest overload of each node in CPU and in memory, with its time.
 pub fn overloads_during(scenario: &Scenario) -> Vec<(SimTime, Overload)> {
-    let (mut world, mut output) = (World::new(scenario), StepOutput::with_detail(Detail::Nothing));
-    let (mut choices, mut peaks) = (Stated::new(&scenario.choices), Vec::new());
+    let (mut world, mut output) = (World::new(scenario), StepOutput::with_detail(TraceDetailLevel::Nothing));
+    let (mut choices, mut peaks) = (FixedChoices::new(&scenario.choices), Vec::new());
     for _ in 0..step_limit(world.resources.len()) {
         if !step_into(scenario, &mut world, &mut choices, &mut output) {
             break;

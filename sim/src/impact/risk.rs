@@ -1,25 +1,27 @@
-//! A further failure and the damage that it would do.
+//! An additional failure that could follow the simulated ones, and the damage that it would do.
 
 use std::collections::BTreeSet;
 
 use crate::model::ids::{GroupId, NodeSet, ResourceId};
 use crate::model::verb::Action;
 
-/// A further failure that would take a role offline now, but would not have before the run.
+/// An additional failure that would take a role offline after the simulated events, but would not have before
+/// them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Risk {
     /// The fault that would do the damage.
     pub fault: Action,
-    /// The nodes that are down or paused when the risk exists, but neither before nor after the run.
+    /// The nodes that are temporarily down or paused while this failure would do its damage: they are up
+    /// before and after the run.
     pub away: NodeSet,
-    /// The roles that would stay offline.
+    /// The roles that would stay offline after the additional failure.
     pub offline: BTreeSet<GroupId>,
-    /// The SSIS services that would come back with a wrong configuration.
+    /// The SSIS services that would restart with a wrong configuration after the additional failure.
     pub wrong: BTreeSet<ResourceId>,
     /// The roles whose availability groups could continue only with a possible loss of committed data.
-    pub data_loss: BTreeSet<GroupId>,
+    pub roles_losing_data: BTreeSet<GroupId>,
     /// Whether the whole cluster would stop.
     pub stops_cluster: bool,
-    /// Whether the risk still exists at the end of the run.
+    /// Whether the cluster is still vulnerable to this failure at the end of the run.
     pub lasts: bool,
 }

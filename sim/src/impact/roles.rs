@@ -30,7 +30,7 @@ pub struct RoleImpact {
 }
 
 /// Whether clients depend on a resource. They don't depend on the witness, the cluster's own name, or one of
-/// several alternatives.
+/// several resources in an OR dependency.
 pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
     let info = &estate.resources[resource];
     match estate.groups[info.group].core {
@@ -42,8 +42,8 @@ pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
     }
 }
 
-/// Returns the main resources of a role, without its supporting disks, names and agents. A role with only
-/// supporting resources returns those.
+/// Returns the resources that provide a role's service, such as SQL Server, without its supporting disks,
+/// names and agents. A role with only supporting resources returns those.
 pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
     let used = estate.groups[role].resources.iter().copied().filter(|resource| is_used(estate, *resource));
     let (services, others): (Vec<_>, Vec<_>) = used.partition(|resource| {
@@ -55,7 +55,8 @@ pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
     if services.is_empty() { others } else { services }
 }
 
-/// The roles that a run interrupts, the worst first.
+/// Returns the downtime of each role that a run interrupts: roles that stay offline first, then the longest
+/// downtime.
 pub fn roles(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
     let mut all: Vec<RoleImpact> = outages_by_role(estate, run)
         .into_iter()
@@ -83,7 +84,7 @@ pub fn role_outages(estate: &Estate, run: &Run) -> Vec<RoleOutage> {
     let of_role = |(role, mut outages): (GroupId, Vec<Outage>)| {
         let services = services(estate, role);
         outages.retain(|outage| services.contains(&outage.resource));
-        merge_overlapping(role, &outages)
+        merge_overlapping_outages(role, &outages)
     };
     let mut all: Vec<RoleOutage> = outages_by_role(estate, run).into_iter().flat_map(of_role).collect();
     all.sort_by_key(|outage| outage.from);
@@ -99,7 +100,7 @@ fn outages_by_role(estate: &Estate, run: &Run) -> BTreeMap<GroupId, Vec<Outage>>
 }
 
 /// Merges overlapping outages, which must be sorted by start time.
-fn merge_overlapping(role: GroupId, outages: &[Outage]) -> Vec<RoleOutage> {
+fn merge_overlapping_outages(role: GroupId, outages: &[Outage]) -> Vec<RoleOutage> {
     let mut spans: Vec<RoleOutage> = Vec::new();
     for &Outage { resource, from, to } in outages {
         match spans.last_mut() {
@@ -127,17 +128,16 @@ fn role_impact(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> Role
     let mut resources: Vec<ResourceId> = outages.iter().map(|outage| outage.resource).collect();
     resources.sort();
     resources.dedup();
-    let spans = merge_overlapping(role, &outages);
+    let spans = merge_overlapping_outages(role, &outages);
     let offline = spans.iter().try_fold(Millis::ZERO, |sum, span| Some(sum + span.to?.since(span.from)));
     RoleImpact { role, is_whole: resources == services, resources, offline, outages: spans.len() }
 }
 
 /// The SSIS services that run with another configuration than the intended one.
 pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, EffectiveConfig)> {
-    let running = estate
-        .intended
-        .iter()
-        .filter_map(|intended| Some((intended.resource, ssis::effective(estate, world, intended.resource)?)));
+    let running = estate.intended.iter().filter_map(|intended| {
+        Some((intended.resource, ssis::effective_config(estate, world, intended.resource)?))
+    });
     running.filter(|(_, effective)| effective.is_wrong()).collect()
 }
 
@@ -148,10 +148,11 @@ pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<A
             .map(|store| (client, Request { action: RequestAction::List, store, package: None }))
     });
     let could = requests.filter(|(client, request)| {
-        clients::ask(before.0, before.1, *client, *request).verdict == RequestVerdict::Allowed
+        clients::evaluate_client_request(before.0, before.1, *client, *request).verdict
+            == RequestVerdict::Allowed
     });
     could
-        .map(|(client, request)| clients::ask(after.0, after.1, client, request))
+        .map(|(client, request)| clients::evaluate_client_request(after.0, after.1, client, request))
         .filter(|answer| answer.verdict.is_refusal())
         .collect()
 }

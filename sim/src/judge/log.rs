@@ -10,17 +10,17 @@ use crate::world::World;
 
 /// Watches for an expected Windows event, and keeps the occurrence closest to the expected time.
 pub(super) struct EventWatch<'a> {
-    expected: &'a EventExpectation,
+    expected_event: &'a EventExpectation,
     nearest_occurrence: Option<SimTime>,
 }
 
 impl<'a> EventWatch<'a> {
     pub(super) fn new(expected: &'a EventExpectation) -> Self {
-        EventWatch { expected, nearest_occurrence: None }
+        EventWatch { expected_event: expected, nearest_occurrence: None }
     }
 
     pub(super) fn observe(&mut self, records: &[Record]) {
-        let EventExpectation { id, node, window, .. } = self.expected;
+        let EventExpectation { id, node, window, .. } = self.expected_event;
         let logged = records
             .iter()
             .filter(|record| record.events.iter().any(|event| (event.id, event.node) == (*id, *node)));
@@ -33,8 +33,8 @@ impl<'a> EventWatch<'a> {
 
     pub(super) fn judgement(&self) -> Judgement {
         Judgement {
-            text: self.expected.text.clone(),
-            held: self.nearest_occurrence.is_some_and(|at| self.expected.window.contains(&at)),
+            text: self.expected_event.text.clone(),
+            held: self.nearest_occurrence.is_some_and(|at| self.expected_event.window.contains(&at)),
             at: self.nearest_occurrence,
             detail: self
                 .nearest_occurrence

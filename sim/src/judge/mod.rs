@@ -53,51 +53,54 @@ impl From<&JudgedFinding> for Judgement {
 
 /// An expected state, and the intervals in which it held.
 struct StateWatch<'a> {
-    expected: &'a StateExpectation,
-    intervals: Vec<(SimTime, Option<SimTime>)>,
+    expected_state: &'a StateExpectation,
+    matching_intervals: Vec<(SimTime, Option<SimTime>)>,
     holds_now: bool,
 }
 
 /// Observes every state of a run, and checks the scenario's expectations at its end.
 pub(crate) struct ExpectationChecker<'a> {
     scenario: &'a Scenario,
-    timed_states: Vec<StateWatch<'a>>,
+    timed_state_watches: Vec<StateWatch<'a>>,
     forbidden_states: Vec<StateWatch<'a>>,
-    answers: Vec<TimedAnswer>,
+    client_request_results: Vec<TimedRequestResult>,
     outages: Vec<OutageLog>,
-    events: Vec<log::EventWatch<'a>>,
-    replicas: Vec<replicas::ReplicaWatch<'a>>,
-    promises: Vec<promise::PromiseWatch<'a>>,
+    event_watches: Vec<log::EventWatch<'a>>,
+    replica_watches: Vec<replicas::ReplicaWatch<'a>>,
+    promise_watches: Vec<promise::PromiseWatch<'a>>,
 }
 
 struct OutageLog {
     resource: ResourceId,
-    serving: bool,
+    is_available: bool,
     intervals: Vec<(SimTime, Option<SimTime>)>,
 }
 
 impl<'a> ExpectationChecker<'a> {
     pub(crate) fn new(scenario: &'a Scenario, world: &World) -> Self {
         let expect = &scenario.expect;
-        let watch =
-            |expected: &'a StateExpectation| StateWatch { expected, intervals: Vec::new(), holds_now: false };
+        let watch = |expected: &'a StateExpectation| StateWatch {
+            expected_state: expected,
+            matching_intervals: Vec::new(),
+            holds_now: false,
+        };
         let mut judge = ExpectationChecker {
             scenario,
-            timed_states: expect.by.iter().map(|timed| watch(&timed.what)).collect(),
+            timed_state_watches: expect.by.iter().map(|timed| watch(&timed.what)).collect(),
             forbidden_states: expect.never.iter().map(watch).collect(),
-            answers: Vec::new(),
-            events: expect.events.iter().map(log::EventWatch::new).collect(),
-            replicas: expect.replicas.iter().map(replicas::ReplicaWatch::new).collect(),
+            client_request_results: Vec::new(),
+            event_watches: expect.events.iter().map(log::EventWatch::new).collect(),
+            replica_watches: expect.replicas.iter().map(replicas::ReplicaWatch::new).collect(),
             outages: expect
                 .outages
                 .iter()
                 .map(|outage| OutageLog {
                     resource: outage.resource,
-                    serving: world.serving(&scenario.estate, outage.resource),
+                    is_available: world.serving(&scenario.estate, outage.resource),
                     intervals: Vec::new(),
                 })
                 .collect(),
-            promises: expect
+            promise_watches: expect
                 .promises
                 .map(|_| promise::PromiseWatch::all_for_scenario(scenario))
                 .unwrap_or_default(),
@@ -108,35 +111,35 @@ impl<'a> ExpectationChecker<'a> {
 
     pub(crate) fn observe(&mut self, world: &World, records: &[Record]) {
         let estate = self.scenario.estate_version(world.estate);
-        for watch in self.timed_states.iter_mut().chain(&mut self.forbidden_states) {
-            let seen = is_in_expected_state(estate, world, watch.expected);
+        for watch in self.timed_state_watches.iter_mut().chain(&mut self.forbidden_states) {
+            let seen = is_in_expected_state(estate, world, watch.expected_state);
             match (watch.holds_now, seen) {
-                (false, true) => watch.intervals.push((world.now, None)),
-                (true, false) => close_last_interval(&mut watch.intervals, world.now),
+                (false, true) => watch.matching_intervals.push((world.now, None)),
+                (true, false) => close_last_interval(&mut watch.matching_intervals, world.now),
                 _ => {}
             }
             watch.holds_now = seen;
         }
         for log in &mut self.outages {
             let serving = world.serving(estate, log.resource);
-            match (log.serving, serving) {
+            match (log.is_available, serving) {
                 (true, false) => log.intervals.push((world.now, None)),
                 (false, true) if !log.intervals.is_empty() => {
-                    close_last_interval(&mut log.intervals, world.now)
+                    close_last_interval(&mut log.intervals, world.now);
                 }
                 _ => {}
             }
-            log.serving = serving;
+            log.is_available = serving;
         }
-        for watch in &mut self.promises {
+        for watch in &mut self.promise_watches {
             watch.observe(estate, world);
         }
-        self.replicas.iter_mut().for_each(|watch| watch.observe(estate, world));
-        self.events.iter_mut().for_each(|watch| watch.observe(records));
+        self.replica_watches.iter_mut().for_each(|watch| watch.observe(estate, world));
+        self.event_watches.iter_mut().for_each(|watch| watch.observe(records));
         for record in records {
             if let RecordKind::ClientAnswered { answer, way } = &record.what {
                 let kdc = words::kdc_word(way.as_deref());
-                self.answers.push(TimedAnswer {
+                self.client_request_results.push(TimedRequestResult {
                     at: record.at,
                     answer: (**answer).clone(),
                     kdc_keyword: kdc,
@@ -153,17 +156,18 @@ impl<'a> ExpectationChecker<'a> {
         let by = expect
             .by
             .iter()
-            .zip(&self.timed_states)
+            .zip(&self.timed_state_watches)
             .map(|(timed, watch)| judge_timed_state(estate, world, timed, watch));
-        let never = self.forbidden_states.iter().map(judge_never);
-        let clients = expect.clients.iter().map(|client| judge_client(client, &self.answers));
+        let never = self.forbidden_states.iter().map(judge_forbidden_state);
+        let clients =
+            expect.clients.iter().map(|client| judge_client_request(client, &self.client_request_results));
         let outages = expect.outages.iter().zip(&self.outages).map(|(outage, log)| judge_outage(outage, log));
         let logged = self
-            .events
+            .event_watches
             .iter()
             .map(log::EventWatch::judgement)
             .chain(expect.votes.iter().map(|votes| log::judge_votes(estate, world, votes)));
-        let promises = judge_promises(expect.promises, self.promises, self.scenario.horizon);
+        let promises = judge_promises(expect.promises, self.promise_watches, self.scenario.horizon);
         findings
             .chain(last)
             .chain(by)
@@ -171,14 +175,15 @@ impl<'a> ExpectationChecker<'a> {
             .chain(clients)
             .chain(outages)
             .chain(logged)
-            .chain(self.replicas.iter().map(replicas::ReplicaWatch::judgement))
+            .chain(self.replica_watches.iter().map(replicas::ReplicaWatch::judgement))
             .chain(expect.data_loss.iter().map(|expected| replicas::judge_data_loss(expected, failovers)))
             .chain(promises)
             .collect()
     }
 }
 
-/// Checks the expectation about promises. It fails if no promise covers the scenario's faults.
+/// Checks a scenario's expectation about the estate's availability promises. It fails if no promise applies
+/// to the scenario's faults.
 fn judge_promises(
     expected: Option<PromisesExpectation>,
     watches: Vec<promise::PromiseWatch<'_>>,
@@ -205,10 +210,10 @@ fn judge_promises(
 }
 
 /// The result of a client request, with its time.
-struct TimedAnswer {
+struct TimedRequestResult {
     at: SimTime,
     answer: Answer,
-    /// The keyword for the Kerberos KDC's answer.
+    /// The keyword for the Kerberos KDC's answer to the client's request, such as `allowed`.
     kdc_keyword: &'static str,
 }
 
@@ -229,7 +234,7 @@ pub fn state_text(estate: &Estate, world: &World, subject: Subject) -> String {
         Subject::Resource(resource) => {
             let owner = &estate.cluster.nodes[world.owner_of(estate, resource)].name;
             let state = world.resources[resource].state.name();
-            match ssis::effective(estate, world, resource) {
+            match ssis::effective_config(estate, world, resource) {
                 Some(EffectiveConfig::AsIntended) | None => format!("{state}@{owner}"),
                 Some(EffectiveConfig::Unknown) => format!("{state}@{owner} (configuration unknown)"),
                 Some(wrong) => format!("{state}@{owner} (wrong configuration: {})", wrong.name()),
@@ -248,7 +253,7 @@ pub(crate) fn is_in_expected_state(estate: &Estate, world: &World, expected: &St
         }
     };
     let configuration = match expected.subject {
-        Subject::Resource(resource) => ssis::effective(estate, world, resource),
+        Subject::Resource(resource) => ssis::effective_config(estate, world, resource),
         Subject::Node(_) | Subject::Group(_) => None,
     };
     let status = match expected.subject {
@@ -289,13 +294,13 @@ fn judge_timed_state(
         interval.0 <= at && interval.1.is_none_or(|to| to > at)
     };
     let decided = match timed.when {
-        TimeConstraint::At(at) => watch.intervals.iter().find(|interval| interval.0 == at),
+        TimeConstraint::At(at) => watch.matching_intervals.iter().find(|interval| interval.0 == at),
         TimeConstraint::Between(from, to) => {
-            watch.intervals.iter().find(|interval| (from..=to).contains(&interval.0))
+            watch.matching_intervals.iter().find(|interval| (from..=to).contains(&interval.0))
         }
-        TimeConstraint::Within(at) => watch.intervals.iter().find(|interval| covers(interval, at)),
+        TimeConstraint::Within(at) => watch.matching_intervals.iter().find(|interval| covers(interval, at)),
     };
-    let detail = match (decided, watch.intervals.first()) {
+    let detail = match (decided, watch.matching_intervals.first()) {
         (Some((from, _)), _) => format!("from {}", from.human_readable()),
         (None, Some((from, Some(to)))) => {
             format!("seen from {} to {}", from.human_readable(), to.human_readable())
@@ -303,23 +308,23 @@ fn judge_timed_state(
         (None, Some((from, None))) => format!("seen from {}", from.human_readable()),
         (None, None) => format!("never seen; at the end: {}", state_text(estate, world, timed.what.subject)),
     };
-    let at = decided.or(watch.intervals.first()).map(|interval| interval.0);
+    let at = decided.or(watch.matching_intervals.first()).map(|interval| interval.0);
     Judgement { text: timed.what.text.clone(), held: decided.is_some(), at, detail }
 }
 
-fn judge_never(watch: &StateWatch<'_>) -> Judgement {
-    let seen = watch.intervals.first().map(|interval| interval.0);
+fn judge_forbidden_state(watch: &StateWatch<'_>) -> Judgement {
+    let seen = watch.matching_intervals.first().map(|interval| interval.0);
     let detail = seen.map_or("never seen".to_owned(), |at| format!("seen at {}", at.human_readable()));
-    Judgement { text: watch.expected.text.clone(), held: seen.is_none(), at: seen, detail }
+    Judgement { text: watch.expected_state.text.clone(), held: seen.is_none(), at: seen, detail }
 }
 
-fn judge_client(expected: &ClientExpectation, answers: &[TimedAnswer]) -> Judgement {
-    let asked = |TimedAnswer { at, answer, .. }: &&TimedAnswer| {
+fn judge_client_request(expected: &ClientExpectation, answers: &[TimedRequestResult]) -> Judgement {
+    let asked = |TimedRequestResult { at, answer, .. }: &&TimedRequestResult| {
         *at == expected.at
             && answer.client == expected.client
             && expected.store.is_none_or(|store| store == answer.request.store)
     };
-    let Some(TimedAnswer { at, answer, kdc_keyword: kdc }) = answers.iter().find(asked) else {
+    let Some(TimedRequestResult { at, answer, kdc_keyword: kdc }) = answers.iter().find(asked) else {
         let detail = "the script has no such request".to_owned();
         return Judgement { text: expected.text.clone(), held: false, at: None, detail };
     };

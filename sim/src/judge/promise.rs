@@ -19,7 +19,8 @@ use crate::model::time::SimTime;
 use crate::world::World;
 use crate::world::event::Event;
 
-/// Whether all conditions of a promise hold in this state.
+/// Whether all conditions of an availability promise, such as a role being online, hold in this simulation
+/// state.
 pub fn holds(estate: &Estate, world: &World, promise: &Promise) -> bool {
     promise.conditions.iter().all(|condition| is_condition_met(estate, world, condition))
 }
@@ -27,9 +28,9 @@ pub fn holds(estate: &Estate, world: &World, promise: &Promise) -> bool {
 fn is_condition_met(estate: &Estate, world: &World, condition: &Condition) -> bool {
     match condition {
         Condition::Can { client, request } => {
-            !clients::ask(estate, world, *client, *request).verdict.is_refusal()
+            !clients::evaluate_client_request(estate, world, *client, *request).verdict.is_refusal()
         }
-        Condition::Is(expected) => match promised_role(estate, expected) {
+        Condition::Is(expected) => match role_promised_online(estate, expected) {
             Some(role) => {
                 expected.pattern.node.is_none_or(|node| node == world.groups[role].owner)
                     && first_unavailable_resource(estate, world, role).is_none()
@@ -42,7 +43,7 @@ fn is_condition_met(estate: &Estate, world: &World, condition: &Condition) -> bo
 /// Returns the role that an expectation promises to be Online. In a promise, Online means usable by clients.
 /// The role's own state can differ: it is PartialOnline with an address in each subnet, and Online with a
 /// hung service.
-fn promised_role(estate: &Estate, expected: &StateExpectation) -> Option<GroupId> {
+fn role_promised_online(estate: &Estate, expected: &StateExpectation) -> Option<GroupId> {
     let Subject::Group(role) = expected.subject else { return None };
     (expected.pattern.state == GroupState::Online.name() && !estate.groups[role].resources.is_empty())
         .then_some(role)
@@ -52,13 +53,14 @@ fn first_unavailable_resource(estate: &Estate, world: &World, role: GroupId) -> 
     estate.required_resources(role).find(|one| !world.serving(estate, *one))
 }
 
-/// Whether a promise depends on an SSIS configuration that the estate doesn't show. Such a promise can be
-/// found broken, but never kept.
-pub fn rests_on_unknown(estate: &Estate, world: &World, promise: &Promise) -> bool {
+/// Whether an availability promise depends on an SSIS configuration that the estate doesn't include. A
+/// simulation can show that such a promise is broken, but never that it is kept.
+pub fn depends_on_unknown_config(estate: &Estate, world: &World, promise: &Promise) -> bool {
     let has_gap = |resource| ssis::missing_information_on_any_owner(estate, world, resource).is_some();
     promise.conditions.iter().any(|condition| match condition {
         Condition::Can { client, request } => {
-            clients::ask(estate, world, *client, *request).verdict == clients::RequestVerdict::Unknown
+            clients::evaluate_client_request(estate, world, *client, *request).verdict
+                == clients::RequestVerdict::Unknown
                 || estate.intended.iter().any(|intended| has_gap(intended.resource))
         }
         Condition::Is(StateExpectation { subject: Subject::Resource(resource), pattern, .. }) => {
@@ -68,19 +70,19 @@ pub fn rests_on_unknown(estate: &Estate, world: &World, promise: &Promise) -> bo
     })
 }
 
-/// Describes the conditions of a promise that do not hold in this state.
+/// Describes the conditions of an availability promise that do not hold in this simulation state.
 pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> String {
     let unmet = promise.conditions.iter().filter(|condition| !is_condition_met(estate, world, condition));
     let descriptions = unmet.map(|condition| match condition {
         Condition::Can { client, request } => {
-            let answer = clients::ask(estate, world, *client, *request);
+            let answer = clients::evaluate_client_request(estate, world, *client, *request);
             let name = &estate.clients[*client].name;
             format!("request of {name}: {}", answer.human_readable())
         }
         Condition::Is(expected) => {
             let name = expected.subject.name(estate);
             let is_online = |role: &GroupId| world.group_state(estate, *role) == GroupState::Online;
-            let but = promised_role(estate, expected)
+            let but = role_promised_online(estate, expected)
                 .filter(is_online)
                 .and_then(|role| first_unavailable_resource(estate, world, role))
                 .map_or(String::new(), |one| format!(", but {} does not answer", estate.resources[one].name));
@@ -90,7 +92,7 @@ pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> 
     descriptions.collect::<Vec<_>>().join("; ")
 }
 
-/// A summary of the faults in a script, for deciding which promises cover them.
+/// A summary of the faults in a script, for deciding which availability promises apply to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ScriptFaults {
     /// The number of faults.
@@ -100,7 +102,7 @@ pub struct ScriptFaults {
     /// The time of the last fault.
     pub last: SimTime,
     /// Whether any fault in the script is the loss of a site.
-    pub site_loss: bool,
+    pub has_site_loss: bool,
 }
 
 impl ScriptFaults {
@@ -108,19 +110,20 @@ impl ScriptFaults {
     pub fn of(scenario: &Scenario) -> ScriptFaults {
         let classes =
             scenario.script.iter().filter_map(|step| Some((step.at, FaultClass::of(&step.action)?)));
-        let mut faults = ScriptFaults { count: 0, only_losses: true, last: SimTime::START, site_loss: false };
+        let mut faults =
+            ScriptFaults { count: 0, only_losses: true, last: SimTime::START, has_site_loss: false };
         for (at, class) in classes {
             faults.count += 1;
             faults.only_losses &= class == FaultClass::Nodes;
-            faults.site_loss |= class == FaultClass::Sites;
+            faults.has_site_loss |= class == FaultClass::Sites;
             faults.last = faults.last.max(at);
         }
         faults
     }
 
-    /// Whether a promise covers these faults.
-    pub fn are_covered_by(self, promise: &Promise) -> bool {
-        match self.site_loss {
+    /// Whether an availability promise applies after this number and kind of faults.
+    pub fn are_covered_by_promise(self, promise: &Promise) -> bool {
+        match self.has_site_loss {
             true => promise.after.is_site_loss && self.count == 1,
             false => promise.after.covers(self.count, self.only_losses),
         }
@@ -131,12 +134,12 @@ impl ScriptFaults {
 #[derive(Debug, Clone)]
 pub(crate) struct PromiseWatch<'a> {
     promise: &'a Promise,
-    /// The position of the promise in the estate.
+    /// The index of the availability promise in the estate's list.
     pub(crate) promise_index: usize,
     scenario: &'a Scenario,
     deadline: Option<SimTime>,
     /// Whether the cluster has settled after the last fault.
-    settled: bool,
+    has_cluster_settled: bool,
     /// The start time and description of the current violation; `None` while the promise holds.
     current_violation: Option<(SimTime, String)>,
     /// The first violation at or after the promise's time limit, with its description.
@@ -144,10 +147,10 @@ pub(crate) struct PromiseWatch<'a> {
 }
 
 impl<'a> PromiseWatch<'a> {
-    /// Creates a watch for each promise that covers the faults of a scenario.
+    /// Creates a checker for each availability promise that applies to the faults of a scenario.
     pub(crate) fn all_for_scenario(scenario: &'a Scenario) -> Vec<PromiseWatch<'a>> {
         let faults = ScriptFaults::of(scenario);
-        let covers = |(_, promise): &(usize, &Promise)| faults.are_covered_by(promise);
+        let covers = |(_, promise): &(usize, &Promise)| faults.are_covered_by_promise(promise);
         let promises = scenario.estate.promises.iter().enumerate().filter(covers);
         promises
             .map(|(position, promise)| {
@@ -157,7 +160,7 @@ impl<'a> PromiseWatch<'a> {
                     promise_index: position,
                     scenario,
                     deadline: limit,
-                    settled: false,
+                    has_cluster_settled: false,
                     current_violation: None,
                     first_breach: None,
                 }
@@ -165,8 +168,8 @@ impl<'a> PromiseWatch<'a> {
             .collect()
     }
 
-    /// Updates the state of the promise after a simulation step. A violation in the previous state lasted
-    /// until now.
+    /// Checks the availability promise after a simulation step. If the previous state violated it, that
+    /// violation counts as lasting until now.
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
         self.check_deadline(world.now);
         self.current_violation = match holds(estate, world, self.promise) {
@@ -176,8 +179,8 @@ impl<'a> PromiseWatch<'a> {
                 Some((since, describe_violation(estate, world, self.promise)))
             }
         };
-        if self.deadline.is_none() && !self.settled && self.has_settled_after_faults(world) {
-            self.settled = true;
+        if self.deadline.is_none() && !self.has_cluster_settled && self.has_settled_after_faults(world) {
+            self.has_cluster_settled = true;
             self.first_breach = self.current_violation.clone().map(|(_, violation)| (world.now, violation));
         }
     }
@@ -185,19 +188,19 @@ impl<'a> PromiseWatch<'a> {
     /// Whether the last fault has happened and the cluster has settled since.
     fn has_settled_after_faults(&self, world: &World) -> bool {
         let is_fault = |line: u16| FaultClass::of(&self.scenario.script[usize::from(line)].action).is_some();
-        let is_to_come = |event| matches!(event, Event::ScriptStepDue(line) if is_fault(line) || self.ends_interruption(line));
+        let is_to_come = |event| matches!(event, Event::ScriptStepDue(line) if is_fault(line) || self.ends_temporary_fault(line));
         quiescence::of(world) <= Quiescence::Waiting
             && world.queue.next_due() != Some(world.now)
             && !world.queue.has(is_to_come)
     }
 
-    /// Whether a script step ends a temporary fault. A sweep waits for that end, so the replay of its
-    /// counterexample must too.
-    fn ends_interruption(&self, line: u16) -> bool {
+    /// Whether a script step ends a temporary fault. The search over fault sequences (`sweep`) checks a
+    /// promise only after that end, so a scenario that replays one of its findings must too.
+    fn ends_temporary_fault(&self, line: u16) -> bool {
         let (script, cluster) = (&self.scenario.script, &self.scenario.estate.cluster);
         let end = &script[usize::from(line)];
         script.iter().any(|step| {
-            step.action.temporary_duration(cluster).is_some_and(|lasts| step.at + lasts == end.at)
+            step.action.temporary_fault_duration(cluster).is_some_and(|lasts| step.at + lasts == end.at)
                 && step.action.end().as_ref() == Some(&end.action)
         })
     }
@@ -211,16 +214,17 @@ impl<'a> PromiseWatch<'a> {
         }
     }
 
-    /// Returns the result for the promise at the end of the run.
+    /// Returns whether the availability promise was kept, at the end of the run.
     pub(crate) fn into_judgement(mut self, end: SimTime) -> Judgement {
         self.check_deadline(SimTime(u64::MAX));
         let broken = match self.deadline {
-            None if !self.settled => {
+            None if !self.has_cluster_settled => {
                 self.current_violation.map(|(since, violation)| (since.max(end), violation))
             }
             _ => self.first_breach,
         };
-        let is_unknown = rests_on_unknown(&self.scenario.estate, &World::new(self.scenario), self.promise);
+        let is_unknown =
+            depends_on_unknown_config(&self.scenario.estate, &World::new(self.scenario), self.promise);
         let unbroken = if is_unknown {
             "unknown, because the estate does not show the configuration of SSIS"
         } else {
@@ -246,3 +250,8 @@ pub use self::ScriptFaults as Faults;
 #[deprecated(note = "renamed: `describe_violation`")]
 #[doc(hidden)]
 pub use self::describe_violation as what_instead;
+
+/// Former name of [`depends_on_unknown_config`].
+#[deprecated(note = "renamed: `depends_on_unknown_config`")]
+#[doc(hidden)]
+pub use self::depends_on_unknown_config as rests_on_unknown;

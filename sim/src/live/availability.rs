@@ -42,14 +42,14 @@ impl WorkloadProvider {
 
 #[derive(Debug, Clone, Default)]
 struct WorkloadDowntime {
-    ended_total: Millis,
+    finished_outages_duration: Millis,
     offline_since: Option<SimTime>,
 }
 
 /// The outages of every workload that has been available at some time.
 #[derive(Debug, Clone, Default)]
 pub struct WorkloadAvailability {
-    watched: Arc<Vec<(Workload, WorkloadProvider)>>,
+    tracked_workloads: Arc<Vec<(Workload, WorkloadProvider)>>,
     is_available: Vec<bool>,
     outages: BTreeMap<Workload, WorkloadDowntime>,
 }
@@ -65,7 +65,7 @@ impl WorkloadAvailability {
 
     /// The workloads that are available now.
     pub fn online(&self) -> impl Iterator<Item = &Workload> {
-        self.watched
+        self.tracked_workloads
             .iter()
             .zip(&self.is_available)
             .filter(|(_, works)| **works)
@@ -75,7 +75,7 @@ impl WorkloadAvailability {
     /// The total downtime of each workload up to `now`.
     pub fn downtimes(&self, now: SimTime) -> impl Iterator<Item = (&Workload, Millis)> {
         self.outages.iter().map(move |(workload, outages)| {
-            (workload, outages.ended_total + now.since(outages.offline_since.unwrap_or(now)))
+            (workload, outages.finished_outages_duration + now.since(outages.offline_since.unwrap_or(now)))
         })
     }
 
@@ -113,14 +113,14 @@ impl WorkloadAvailability {
                 outages.end_outage(world.now);
             }
         }
-        self.watched = Arc::new(watched);
+        self.tracked_workloads = Arc::new(watched);
     }
 
     pub(super) fn observe(&mut self, estate: &Estate, world: &World) {
-        for ((workload, provider), worked) in self.watched.iter().zip(&mut self.is_available) {
+        for ((workload, provider), worked) in self.tracked_workloads.iter().zip(&mut self.is_available) {
             match (std::mem::replace(worked, provider.is_available(estate, world)), *worked) {
                 (true, false) => {
-                    self.outages.entry(workload.clone()).or_default().offline_since = Some(world.now)
+                    self.outages.entry(workload.clone()).or_default().offline_since = Some(world.now);
                 }
                 (false, true) => {
                     self.outages
@@ -136,6 +136,7 @@ impl WorkloadAvailability {
 
 impl WorkloadDowntime {
     fn end_outage(&mut self, now: SimTime) {
-        self.ended_total = self.ended_total + now.since(self.offline_since.take().unwrap_or(now));
+        self.finished_outages_duration =
+            self.finished_outages_duration + now.since(self.offline_since.take().unwrap_or(now));
     }
 }

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::containers::sparse::Sparse;
-use crate::engine::canonical::{invalidate_timers, timer_field};
+use crate::containers::sparse::SparseIdMap;
+use crate::engine::canonical::{invalidate_timers, stored_timer_of_event};
 use crate::engine::start::is_unusable_address;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -16,49 +16,49 @@ use crate::world::replicas::{AvailabilityGroupWorld, FailoverRequest};
 use crate::world::*;
 
 /// Maps each old id to its new id; `None` if the object no longer exists.
-type NewIds<I> = IdVec<I, Option<I>>;
+type OldToNewIds<I> = IdVec<I, Option<I>>;
 
 struct IdMapping {
-    nodes: NewIds<NodeId>,
-    networks: NewIds<NetworkId>,
-    groups: NewIds<GroupId>,
-    sets: NewIds<GroupSetId>,
-    resources: NewIds<ResourceId>,
-    services: NewIds<ServiceId>,
-    checkpoints: NewIds<CheckpointId>,
-    replicas: NewIds<ReplicaId>,
+    nodes: OldToNewIds<NodeId>,
+    networks: OldToNewIds<NetworkId>,
+    groups: OldToNewIds<GroupId>,
+    group_sets: OldToNewIds<GroupSetId>,
+    resources: OldToNewIds<ResourceId>,
+    services: OldToNewIds<ServiceId>,
+    checkpoints: OldToNewIds<CheckpointId>,
+    replicas: OldToNewIds<ReplicaId>,
 }
 
 /// Lists the objects of one kind as (qualifier, name) pairs. The qualifier is an owner or type that makes the
 /// name unique.
 type ListObjectNames = fn(&Estate) -> Vec<(&str, &str)>;
 
-fn map_ids_by_name<I: Id>(old: &Estate, new: &Estate, names: ListObjectNames) -> NewIds<I> {
+fn map_ids_by_name<I: Id>(old: &Estate, new: &Estate, names: ListObjectNames) -> OldToNewIds<I> {
     let known: BTreeMap<(&str, &str), usize> = names(new).into_iter().zip(0..).collect();
     names(old).iter().map(|name| known.get(name).copied().map(I::from_index)).collect()
 }
 
-fn surviving_ids<I: Id>(ids: &NewIds<I>) -> impl Iterator<Item = (I, I)> {
+fn old_and_new_ids<I: Id>(ids: &OldToNewIds<I>) -> impl Iterator<Item = (I, I)> {
     ids.pairs().filter_map(|(old, new)| Some((old, (*new)?)))
 }
 
-fn migrate_map<I: Id, T>(
-    ids: &NewIds<I>,
-    old: &Sparse<I, T>,
+fn migrate_sparse_map<I: Id, T>(
+    ids: &OldToNewIds<I>,
+    old: &SparseIdMap<I, T>,
     migrate: impl Fn(&T) -> Option<T>,
-) -> Sparse<I, T> {
-    let mut new = Sparse::default();
+) -> SparseIdMap<I, T> {
+    let mut new = SparseIdMap::default();
     for (id, value) in old.ids().filter_map(|id| Some((ids[id]?, migrate(old.get(id)?)?))) {
         new.set(id, value);
     }
     new
 }
 
-/// Converts a world of the estate `before` to one of `after`. Files that a running service has read but that
-/// `after` lacks are added to it.
+/// Converts a simulation state of the estate `before` to one of the estate in `after`. Files that a running
+/// service has read but that `after` lacks are added to it.
 pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) -> World {
     let map = IdMapping::between_estates(before, &after.estate);
-    let services: Vec<_> = surviving_ids(&map.services)
+    let services: Vec<_> = old_and_new_ids(&map.services)
         .map(|(from, to)| {
             (
                 to,
@@ -101,7 +101,7 @@ pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) 
     for (due, event) in old.queue.find(|_| true) {
         let Some(event) = map.migrate_event(event) else { continue };
         let timer = new.queue.schedule(due, event);
-        if let Some(owned) = timer_field(&mut new, event) {
+        if let Some(owned) = stored_timer_of_event(&mut new, event) {
             *owned = Some(timer);
         }
     }
@@ -120,7 +120,7 @@ impl IdMapping {
             groups: map_ids_by_name(old, new, |estate| {
                 estate.groups.iter().map(|one| ("", &*one.name)).collect()
             }),
-            sets: map_ids_by_name(old, new, |estate| {
+            group_sets: map_ids_by_name(old, new, |estate| {
                 estate.group_sets.iter().map(|one| ("", &*one.name)).collect()
             }),
             resources: map_ids_by_name(old, new, |estate| {
@@ -172,7 +172,7 @@ impl IdMapping {
 
     fn migrate_membership(&self, old: &World, new: &mut World) {
         let added = new.view.difference(self.map_node_set(self.nodes.ids().collect()));
-        for (from, to) in surviving_ids(&self.nodes) {
+        for (from, to) in old_and_new_ids(&self.nodes) {
             new.set_cluster_service(to, old.nodes[from].cluster);
             new.nodes[to] = NodeWorld {
                 registry: new.nodes[to].registry.clone(),
@@ -185,7 +185,7 @@ impl IdMapping {
                 ..old.nodes[from].clone()
             };
         }
-        for (from, to) in surviving_ids(&self.networks) {
+        for (from, to) in old_and_new_ids(&self.networks) {
             new.networks[to] =
                 NetworkWorld { failed: self.map_node_set(old.networks[from].failed), ..old.networks[from] };
         }
@@ -207,33 +207,35 @@ impl IdMapping {
                 ..*side
             })
             .collect();
-        new.missed = migrate_map(&self.nodes, &old.missed, |nodes| Some(self.map_node_set(*nodes)));
-        new.drains = migrate_map(&self.nodes, &old.drains, |drain| {
+        new.missed = migrate_sparse_map(&self.nodes, &old.missed, |nodes| Some(self.map_node_set(*nodes)));
+        new.drains = migrate_sparse_map(&self.nodes, &old.drains, |drain| {
             Some(Drain { to: self.map_node(drain.to), ..*drain })
         });
     }
 
     fn migrate_groups(&self, old: &World, new: &mut World) {
-        for (from, to) in surviving_ids(&self.groups) {
+        for (from, to) in old_and_new_ids(&self.groups) {
             let group = &old.groups[from];
             new.groups[to] = GroupWorld {
                 owner: self.nodes[group.owner].unwrap_or(new.groups[to].owner),
-                moving: group.moving.and_then(|moving| Some(Moving { to: self.nodes[moving.to]?, ..moving })),
+                moving: group
+                    .moving
+                    .and_then(|moving| Some(GroupMoveInProgress { to: self.nodes[moving.to]?, ..moving })),
                 default_owner: self.map_node(group.default_owner),
                 drained_from: self.map_node(group.drained_from),
                 ..*group
             };
         }
-        for (from, to) in surviving_ids(&self.sets) {
+        for (from, to) in old_and_new_ids(&self.group_sets) {
             new.group_sets[to] = old.group_sets[from];
         }
-        new.failovers = migrate_map(&self.groups, &old.failovers, |past| Some(past.clone()));
-        new.blocked = migrate_map(&self.groups, &old.blocked, |why| Some(*why));
-        new.failbacks = migrate_map(&self.groups, &old.failbacks, |failback| match *failback {
+        new.failovers = migrate_sparse_map(&self.groups, &old.failovers, |past| Some(past.clone()));
+        new.blocked = migrate_sparse_map(&self.groups, &old.blocked, |why| Some(*why));
+        new.failbacks = migrate_sparse_map(&self.groups, &old.failbacks, |failback| match *failback {
             Failback::Policy => Some(Failback::Policy),
             Failback::To(node) => self.nodes[node].map(Failback::To),
         });
-        new.waiting = migrate_map(&self.groups, &old.waiting, |wait| match wait.stage {
+        new.waiting = migrate_sparse_map(&self.groups, &old.waiting, |wait| match wait.stage {
             StartStage::Owner(node) => {
                 Some(StartWait { stage: StartStage::Owner(self.nodes[node]?), ..*wait })
             }
@@ -245,11 +247,11 @@ impl IdMapping {
         for resource in estate.resources.ids() {
             (new.resources[resource].since, new.resources[resource].timer) = (old.now, None);
         }
-        for (from, to) in surviving_ids(&self.resources) {
+        for (from, to) in old_and_new_ids(&self.resources) {
             new.resources[to] = old.resources[from];
             new.resources[to].faults.no_path = self.map_node_set(old.resources[from].faults.no_path);
         }
-        new.restarts = migrate_map(&self.resources, &old.restarts, |past| Some(past.clone()));
+        new.restarts = migrate_sparse_map(&self.resources, &old.restarts, |past| Some(past.clone()));
         // An address of another subnet cannot be started here. The network name that depends on it starts it
         // after a move to that subnet.
         for (resource, info) in estate.resources.pairs() {
@@ -265,7 +267,7 @@ impl IdMapping {
     /// Migrates the replica states. Modes and owners that the new estate changes are applied; the others keep
     /// their runtime values.
     fn migrate_replicas(&self, (before, after): (&Estate, &Estate), old: &World, new: &mut World) {
-        for (from, to) in surviving_ids(&self.replicas) {
+        for (from, to) in old_and_new_ids(&self.replicas) {
             let (stated, mut state) = (after.replicas[to].modes, *old.replica(from));
             if stated != before.replicas[from].modes {
                 state.modes = stated;
@@ -284,8 +286,8 @@ impl IdMapping {
                 owners.map(|node| estate.cluster.nodes[*node].name.clone()).collect()
             };
             let fresh = *new.availability_group(next.resource);
-            let same_possible = group.stated_possible_owners.map(|nodes| self.map_node_set(nodes))
-                == next.stated_possible_owners;
+            let same_possible = group.initial_possible_owners.map(|nodes| self.map_node_set(nodes))
+                == next.initial_possible_owners;
             let same_preferred = preferred(before, group.resource) == preferred(after, next.resource);
             *new.availability_group_mut(next.resource) = AvailabilityGroupWorld {
                 primary,
@@ -293,35 +295,49 @@ impl IdMapping {
                     .keeps_stated_possible_owners,
                 keeps_stated_preferred_owners: if same_preferred { state } else { &fresh }
                     .keeps_stated_preferred_owners,
-                request: state
-                    .request
-                    .and_then(|request| Some(FailoverRequest { to: self.replicas[request.to]?, ..request })),
+                failover_request: state.failover_request.and_then(|request| {
+                    Some(FailoverRequest {
+                        target_replica: self.replicas[request.target_replica]?,
+                        ..request
+                    })
+                }),
                 ..*state
             };
         }
         new.replication.stopped_instances =
-            migrate_map(&self.resources, &old.replication.stopped_instances, |nodes| {
+            migrate_sparse_map(&self.resources, &old.replication.stopped_instances, |nodes| {
                 Some(self.map_node_set(*nodes))
             });
     }
 
-    fn migrate_loaded_config(&self, old: &Estate, loaded: Loaded, new: &mut Estate) -> Loaded {
+    fn migrate_loaded_config(
+        &self,
+        old: &Estate,
+        loaded: LoadedSsisConfig,
+        new: &mut Estate,
+    ) -> LoadedSsisConfig {
         let source = match loaded.source {
-            LoadedFrom::Configured(file) => {
-                LoadedFrom::Configured(self.find_or_add_file(&old.files[file], new))
+            SsisConfigOrigin::Configured(file) => {
+                SsisConfigOrigin::Configured(self.find_or_add_file(&old.files[file], new))
             }
-            LoadedFrom::DefaultFile(file) => {
-                LoadedFrom::DefaultFile(self.find_or_add_file(&old.files[file], new))
+            SsisConfigOrigin::DefaultFile(file) => {
+                SsisConfigOrigin::DefaultFile(self.find_or_add_file(&old.files[file], new))
             }
-            LoadedFrom::BuiltIn { event, tried } => {
+            SsisConfigOrigin::BuiltIn { event, tried } => {
                 let tried = tried.map(|file| self.find_or_add_file(&old.files[file], new));
-                return Loaded { source: LoadedFrom::BuiltIn { event, tried }, content: built_in_defaults() };
+                return LoadedSsisConfig {
+                    source: SsisConfigOrigin::BuiltIn { event, tried },
+                    content: built_in_defaults(),
+                };
             }
         };
         let same = new
             .contents
             .find(|content| store_locations(content) == store_locations(&old.contents[loaded.content]));
-        Loaded { source, content: same.unwrap_or_else(|| new.contents.push(ServiceConfig::Unknown)) }
+        LoadedSsisConfig {
+            source,
+            content: same.unwrap_or_else(|| new.contents.push(ServiceConfig::Unknown)),
+        }
     }
 
     fn find_or_add_file(&self, file: &File, new: &mut Estate) -> FileId {
@@ -377,7 +393,7 @@ impl IdMapping {
             Event::SessionTimedOut(id) => Event::SessionTimedOut(self.replicas[id]?),
             Event::CaughtUp(id) => Event::CaughtUp(self.replicas[id]?),
             Event::NetworkNoticed(id) => Event::NetworkNoticed(self.networks[id]?),
-            Event::GroupSetReady(id) => Event::GroupSetReady(self.sets[id]?),
+            Event::GroupSetReady(id) => Event::GroupSetReady(self.group_sets[id]?),
             Event::ServiceRecoveryDue(id) => Event::ServiceRecoveryDue(self.services[id]?),
             Event::CheckpointSaveDue(id) => Event::CheckpointSaveDue(self.checkpoints[id]?),
             Event::WitnessRetryDue | Event::VotesDue => event,

@@ -20,14 +20,14 @@ use crate::model::dependency::DependencyExpression;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ResourceId, ServiceId};
-use crate::model::scenario::{Action, Scenario, Settable};
+use crate::model::scenario::{Action, Scenario, SettingTarget};
 use crate::model::service::StartType;
 use crate::model::time::{Millis, SimTime};
 use crate::run::step_limit;
 use crate::world::World;
 use crate::world::choices::Nominal;
 use crate::world::event::Event;
-use crate::world::queue::LAST;
+use crate::world::queue::MAX_EVENT_TIME;
 use crate::world::reason::Reason;
 
 pub use availability::{Workload, WorkloadAvailability};
@@ -56,13 +56,13 @@ pub struct Simulation {
     scenario: Arc<Scenario>,
     world: World,
     availability: WorkloadAvailability,
-    log: Option<Vec<LoggedEvent>>,
+    event_log: Option<Vec<LoggedEvent>>,
     transitions: u64,
-    quorum_losses: u32,
+    quorum_loss_count: u32,
 }
 
 fn scenario_without_time_limit(estate: Estate) -> Arc<Scenario> {
-    Arc::new(Scenario { horizon: LAST, ..Scenario::without_script(estate) })
+    Arc::new(Scenario { horizon: MAX_EVENT_TIME, ..Scenario::without_script(estate) })
 }
 
 impl Simulation {
@@ -74,8 +74,14 @@ impl Simulation {
         world.queue.cancel_all(|event| event == Event::ScenarioStarted);
         let mut availability = WorkloadAvailability::default();
         availability.track_estate(&scenario.estate, &world);
-        let mut simulation =
-            Simulation { scenario, world, availability, log: None, transitions: 0, quorum_losses: 0 };
+        let mut simulation = Simulation {
+            scenario,
+            world,
+            availability,
+            event_log: None,
+            transitions: 0,
+            quorum_loss_count: 0,
+        };
         simulation.run_handler(&votes::on_scenario_started);
         simulation
     }
@@ -102,18 +108,18 @@ impl Simulation {
 
     /// How often the whole cluster has stopped.
     pub fn quorum_losses(&self) -> u32 {
-        self.quorum_losses
+        self.quorum_loss_count
     }
 
     /// Returns the Windows events logged since the last call. Logging starts with the first call.
     pub fn take_events(&mut self) -> Vec<LoggedEvent> {
-        self.log.replace(Vec::new()).unwrap_or_default()
+        self.event_log.replace(Vec::new()).unwrap_or_default()
     }
 
-    /// Starts a command or fault, or returns why it is refused. It must not be a `Set` or an `Interruption`,
-    /// which need a script.
-    pub fn order(&mut self, action: &Action) -> Result<(), Reason> {
-        let step = self.run_handler(&|cx| script::perform(cx, action));
+    /// Starts a command or fault, or returns why it is refused. The action must not be a `Set` (a changed
+    /// setting) or an `Interruption` (a temporary fault), because those work only in a scenario's script.
+    pub fn start_action(&mut self, action: &Action) -> Result<(), Reason> {
+        let step = self.run_handler(&|cx| script::perform_script_action(cx, action));
         let refused = step
             .records
             .iter()
@@ -122,6 +128,13 @@ impl Simulation {
             .map(|record| record.reason)
             .filter(|reason| *reason != Reason::AlreadyInThatState)
             .map_or(Ok(()), Err)
+    }
+
+    /// Former name of [`Self::start_action`].
+    #[deprecated(note = "renamed: `start_action`")]
+    #[doc(hidden)]
+    pub fn order(&mut self, action: &Action) -> Result<(), Reason> {
+        self.start_action(action)
     }
 
     /// Starts a Windows service, like `Start-Service`.
@@ -183,9 +196,9 @@ impl Simulation {
         });
     }
 
-    /// Applies the side effects of changing one setting, as the verb `set` does. Call it after
+    /// Applies the side effects of changing one setting, as a `set` step in a script does. Call it after
     /// [`Simulation::reconfigure`].
-    pub fn apply_consequence(&mut self, of: Settable, consequence: SettingSideEffects) {
+    pub fn apply_setting_side_effects(&mut self, of: SettingTarget, consequence: SettingSideEffects) {
         self.run_handler(&|cx| settings::apply_side_effects(cx, of, consequence));
     }
 
@@ -200,7 +213,7 @@ impl Simulation {
     }
 
     fn advance_until(&mut self, timeout: Millis, is_done: &dyn Fn(&World) -> bool) {
-        let end = SimTime(self.world.now.0.saturating_add(timeout.0)).min(LAST);
+        let end = SimTime(self.world.now.0.saturating_add(timeout.0)).min(MAX_EVENT_TIME);
         let mut step = StepOutput::default();
         for _ in 0..step_limit(self.world.resources.len()) {
             if is_done(&self.world) {
@@ -229,9 +242,9 @@ impl Simulation {
     fn record_step(&mut self, step: &StepOutput, was_running: bool) {
         let estate = &self.scenario.estate;
         self.transitions += 1;
-        self.quorum_losses += u32::from(was_running && self.world.view.is_empty());
+        self.quorum_loss_count += u32::from(was_running && self.world.view.is_empty());
         self.availability.observe(estate, &self.world);
-        let Some(log) = &mut self.log else { return };
+        let Some(log) = &mut self.event_log else { return };
         for record in &step.records {
             log.extend(record.events.iter().map(|&WindowsEvent { source, id, node }| LoggedEvent {
                 at: record.at,

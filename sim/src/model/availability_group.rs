@@ -20,7 +20,7 @@ pub struct AvailabilityGroup {
     /// empty.
     pub replicas: Vec<ReplicaId>,
     /// The primary replica when a scenario starts.
-    pub primary: ReplicaId,
+    pub initial_primary: ReplicaId,
     /// `DB_FAILOVER`: whether a database that goes offline triggers a failover (`ag:AG-17`).
     pub db_failover: bool,
     /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT`: how many secondaries must confirm each commit
@@ -31,7 +31,7 @@ pub struct AvailabilityGroup {
     /// The possible owner nodes of the availability group's resource, if the estate lists them. They apply
     /// only until SQL Server overwrites them (`ag:AG-40`), so the resource itself lists every node that can
     /// ever be an owner.
-    pub stated_possible_owners: Option<NodeSet>,
+    pub initial_possible_owners: Option<NodeSet>,
 }
 
 impl AvailabilityGroup {
@@ -72,7 +72,7 @@ pub struct Replica {
     pub synchronization_state: SynchronizationState,
     /// Whether the synchronization state was not imported, so that the default for the replica's mode is
     /// used.
-    pub state_is_unknown: bool,
+    pub synchronization_state_is_unknown: bool,
     /// The time that the replica needs to catch up with the primary; `None` is assumed to be zero
     /// (`ag:AG-08`).
     pub catch_up_time: Option<Millis>,
@@ -107,20 +107,20 @@ pub enum ReplicaInstance {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ReplicaModes {
     /// `AVAILABILITY_MODE`: whether commits wait for the replica.
-    pub availability: AvailabilityMode,
+    pub availability_mode: AvailabilityMode,
     /// `FAILOVER_MODE`: whether the cluster may fail over to the replica by itself.
-    pub failover: FailoverMode,
+    pub failover_mode: FailoverMode,
 }
 
 impl ReplicaModes {
     /// Returns whether the availability mode is `SYNCHRONOUS_COMMIT`.
     pub fn is_synchronous(self) -> bool {
-        self.availability == AvailabilityMode::SynchronousCommit
+        self.availability_mode == AvailabilityMode::SynchronousCommit
     }
 
     /// Returns whether the failover mode is `AUTOMATIC`.
     pub fn is_automatic(self) -> bool {
-        self.failover == FailoverMode::Automatic
+        self.failover_mode == FailoverMode::Automatic
     }
 
     /// Returns whether SQL Server accepts this combination of modes (`ag:AG-04`).
@@ -153,8 +153,10 @@ impl ModeChange {
     /// Returns `modes` with this change applied.
     pub fn apply_to(self, modes: ReplicaModes) -> ReplicaModes {
         match self {
-            ModeChange::Availability(availability) => ReplicaModes { availability, ..modes },
-            ModeChange::Failover(failover) => ReplicaModes { failover, ..modes },
+            ModeChange::Availability(availability) => {
+                ReplicaModes { availability_mode: availability, ..modes }
+            }
+            ModeChange::Failover(failover) => ReplicaModes { failover_mode: failover, ..modes },
         }
     }
 }
@@ -163,11 +165,11 @@ impl ModeChange {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReplicaLimits {
     /// The maximum number of replicas in an availability group.
-    pub replicas: usize,
+    pub max_replicas: usize,
     /// The maximum number of replicas with `SYNCHRONOUS_COMMIT`.
-    pub synchronous: usize,
+    pub max_synchronous_replicas: usize,
     /// The maximum number of replicas with `AUTOMATIC` failover.
-    pub automatic: usize,
+    pub max_automatic_failover_replicas: usize,
 }
 
 impl ReplicaLimits {
@@ -179,7 +181,11 @@ impl ReplicaLimits {
             Some(SqlVersion::Sql2016 | SqlVersion::Sql2017) => (9, 3, 3),
             _ => (9, 5, 5),
         };
-        ReplicaLimits { replicas, synchronous, automatic }
+        ReplicaLimits {
+            max_replicas: replicas,
+            max_synchronous_replicas: synchronous,
+            max_automatic_failover_replicas: automatic,
+        }
     }
 }
 
@@ -214,8 +220,8 @@ pub enum DataLoss {
     Unknown,
     /// The transactions that the new primary had not received are lost.
     Possible {
-        /// The replica's measured lag plus the simulated time that the primary ran without it; `None` if
-        /// unknown.
+        /// The span of lost transactions: the replica's measured lag, plus the simulated time that the
+        /// primary ran without that replica; `None` if unknown.
         estimate: Option<Millis>,
     },
 }
@@ -317,7 +323,7 @@ impl Estate {
     }
 
     /// Returns the replica of an availability group that can run on a node, preferring a stand-alone one.
-    pub fn possible_replica_on(&self, group: &AvailabilityGroup, node: NodeId) -> Option<ReplicaId> {
+    pub fn replica_able_to_run_on(&self, group: &AvailabilityGroup, node: NodeId) -> Option<ReplicaId> {
         let candidates =
             group.replicas.iter().copied().filter(|replica| self.replica_nodes(*replica).contains(node));
         candidates

@@ -44,7 +44,7 @@ pub struct Caller {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ProcessIdentity {
     /// An Active Directory domain account.
-    Domain {
+    DomainAccount {
         /// `sAMAccountName`: the logon name of the domain account.
         name: String,
         /// The NetBIOS name of the account's domain, if the account was written as `DOMAIN\name`.
@@ -52,29 +52,31 @@ pub enum ProcessIdentity {
     },
     /// LocalSystem, NETWORK SERVICE or a virtual account: other computers see the computer account
     /// (`chains:C-02`).
-    Computer {
+    ComputerAccount {
         /// The account name that services on the same computer see, if the estate gives it.
         local_name: Option<String>,
     },
     /// The LocalService account, which is anonymous on the network.
     LocalService,
     /// A local user account of one computer, as written in the estate.
-    Local(String),
+    LocalUser(String),
     /// A placeholder name for the account of a clustered SQL Server, where the estate gives none.
-    NotStated(String),
+    UnknownSqlAccount(String),
 }
 
 impl ProcessIdentity {
     /// The computer account as an identity, without a local account name.
-    pub const COMPUTER: ProcessIdentity = ProcessIdentity::Computer { local_name: None };
+    pub const COMPUTER: ProcessIdentity = ProcessIdentity::ComputerAccount { local_name: None };
 
     /// Returns the Active Directory account that a process with this identity uses on `computer`; `None` if
     /// it has no such account.
     pub fn directory_account_on(&self, computer: &str) -> Option<String> {
         match self {
-            ProcessIdentity::Domain { name, .. } | ProcessIdentity::NotStated(name) => Some(name.clone()),
-            ProcessIdentity::Computer { .. } => Some(computer_account(computer)),
-            ProcessIdentity::LocalService | ProcessIdentity::Local(_) => None,
+            ProcessIdentity::DomainAccount { name, .. } | ProcessIdentity::UnknownSqlAccount(name) => {
+                Some(name.clone())
+            }
+            ProcessIdentity::ComputerAccount { .. } => Some(computer_account(computer)),
+            ProcessIdentity::LocalService | ProcessIdentity::LocalUser(_) => None,
         }
     }
 }
@@ -89,7 +91,8 @@ pub fn computer_account(host: &str) -> String {
     format!("{}$", short_host_name(host))
 }
 
-/// A service that clients or other services call. `None` in a setting stands for the default of its type.
+/// A service that clients or other services call. A setting that is `None` takes the default of the service's
+/// type.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CalledService {
     /// The name of the service in the estate.
@@ -107,7 +110,7 @@ pub struct CalledService {
     pub is_listener: bool,
     /// The service's account on each node, in the order of node ids. A single entry applies to every
     /// computer.
-    pub identities: Vec<ProcessIdentity>,
+    pub identity_per_node: Vec<ProcessIdentity>,
     /// Whether the service's account is a default, because the estate gives none.
     pub identity_is_assumed: bool,
     /// The authentication protocols that the service accepts.
@@ -115,7 +118,7 @@ pub struct CalledService {
     /// The TCP port of the service.
     pub port: Option<u16>,
     /// The instance name of the service, unless it is the default instance.
-    pub instance: Option<String>,
+    pub instance_name: Option<String>,
     /// The first part of the service principal name (SPN), such as `HTTP` or `MSSQLSvc`.
     pub service_class: String,
     /// `useKernelMode`: whether IIS authenticates callers in kernel mode.
@@ -127,7 +130,7 @@ pub struct CalledService {
 impl CalledService {
     /// Returns the service's account on a node, or on its own computer if `node` is `None`.
     pub fn identity(&self, node: Option<NodeId>) -> &ProcessIdentity {
-        node.and_then(|node| self.identities.get(node.index())).unwrap_or(&self.identities[0])
+        node.and_then(|node| self.identity_per_node.get(node.index())).unwrap_or(&self.identity_per_node[0])
     }
 }
 
@@ -144,17 +147,17 @@ pub enum CallOrigin {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Call {
     /// The zero-based position of the call among the `[[call]]` tables of the estate file.
-    pub position: usize,
+    pub index_in_file: usize,
     /// The client or service that makes the call.
-    pub from: CallOrigin,
+    pub origin: CallOrigin,
     /// The called service, as an index into [`CallGraph::services`].
-    pub to: usize,
+    pub target_service_index: usize,
     /// The host name or address that the caller connects to; `None` is the full name of the service's host.
-    pub host: Option<String>,
+    pub target_host: Option<String>,
     /// The canonical DNS name, if the caller connects to an alias (CNAME).
-    pub cname_of: Option<String>,
+    pub cname_target: Option<String>,
     /// The account under which the call is made; `None` is the default for the calling client or service.
-    pub acts_as: Option<CallAccount>,
+    pub calling_account: Option<CallAccount>,
     /// The authentication protocol that the caller offers; `None` is the client's own setting, or Negotiate
     /// for a service.
     pub authentication: Option<Authentication>,
@@ -166,9 +169,9 @@ pub struct Call {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CallAccount {
     /// The call is made as the client's user, or as whoever called the calling service.
-    Caller,
+    OriginalCaller,
     /// The call is made under the calling service's own account.
-    Service,
+    OwnServiceAccount,
     /// A Windows account whose password is stored or typed in.
     WindowsLogin(ProcessIdentity),
     /// A SQL Server login, which only the called service knows.
@@ -206,8 +209,8 @@ impl Authentication {
 impl CallGraph {
     /// Returns the calls that a client or service makes.
     pub fn calls_from(&self, origin: CallOrigin) -> &[Call] {
-        let start = self.calls.partition_point(|call| call.from < origin);
-        &self.calls[start..self.calls.partition_point(|call| call.from <= origin)]
+        let start = self.calls.partition_point(|call| call.origin < origin);
+        &self.calls[start..self.calls.partition_point(|call| call.origin <= origin)]
     }
 
     /// Returns one list for each clustered service: its own role, and the roles of all services that it calls
@@ -216,7 +219,10 @@ impl CallGraph {
         let downstream = |start: usize| {
             let (mut reached, mut to_visit) = (BTreeSet::from([start]), vec![start]);
             while let Some(service) = to_visit.pop() {
-                let targets = self.calls_from(CallOrigin::Service(service)).iter().map(|call| call.to);
+                let targets = self
+                    .calls_from(CallOrigin::Service(service))
+                    .iter()
+                    .map(|call| call.target_service_index);
                 to_visit.extend(targets.filter(|target| reached.insert(*target)));
             }
             reached.into_iter().filter_map(|service| self.services[service].role).collect()

@@ -99,8 +99,8 @@ pub struct Cluster {
     /// `GroupDependencyTimeout`: how long a group waits for the group sets that it depends on
     /// (`wsfc:W-START-10`).
     pub group_dependency_timeout: Millis,
-    /// Whether a heartbeat threshold is a default that depends on the assumption `kb3153887`, a Windows
-    /// update that raises it.
+    /// Whether a heartbeat threshold is a default that depends on whether the Windows update KB3153887, which
+    /// raises it, is installed (the assumption `kb3153887`).
     pub thresholds_are_assumed: bool,
 }
 
@@ -168,7 +168,7 @@ pub struct Witness {
     pub resource: ResourceId,
     /// The kind of witness: disk, file share or cloud.
     pub kind: WitnessKind,
-    /// The duration of arbitration for the witness.
+    /// The time that a node needs to win the quorum witness from its lost owner (arbitration).
     pub challenge: Millis,
 }
 

@@ -2,7 +2,7 @@
 
 use super::time::Millis;
 
-/// A place in the simulation where a random choice is made.
+/// The kind of a random choice in the simulation, such as a node's boot time or a group's next owner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ChoicePoint {
     /// The random moment within its heartbeat interval at which a node crashed (`wsfc:W-HB-02`).
@@ -55,7 +55,8 @@ pub enum Decision {
     Lasted(ChoicePoint, Millis),
 }
 
-/// The outcome of a random choice that a scenario fixes with `[[choice]]`, instead of the typical one.
+/// A random choice whose outcome a scenario file fixes with `[[choice]]`, instead of leaving it at its
+/// default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Chosen {
     /// The zero-based position of the choice among all random choices of the run.

@@ -16,7 +16,7 @@ pub struct Domain {
     /// The domain accounts that the estate file lists.
     pub stated: Vec<StatedAccount>,
     /// The settings of the domain controllers.
-    pub policy: DomainPolicy,
+    pub controller_policy: DomainPolicy,
     directory_cache: OnceLock<FullDirectory>,
 }
 
@@ -60,7 +60,12 @@ pub struct FullDirectory {
 impl Domain {
     /// Creates a domain with the given accounts.
     pub fn new(dns_name: Option<String>, stated: Vec<StatedAccount>) -> Self {
-        Domain { dns_name, stated, policy: DomainPolicy::default(), directory_cache: OnceLock::new() }
+        Domain {
+            dns_name,
+            stated,
+            controller_policy: DomainPolicy::default(),
+            directory_cache: OnceLock::new(),
+        }
     }
 
     /// Returns all listed and implied accounts of the domain, calling `make` to build them on first use.

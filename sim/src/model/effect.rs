@@ -4,21 +4,21 @@
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum SettingEffect {
     /// The new value of the setting applies immediately, and nothing has to restart.
-    AtOnce,
+    AppliesImmediately,
     /// Windows stores the new value (code 5024), and the resource reads it when it next comes online.
-    NextStart,
+    AppliesAtNextStart,
     /// Changing the setting takes the resource offline, and nothing starts it again.
     StopsResource,
     /// The simulation continues with the new value, but does not model any interruption that the change
     /// causes.
     #[default]
-    NotSimulated,
+    InterruptionNotSimulated,
 }
 
 impl SettingEffect {
     /// Returns whether the resource must go offline once before the new value applies.
     pub fn needs_restart(self) -> bool {
-        matches!(self, SettingEffect::NextStart | SettingEffect::StopsResource)
+        matches!(self, SettingEffect::AppliesAtNextStart | SettingEffect::StopsResource)
     }
 }
 
@@ -36,7 +36,8 @@ pub enum RuntimeProperty {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct SettingSideEffects {
     /// The moment at which the new value of the setting takes effect.
-    pub effect: SettingEffect,
-    /// The property whose runtime value is overwritten, even if the estate already had the new value.
+    pub when_applied: SettingEffect,
+    /// The property, if any, whose value the cluster maintains at runtime and that the change resets, even if
+    /// the estate already had the new value.
     pub overwritten_property: Option<RuntimeProperty>,
 }

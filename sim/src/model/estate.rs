@@ -51,7 +51,8 @@ pub struct Estate {
     pub entries: IdVec<EntryId, Entry>,
     /// The interned data strings of all registry values.
     pub data: IdVec<DataId, String>,
-    /// Each registry string, resolved as the path of a configuration file; `None` for an empty string.
+    /// For each string that a registry value can hold, the SSIS configuration file that it names as a path;
+    /// `None` for an empty string.
     pub configuration_paths: IdVec<DataId, Option<FilePath>>,
     /// The registry checkpoints that exist at the start, followed by those that the script adds.
     pub checkpoints: IdVec<CheckpointId, Checkpoint>,
@@ -66,8 +67,8 @@ pub struct Estate {
     pub stores: IdVec<StoreId, Store>,
     /// The names of the SSIS packages.
     pub packages: IdVec<PackageId, String>,
-    /// For each service, the registry values that can point to its configuration file. The first that exists
-    /// is used.
+    /// For each SSIS service, the registry values that can hold the path of its configuration file. The first
+    /// that exists is used.
     pub configuration_entries: IdVec<ServiceId, Vec<EntryId>>,
     /// For each SSIS service, the configuration file that it falls back to when the registry names none
     /// (event 274).
@@ -96,7 +97,7 @@ pub struct Estate {
     pub listeners: Vec<Listener>,
     /// The availability groups for which the estate lists neither replicas nor possible owners, whose
     /// failover targets are therefore unknown.
-    pub unplaced_availability_groups: Vec<ResourceId>,
+    pub availability_groups_with_unknown_owners: Vec<ResourceId>,
     /// The clients and services that call each other, for checking credential delegation.
     pub call_graph: CallGraph,
 }
@@ -180,15 +181,16 @@ impl Estate {
             && self.unknown.iter().any(|fact| fact.key == "depends-on" && fact.role(self) == Some(role))
     }
 
-    /// Returns the resources that must work for clients to use a role. This excludes alternative addresses,
-    /// and helpers of a database (such as its agent) that the estate keeps offline.
+    /// Returns the resources that must work for clients to use a role. This excludes IP addresses that are
+    /// only one option of an OR dependency, and helpers of a database (such as its agent) that the estate
+    /// keeps offline.
     pub fn required_resources(&self, role: GroupId) -> impl Iterator<Item = ResourceId> {
         let members = &self.groups[role].resources;
         let is_switched_off = |resource: ResourceId| {
             !self.resources[resource].starts_online
-                && !self.resources[resource].is_database()
+                && !self.resources[resource].is_sql_instance_or_availability_group()
                 && self.intended_config(resource).is_none()
-                && members.iter().any(|other| self.resources[*other].is_database())
+                && members.iter().any(|other| self.resources[*other].is_sql_instance_or_availability_group())
         };
         members
             .iter()

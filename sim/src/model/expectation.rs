@@ -45,7 +45,7 @@ pub struct Expectations {
     pub clients: Vec<ClientExpectation>,
     /// The expected outages of resources.
     pub outages: Vec<OutageExpectation>,
-    /// Whether the estate's promises are expected to be kept.
+    /// Whether the availability guarantees that the estate claims (its promises) are expected to hold.
     pub promises: Option<PromisesExpectation>,
     /// The Windows events that nodes are expected to log.
     pub events: Vec<EventExpectation>,
@@ -53,7 +53,7 @@ pub struct Expectations {
     pub votes: Option<VotesExpectation>,
     /// The expected states of availability group replicas.
     pub replicas: Vec<ReplicaExpectation>,
-    /// The expected worst data loss of any failover.
+    /// The expected data loss of the run's worst availability group failover.
     pub data_loss: Option<DataLossExpectation>,
 }
 
@@ -77,9 +77,9 @@ pub struct ReplicaExpectation {
 pub struct DataLossExpectation {
     /// The expected category of data loss, as returned by
     /// [`DataLoss::name`](super::availability_group::DataLoss::name).
-    pub category: &'static str,
+    pub loss_category: &'static str,
     /// The expected estimate of the data loss, as a span of time, if it is checked.
-    pub estimate: Option<Millis>,
+    pub estimated_loss: Option<Millis>,
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
@@ -152,7 +152,8 @@ pub enum ConfigurationPattern {
     AsIntended,
     /// `Online (wrong configuration)`: the SSIS service must run with any configuration but the intended one.
     Wrong,
-    /// `Online (wrong-file)` and similar: the SSIS service must run with exactly this kind of configuration.
+    /// `Online (wrong-file)` and similar: the SSIS service must differ from its intended configuration in
+    /// exactly this way.
     Exactly(&'static str),
     /// `Online (any configuration)`: the configuration of the SSIS service is not checked.
     Any,

@@ -2,7 +2,7 @@
 
 use super::scenario::{Action, Fault};
 
-/// A category of faults, by which users select the faults that a sweep tries.
+/// A category of faults, by which users select the faults that a sweep (the search over all faults) tries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FaultClass {
     /// Faults in which a node loses power.
@@ -83,7 +83,8 @@ impl FaultClass {
         Self::from_verb_table(action).map(|(class, _)| class)
     }
 
-    /// Looks up the class and rules of a fault in the verb table. The end of a fault is not a fault.
+    /// Looks up a fault's class and the ids of its documented rules in the table of script verbs. An action
+    /// that ends a fault has neither.
     fn from_verb_table(action: &Action) -> Option<(FaultClass, &'static [&'static str])> {
         if matches!(action, Action::FaultEnds(_)) { None } else { action.verb().info().fault }
     }

@@ -1,4 +1,4 @@
-//! Temporary faults: how each one ends, and how long it lasts in a sweep.
+//! Temporary faults: how each one ends, and how long it lasts in a sweep (the search over all faults).
 
 use super::cluster::Cluster;
 use super::time::Millis;
@@ -17,9 +17,9 @@ impl Action {
         }
     }
 
-    /// Returns the duration of a fault when a sweep makes it temporary. All faults but a frozen machine end
-    /// before a heartbeat threshold is reached.
-    pub(crate) fn temporary_duration(&self, cluster: &Cluster) -> Option<Millis> {
+    /// Returns how long a fault lasts when the search over all faults (a sweep) tries it as a temporary one.
+    /// All faults but a frozen machine end before a heartbeat threshold is reached.
+    pub(crate) fn temporary_fault_duration(&self, cluster: &Cluster) -> Option<Millis> {
         let length = match self {
             Action::Fault(Fault::NodeHang(_)) => return Some(Millis::seconds(30)),
             // The loss lasts long enough to miss one renewal of the reservation.

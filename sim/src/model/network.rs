@@ -52,9 +52,9 @@ pub enum LinkSelection {
     },
     /// The network links between two sets of nodes.
     Between {
-        /// The nodes on the first side of the affected links.
+        /// The first of the two sets of nodes between which links are cut or restored.
         these: NodeSet,
-        /// The nodes on the second side of the affected links.
+        /// The second of the two sets of nodes between which links are cut or restored.
         those: NodeSet,
         /// The network whose links are affected; `None` for every route between the two sides.
         on: Option<NetworkId>,

@@ -8,9 +8,9 @@ use super::time::Millis;
 /// An availability guarantee: conditions that must hold again within a time limit after certain faults.
 #[derive(Debug, Clone)]
 pub struct Promise {
-    /// A sentence that describes the promise, built from the keys in the file.
+    /// A sentence that describes the availability guarantee, built from its settings in the estate file.
     pub text: String,
-    /// The conditions that must all hold for the promise to be kept.
+    /// The conditions that must all hold for the availability guarantee to be met.
     pub conditions: Vec<Condition>,
     /// The time after the last fault by which the conditions must hold; `None` means once the cluster has
     /// settled.
@@ -38,17 +38,18 @@ pub enum Condition {
 pub struct CoveredFaults {
     /// The keyword for these faults in estate files, such as `any-one-loss`.
     pub word: &'static str,
-    /// Whether the promise covers only node losses, rather than any fault.
+    /// Whether the availability guarantee covers only node losses, rather than any fault.
     pub only_losses: bool,
-    /// The maximum number of faults that the promise covers; `None` is unlimited.
+    /// The maximum number of faults after which the availability guarantee must hold; `None` is unlimited.
     pub most: Option<usize>,
-    /// Whether the promise covers exactly the loss of one site. No other kind of promise covers that.
+    /// Whether the availability guarantee covers exactly the loss of one site. No other kind of guarantee
+    /// covers that.
     pub is_site_loss: bool,
 }
 
 impl CoveredFaults {
-    /// Every choice of faults that a promise can cover, except `site-loss`. The length is part of the public
-    /// API.
+    /// Every set of faults after which an availability guarantee can be required to hold, except `site-loss`.
+    /// The length is part of the public API.
     pub const ALL: [CoveredFaults; 6] = [
         CoveredFaults { word: "any-one-loss", only_losses: true, most: Some(1), is_site_loss: false },
         CoveredFaults { word: "any-two-losses", only_losses: true, most: Some(2), is_site_loss: false },
@@ -58,7 +59,8 @@ impl CoveredFaults {
         CoveredFaults { word: "any-faults", only_losses: false, most: None, is_site_loss: false },
     ];
 
-    /// Every choice of faults that a promise can cover, including `site-loss`.
+    /// Every set of faults after which an availability guarantee can be required to hold, including
+    /// `site-loss`.
     pub const ALL_WITH_SITES: [CoveredFaults; 7] = {
         let [a, b, c, d, e, f] = Self::ALL;
         [
@@ -72,13 +74,13 @@ impl CoveredFaults {
         ]
     };
 
-    /// Looks up the faults that a promise covers by their keyword, such as `any-one-loss`.
+    /// Looks up the faults that an availability guarantee covers by their keyword, such as `any-one-loss`.
     pub fn named(word: &str) -> Option<CoveredFaults> {
         Self::ALL_WITH_SITES.into_iter().find(|after| after.word == word)
     }
 
-    /// Returns whether a promise covers a sequence of this many faults, given that none is a site loss. Zero
-    /// faults are never covered.
+    /// Returns whether an availability guarantee applies after a sequence of this many faults, given that
+    /// none is a site loss. Zero faults are never covered.
     pub fn covers(self, faults: usize, only_losses: bool) -> bool {
         !self.is_site_loss
             && faults > 0

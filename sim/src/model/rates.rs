@@ -1,4 +1,4 @@
-//! Failure rates and repair times, for sampling.
+//! Failure rates and repair times, from which random runs estimate downtime.
 
 use super::ids::PackageId;
 use super::scenario::{Action, ServiceTarget};
@@ -10,18 +10,23 @@ pub struct Chance(u32);
 
 impl Chance {
     /// The probability of an outcome that always happens.
-    pub const CERTAIN: Chance = Chance(Self::WHOLE);
+    pub const CERTAIN: Chance = Chance(Self::MILLIONTHS_IN_ONE);
     /// The number of millionths in a probability of 1.
-    pub const WHOLE: u32 = 1_000_000;
+    pub const MILLIONTHS_IN_ONE: u32 = 1_000_000;
+
+    /// Former name of [`Self::MILLIONTHS_IN_ONE`].
+    #[deprecated(note = "renamed: `MILLIONTHS_IN_ONE`")]
+    #[doc(hidden)]
+    pub const WHOLE: u32 = Self::MILLIONTHS_IN_ONE;
 
     /// Creates a probability from millionths; `None` if it exceeds 1.
     pub fn of_millionths(millionths: u32) -> Option<Chance> {
-        (millionths <= Self::WHOLE).then_some(Chance(millionths))
+        (millionths <= Self::MILLIONTHS_IN_ONE).then_some(Chance(millionths))
     }
 
     /// Returns the probabilities of success and of failure, as integer weights for a random draw.
     pub fn weights(self) -> [u32; 2] {
-        [self.0, Self::WHOLE - self.0]
+        [self.0, Self::MILLIONTHS_IN_ONE - self.0]
     }
 }
 
@@ -60,26 +65,29 @@ pub struct PackageRuns {
 pub struct Failure {
     /// The name under which reports list the failure as a cause of downtime.
     pub name: String,
-    /// The faults that the failure causes, all at the same time.
+    /// The faults, such as a node's power loss, that this recurring failure causes, all at the same time.
     pub strikes: Vec<Action>,
-    /// The actions that repair the failure's faults, for those that need a repair.
+    /// The script actions that undo the faults which this recurring failure causes, such as starting a node
+    /// again. Faults that need no repair have none.
     pub mends: Vec<Action>,
     /// The time to failure, counted from the last repair.
     pub mttf: Timing,
     /// The time to repair, counted from when a repair crew is free; `None` if no repair is needed.
     pub mttr: Option<Timing>,
-    /// Whether the failure's faults are repaired together or one by one.
+    /// Whether the faults that this recurring failure causes are repaired together or one by one.
     pub repair: Repair,
 }
 
 /// How the faults of one [`Failure`] are repaired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Repair {
-    /// One repair fixes all faults, and the failure does not recur until then.
+    /// One repair fixes all faults that a recurring failure has caused, and the failure does not recur until
+    /// then.
     #[default]
     Together,
-    /// Each fault has its own repair, and the failure may recur meanwhile. It skips targets that are already
-    /// down, and a target cannot fail on its own until it is repaired.
+    /// Each fault that a recurring failure has caused is repaired separately, and the failure may recur
+    /// meanwhile. It then skips the nodes or resources that are still down, and these cannot fail on their
+    /// own until they are repaired.
     Each,
 }
 

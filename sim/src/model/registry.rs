@@ -1,4 +1,4 @@
-//! Registry values and checkpoints. Names and data are interned: the world holds their ids.
+//! Registry values and checkpoints. Names and data are interned: the simulation state holds only their ids.
 
 use super::ids::{DataId, EntryId, ResourceId};
 

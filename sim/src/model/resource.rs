@@ -73,7 +73,7 @@ pub struct Resource {
     /// Whether the resource is Failed when the scenario starts.
     pub starts_failed: bool,
     /// A configuration error that makes every attempt to bring the resource online fail.
-    pub defect: Option<ConfigurationDefect>,
+    pub configuration_defect: Option<ConfigurationDefect>,
     /// The IP addresses, DNS names and volumes that the resource shares with other resources.
     pub shared_identifiers: Vec<SharedIdentifier>,
     /// `PersistentState`: whether the resource is meant to be online (`wsfc:W-RES-11`).
@@ -90,7 +90,7 @@ pub struct Resource {
     pub lease_timeout: Option<Millis>,
     /// The health check settings for the primary's SQL Server instance, if the resource is an availability
     /// group with listed replicas (`ag:AG-20`).
-    pub primary_health_check: Option<SqlHealth>,
+    pub primary_replica_health_check: Option<SqlHealth>,
 }
 
 /// A configuration error with which a resource cannot come online on any node.
@@ -212,13 +212,13 @@ pub struct SqlHealth {
     /// `FailureConditionLevel`, 0 to 5. A higher level treats more kinds of SQL Server problems as failures.
     pub failure_condition_level: u8,
     /// The component errors that `sp_server_diagnostics` reports.
-    pub components: Components,
+    pub components: DiagnosticsComponentErrors,
 }
 
 /// The `sp_server_diagnostics` components whose errors can fail the resource; `true` is an error. Warnings,
 /// `io_subsystem` and `events` never do (`wsfc:W-SQL-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct Components {
+pub struct DiagnosticsComponentErrors {
     /// Whether the `sp_server_diagnostics` component `system` reports an error, which counts from failure
     /// condition level 3.
     pub system: bool,
@@ -230,7 +230,7 @@ pub struct Components {
     pub query_processing: bool,
 }
 
-impl Components {
+impl DiagnosticsComponentErrors {
     /// Returns the first `sp_server_diagnostics` component whose error fails the resource at this failure
     /// condition level, with the lowest level at which it does.
     pub fn error_at(self, level: u8) -> Option<(&'static str, u8)> {
@@ -279,13 +279,20 @@ impl Resource {
     pub fn sql_health(&self) -> Option<SqlHealth> {
         match self.kind {
             ResourceKind::SqlServer { health, .. } => Some(health),
-            _ => self.primary_health_check,
+            _ => self.primary_replica_health_check,
         }
     }
 
     /// Returns whether the resource is a SQL Server failover cluster instance or an availability group.
-    pub fn is_database(&self) -> bool {
+    pub fn is_sql_instance_or_availability_group(&self) -> bool {
         matches!(self.kind, ResourceKind::SqlServer { .. }) || self.is_availability_group()
+    }
+
+    /// Former name of [`Self::is_sql_instance_or_availability_group`].
+    #[deprecated(note = "renamed: `is_sql_instance_or_availability_group`")]
+    #[doc(hidden)]
+    pub fn is_database(&self) -> bool {
+        self.is_sql_instance_or_availability_group()
     }
 
     /// Returns whether the resource is an availability group, the only type with a lease.
@@ -300,13 +307,18 @@ impl Resource {
     }
 }
 
+/// Former name of [`DiagnosticsComponentErrors`].
+#[deprecated(note = "renamed: `DiagnosticsComponentErrors`")]
+#[doc(hidden)]
+pub use self::DiagnosticsComponentErrors as Components;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn each_level_adds_one_component() {
-        let one = |number: u8| Components {
+        let one = |number: u8| DiagnosticsComponentErrors {
             system: number == 0,
             resource: number == 1,
             query_processing: number == 2,
@@ -315,6 +327,6 @@ mod tests {
             let counts = [0, 1, 2].map(|number| one(number).error_at(level).is_some());
             assert_eq!(counts, [level >= 3, level >= 4, level >= 5], "level {level}");
         }
-        assert_eq!(Components::default().error_at(5), None);
+        assert_eq!(DiagnosticsComponentErrors::default().error_at(5), None);
     }
 }

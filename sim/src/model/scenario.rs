@@ -6,14 +6,14 @@ use super::expectation::Expectations;
 use super::ids::*;
 use super::time::SimTime;
 pub use super::verb::{
-    Action, Fault, Request, RequestAction, ResumeFailback, ServiceTarget, Settable, Setting, StartKind,
+    Action, Fault, Request, RequestAction, ResumeFailback, ServiceTarget, Setting, SettingTarget, StartKind,
     StopKind, StoreName,
 };
 
 /// The input of one simulation run.
 #[derive(Debug, Clone)]
 pub struct Scenario {
-    /// The title of the scenario: a one-sentence claim about its result.
+    /// The title of the scenario: one sentence that states its expected result.
     pub title: String,
     /// The description of the cluster, with the scenario's changes applied.
     pub estate: Estate,
@@ -21,7 +21,8 @@ pub struct Scenario {
     pub later: Vec<Estate>,
     /// The scenario's faults and commands, sorted by time.
     pub script: Vec<ScriptStep>,
-    /// The random choices whose outcome the scenario fixes. All others take their typical outcome.
+    /// The random choices, such as a boot time, whose outcome the scenario fixes. All others take a default,
+    /// such as the mean.
     pub choices: Vec<Chosen>,
     /// The results that the scenario is expected to have.
     pub expect: Expectations,
@@ -74,3 +75,8 @@ impl Scenario {
         self.estate_version(estate)
     }
 }
+
+/// Former name of [`SettingTarget`].
+#[deprecated(note = "renamed: `SettingTarget`")]
+#[doc(hidden)]
+pub use self::SettingTarget as Settable;

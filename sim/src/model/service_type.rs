@@ -42,7 +42,7 @@ impl AcceptedProtocols {
 
 /// The account whose key decrypts the Kerberos tickets for a service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TicketKey {
+pub enum TicketDecryptionAccount {
     /// The account that the service runs as decrypts its Kerberos tickets.
     ServiceAccount,
     /// The computer account decrypts the Kerberos tickets, because the service is part of Windows.
@@ -56,15 +56,15 @@ pub enum TicketKey {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SpnSuffix {
     /// The service principal name has no suffix after the host.
-    Never,
+    NoSuffix,
     /// The service principal name ends with the port only if the caller asks for that. The field is the
     /// default port (`chains:C-10`).
     PortOnRequest(u16),
-    /// The service principal name ends with the port, else the instance name, else the default port in the
-    /// field, if any (`delegation:D-35`).
+    /// The service principal name ends with the port, else the instance name, else the default port that this
+    /// variant holds, if any (`delegation:D-35`).
     PortOrInstance(Option<u16>),
     /// The service principal name ends with the instance name (`chains:C-62`).
-    Instance,
+    InstanceName,
 }
 
 /// The host name that a client puts into a service principal name (SPN).
@@ -74,10 +74,10 @@ pub enum SpnHost {
     AsTyped,
     /// The service principal name contains the host name as it was typed, or its target if it is a DNS alias
     /// (`chains:C-11`).
-    Canonical,
+    CnameTarget,
     /// The service principal name contains the fully qualified host name, or that of its target if it is a
     /// DNS alias (`chains:C-32`).
-    FullName,
+    FullyQualified,
 }
 
 /// A limit on Kerberos delegation from one type of service to another.
@@ -96,15 +96,15 @@ pub enum DelegationLimit {
 #[derive(Debug, Clone, Copy)]
 pub struct RefusalMessages {
     /// The error message when a caller arrives as ANONYMOUS LOGON.
-    pub anonymous_logon: &'static str,
+    pub anonymous_logon_message: &'static str,
     /// The error message when the service cannot decrypt the Kerberos ticket.
-    pub wrong_ticket_key: &'static str,
+    pub wrong_ticket_key_message: &'static str,
     /// The error message when NTLM is needed but not allowed.
-    pub ntlm_refused: &'static str,
+    pub ntlm_refused_message: &'static str,
     /// The error message for a refusal that has no more specific message.
-    pub other_refusal: &'static str,
+    pub other_refusal_message: &'static str,
     /// The error message when the caller's account lacks permission; `{account}` stands for that account.
-    pub no_permission: &'static str,
+    pub no_permission_message: &'static str,
 }
 
 /// One row of the service type table: how a type of service authenticates callers and delegates their
@@ -131,12 +131,12 @@ pub struct ServiceTypeRow {
     pub credssp_spn_class: Option<&'static str>,
     /// The class of the service principal name (SPN) of the browser service that finds a named instance
     /// (`chains:C-62`).
-    pub browser_spn_class: Option<&'static str>,
+    pub sql_browser_spn_class: Option<&'static str>,
     /// The account whose key decrypts the service's Kerberos tickets.
-    pub ticket_key: TicketKey,
-    /// Whether the caller's computer account requests delegated Kerberos tickets for the service, whatever
-    /// program calls (`chains:C-20`).
-    pub is_called_by_system: bool,
+    pub ticket_decryption_account: TicketDecryptionAccount,
+    /// Whether Windows itself connects to this type of service, so that delegated Kerberos tickets for it are
+    /// requested by the calling computer's account and not by the calling program's (`chains:C-20`).
+    pub computer_account_requests_tickets: bool,
     /// Whether, in a cluster, the service exists only under the network name of its role (`chains:C-23`).
     pub is_scoped_to_network_name: bool,
     /// The authentication protocols that the service type accepts by default.
@@ -166,9 +166,9 @@ pub struct ServiceTypeRow {
     /// the target. `None` matches every type, and `{message}` stands for the message of the target.
     pub delegation_failure_messages: &'static [(Option<ServiceType>, &'static str)],
     /// The part of the service to restart after a configuration change; `None` for the whole service.
-    pub restart_scope: Option<&'static str>,
+    pub part_to_restart: Option<&'static str>,
     /// The ids of the documented rules that describe the service type.
-    pub rules: &'static [&'static str],
+    pub rule_ids: &'static [&'static str],
 }
 
 impl ServiceType {
@@ -178,20 +178,20 @@ impl ServiceType {
     }
 }
 
-const ACCESS_DENIED: &str = "Access is denied.";
-const UNAUTHORIZED: &str = "HTTP Error 401.1 - Unauthorized";
+const ACCESS_DENIED_MESSAGE: &str = "Access is denied.";
+const UNAUTHORIZED_MESSAGE: &str = "HTTP Error 401.1 - Unauthorized";
 
-const GENERIC_SERVICE: ServiceTypeRow = ServiceTypeRow {
+const GENERIC_SERVICE_DEFAULTS: ServiceTypeRow = ServiceTypeRow {
     service_type: ServiceType::Other,
     name: "other",
     spn_class: None,
-    spn_host: SpnHost::Canonical,
+    spn_host: SpnHost::CnameTarget,
     spn_suffix: SpnSuffix::PortOrInstance(None),
     self_registered_spn_class: None,
     credssp_spn_class: None,
-    browser_spn_class: None,
-    ticket_key: TicketKey::ServiceAccount,
-    is_called_by_system: false,
+    sql_browser_spn_class: None,
+    ticket_decryption_account: TicketDecryptionAccount::ServiceAccount,
+    computer_account_requests_tickets: false,
     is_scoped_to_network_name: false,
     accepted_protocols: AcceptedProtocols::Negotiate,
     protocols_under_domain_account: None,
@@ -203,28 +203,28 @@ const GENERIC_SERVICE: ServiceTypeRow = ServiceTypeRow {
     has_sql_logins: false,
     delegation_limits: &[],
     refusal_messages: RefusalMessages {
-        anonymous_logon: ACCESS_DENIED,
-        wrong_ticket_key: "The target principal name is incorrect.",
-        ntlm_refused: ACCESS_DENIED,
-        other_refusal: ACCESS_DENIED,
-        no_permission: ACCESS_DENIED,
+        anonymous_logon_message: ACCESS_DENIED_MESSAGE,
+        wrong_ticket_key_message: "The target principal name is incorrect.",
+        ntlm_refused_message: ACCESS_DENIED_MESSAGE,
+        other_refusal_message: ACCESS_DENIED_MESSAGE,
+        no_permission_message: ACCESS_DENIED_MESSAGE,
     },
     delegation_failure_messages: &[],
-    restart_scope: None,
-    rules: &["chains:C-01"],
+    part_to_restart: None,
+    rule_ids: &["chains:C-01"],
 };
 
-const WEB_SERVER: ServiceTypeRow = ServiceTypeRow {
+const WEB_SERVER_DEFAULTS: ServiceTypeRow = ServiceTypeRow {
     spn_class: Some("HTTP"),
     spn_suffix: SpnSuffix::PortOnRequest(80),
     refusal_messages: RefusalMessages {
-        anonymous_logon: "The remote server returned an error: (401) Unauthorized.",
-        wrong_ticket_key: UNAUTHORIZED,
-        ntlm_refused: UNAUTHORIZED,
-        other_refusal: UNAUTHORIZED,
-        no_permission: "The remote server returned an error: (401) Unauthorized.",
+        anonymous_logon_message: "The remote server returned an error: (401) Unauthorized.",
+        wrong_ticket_key_message: UNAUTHORIZED_MESSAGE,
+        ntlm_refused_message: UNAUTHORIZED_MESSAGE,
+        other_refusal_message: UNAUTHORIZED_MESSAGE,
+        no_permission_message: "The remote server returned an error: (401) Unauthorized.",
     },
-    ..GENERIC_SERVICE
+    ..GENERIC_SERVICE_DEFAULTS
 };
 
 /// The table of all service types, in the order of the variants of [`ServiceType`].
@@ -232,19 +232,19 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
     ServiceTypeRow {
         service_type: ServiceType::Iis,
         name: "iis",
-        ticket_key: TicketKey::KernelMode,
-        restart_scope: Some("the application pool"),
-        rules: &["chains:C-10", "chains:C-12"],
-        ..WEB_SERVER
+        ticket_decryption_account: TicketDecryptionAccount::KernelMode,
+        part_to_restart: Some("the application pool"),
+        rule_ids: &["chains:C-10", "chains:C-12"],
+        ..WEB_SERVER_DEFAULTS
     },
     ServiceTypeRow {
         service_type: ServiceType::AspNetCore,
         name: "aspnet-core",
-        ticket_key: TicketKey::KernelMode,
+        ticket_decryption_account: TicketDecryptionAccount::KernelMode,
         impersonates_caller: false,
-        restart_scope: Some("the application pool"),
-        rules: &["chains:C-10", "chains:C-12"],
-        ..WEB_SERVER
+        part_to_restart: Some("the application pool"),
+        rule_ids: &["chains:C-10", "chains:C-12"],
+        ..WEB_SERVER_DEFAULTS
     },
     ServiceTypeRow {
         service_type: ServiceType::WinRm,
@@ -255,18 +255,18 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         self_registered_spn_class: Some("WSMAN"),
         credssp_spn_class: Some("WSMAN"),
         sees_anonymous_logon: false,
-        ticket_key: TicketKey::Computer,
+        ticket_decryption_account: TicketDecryptionAccount::Computer,
         can_call_as_itself: false,
         delegation_limits: &[
             (ServiceType::WinRm, DelegationLimit::Unsupported),
             (ServiceType::SqlServer, DelegationLimit::ConstrainedUndocumented),
         ],
         refusal_messages: RefusalMessages {
-            anonymous_logon: "Connecting to remote server {host} failed with the following error message : WinRM cannot process the request. The following error with errorcode 0x8009030e occurred while using Kerberos authentication: A specified logon session does not exist.",
-            wrong_ticket_key: "Connecting to remote server {host} failed with the following error message : WinRM cannot process the request. The following error with errorcode 0x80090322 occurred while using Kerberos authentication: An unknown security error occurred.",
-            ntlm_refused: "Connecting to remote server {host} failed with the following error message : Access is denied.",
-            other_refusal: "Connecting to remote server {host} failed with the following error message : Access is denied.",
-            no_permission: "Connecting to remote server {host} failed with the following error message : Access is denied.",
+            anonymous_logon_message: "Connecting to remote server {host} failed with the following error message : WinRM cannot process the request. The following error with errorcode 0x8009030e occurred while using Kerberos authentication: A specified logon session does not exist.",
+            wrong_ticket_key_message: "Connecting to remote server {host} failed with the following error message : WinRM cannot process the request. The following error with errorcode 0x80090322 occurred while using Kerberos authentication: An unknown security error occurred.",
+            ntlm_refused_message: "Connecting to remote server {host} failed with the following error message : Access is denied.",
+            other_refusal_message: "Connecting to remote server {host} failed with the following error message : Access is denied.",
+            no_permission_message: "Connecting to remote server {host} failed with the following error message : Access is denied.",
         },
         delegation_failure_messages: &[
             (Some(ServiceType::FileShare), r"Access to the path '\\{host}\...' is denied."),
@@ -275,47 +275,47 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
                 "Unable to contact the server. This may be because this server does not exist, it is currently down, or it does not have the Active Directory Web Services running.",
             ),
         ],
-        restart_scope: Some("the sessions"),
-        rules: &["chains:C-40"],
-        ..GENERIC_SERVICE
+        part_to_restart: Some("the sessions"),
+        rule_ids: &["chains:C-40"],
+        ..GENERIC_SERVICE_DEFAULTS
     },
     ServiceTypeRow {
         service_type: ServiceType::SqlServer,
         name: "sql-server",
         spn_class: Some("MSSQLSvc"),
-        spn_host: SpnHost::FullName,
+        spn_host: SpnHost::FullyQualified,
         spn_suffix: SpnSuffix::PortOrInstance(Some(1433)),
         self_registered_spn_class: Some("MSSQLSvc"),
         can_call_as_itself: false,
         has_sql_logins: true,
         refusal_messages: RefusalMessages {
-            anonymous_logon: r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.",
-            wrong_ticket_key: "The target principal name is incorrect. Cannot generate SSPI context.",
-            ntlm_refused: "Login failed. The login is from an untrusted domain and cannot be used with Integrated authentication.",
-            other_refusal: "Cannot generate SSPI context.",
-            no_permission: "Login failed for user '{account}'.",
+            anonymous_logon_message: r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.",
+            wrong_ticket_key_message: "The target principal name is incorrect. Cannot generate SSPI context.",
+            ntlm_refused_message: "Login failed. The login is from an untrusted domain and cannot be used with Integrated authentication.",
+            other_refusal_message: "Cannot generate SSPI context.",
+            no_permission_message: "Login failed for user '{account}'.",
         },
         delegation_failure_messages: &[(
             Some(ServiceType::FileShare),
             r#"Cannot bulk load because the file "\\{host}\..." could not be opened. Operating system error code 5(Access is denied.)."#,
         )],
-        rules: &["chains:C-32", "delegation:D-35"],
-        ..GENERIC_SERVICE
+        rule_ids: &["chains:C-32", "delegation:D-35"],
+        ..GENERIC_SERVICE_DEFAULTS
     },
     ServiceTypeRow {
         service_type: ServiceType::FileShare,
         name: "file-share",
         spn_class: Some("cifs"),
         spn_host: SpnHost::AsTyped,
-        spn_suffix: SpnSuffix::Never,
-        ticket_key: TicketKey::Computer,
-        is_called_by_system: true,
+        spn_suffix: SpnSuffix::NoSuffix,
+        ticket_decryption_account: TicketDecryptionAccount::Computer,
+        computer_account_requests_tickets: true,
         is_scoped_to_network_name: true,
         refusal_messages: RefusalMessages {
-            wrong_ticket_key: "The target account name is incorrect.",
-            ..GENERIC_SERVICE.refusal_messages
+            wrong_ticket_key_message: "The target account name is incorrect.",
+            ..GENERIC_SERVICE_DEFAULTS.refusal_messages
         },
-        ..GENERIC_SERVICE
+        ..GENERIC_SERVICE_DEFAULTS
     },
     ServiceTypeRow {
         service_type: ServiceType::ReportServer,
@@ -329,21 +329,21 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
             ),
             (None, "(rsErrorOpeningConnection) {message}"),
         ],
-        rules: &["chains:C-61"],
-        ..WEB_SERVER
+        rule_ids: &["chains:C-61"],
+        ..WEB_SERVER_DEFAULTS
     },
     ServiceTypeRow {
         service_type: ServiceType::AnalysisServices,
         name: "analysis-services",
         spn_class: Some("MSOLAPSvc.3"),
-        spn_suffix: SpnSuffix::Instance,
-        browser_spn_class: Some("MSOLAPDisco.3"),
+        spn_suffix: SpnSuffix::InstanceName,
+        sql_browser_spn_class: Some("MSOLAPDisco.3"),
         refusal_messages: RefusalMessages {
-            anonymous_logon: "An existing connection was forcibly closed by the remote host.",
-            ..GENERIC_SERVICE.refusal_messages
+            anonymous_logon_message: "An existing connection was forcibly closed by the remote host.",
+            ..GENERIC_SERVICE_DEFAULTS.refusal_messages
         },
-        rules: &["chains:C-62"],
-        ..GENERIC_SERVICE
+        rule_ids: &["chains:C-62"],
+        ..GENERIC_SERVICE_DEFAULTS
     },
     ServiceTypeRow {
         service_type: ServiceType::ReverseProxy,
@@ -353,23 +353,23 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         can_call_as_itself: false,
         can_store_login: false,
         delegation_failure_messages: &[(None, "Incorrect Kerberos constrained delegation configuration.")],
-        rules: &["chains:C-70"],
-        ..WEB_SERVER
+        rule_ids: &["chains:C-70"],
+        ..WEB_SERVER_DEFAULTS
     },
     ServiceTypeRow {
         service_type: ServiceType::Ldap,
         name: "ldap",
         spn_class: Some("ldap"),
-        spn_suffix: SpnSuffix::Never,
+        spn_suffix: SpnSuffix::NoSuffix,
         self_registered_spn_class: Some("ldap"),
-        ticket_key: TicketKey::Computer,
+        ticket_decryption_account: TicketDecryptionAccount::Computer,
         refusal_messages: RefusalMessages {
-            anonymous_logon: "An operations error occurred.",
-            ..GENERIC_SERVICE.refusal_messages
+            anonymous_logon_message: "An operations error occurred.",
+            ..GENERIC_SERVICE_DEFAULTS.refusal_messages
         },
-        ..GENERIC_SERVICE
+        ..GENERIC_SERVICE_DEFAULTS
     },
-    GENERIC_SERVICE,
+    GENERIC_SERVICE_DEFAULTS,
 ];
 
 #[cfg(test)]

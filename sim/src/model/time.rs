@@ -90,8 +90,8 @@ impl fmt::Display for Millis {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct SimTime(pub u64);
 
-/// Hashes a time as an `i64`, which no other part of the simulation state does, so that the sweep's state
-/// encoder can recognize timestamps.
+/// Hashes a time as an `i64`, which no other part of the simulation state does, so that the code that
+/// serializes states through `Hash` can recognize timestamps.
 impl std::hash::Hash for SimTime {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
         state.write_i64(self.0.cast_signed());

@@ -4,17 +4,24 @@ use super::time::Millis;
 
 /// A number that the estate gives, or the default that is used in its place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Figure {
+pub struct NumberOrDefault {
     /// The number from the estate, or else its default.
     pub value: u64,
     /// Whether the number is a built-in default, because the estate gives none.
     pub assumed: bool,
 }
 
-impl Figure {
-    /// Creates a figure from the estate's value if there is one, and from the default otherwise.
-    pub fn or_assumed(stated: Option<u64>, default: u64) -> Figure {
-        Figure { value: stated.unwrap_or(default), assumed: stated.is_none() }
+impl NumberOrDefault {
+    /// Takes the number that the estate gives or else the default, and remembers which of the two it is.
+    pub fn from_stated_or_default(stated: Option<u64>, default: u64) -> NumberOrDefault {
+        NumberOrDefault { value: stated.unwrap_or(default), assumed: stated.is_none() }
+    }
+
+    /// Former name of [`Self::from_stated_or_default`].
+    #[deprecated(note = "renamed: `from_stated_or_default`")]
+    #[doc(hidden)]
+    pub fn or_assumed(stated: Option<u64>, default: u64) -> NumberOrDefault {
+        Self::from_stated_or_default(stated, default)
     }
 }
 
@@ -22,13 +29,13 @@ impl Figure {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Transfer {
     /// The size of an SSIS package in bytes.
-    pub package_size: Figure,
+    pub package_size: NumberOrDefault,
     /// The bandwidth between two nodes in bits per second.
-    pub link_speed: Figure,
+    pub link_speed: NumberOrDefault,
     /// The number of network round trips needed to load or save one package.
-    pub round_trips: Figure,
+    pub round_trips: NumberOrDefault,
     /// The time of one network round trip in milliseconds.
-    pub round_trip_time: Figure,
+    pub round_trip_time: NumberOrDefault,
 }
 
 impl Transfer {
@@ -41,13 +48,18 @@ impl Transfer {
     }
 }
 
+/// Former name of [`NumberOrDefault`].
+#[deprecated(note = "renamed: `NumberOrDefault`")]
+#[doc(hidden)]
+pub use self::NumberOrDefault as Figure;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn a_package_costs_its_bits_and_its_round_trips() {
-        let stated = |value| Figure { value, assumed: false };
+        let stated = |value| NumberOrDefault { value, assumed: false };
         let transfer = Transfer {
             package_size: stated(1_000_000),
             link_speed: stated(8_000_000),

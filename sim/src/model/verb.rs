@@ -41,17 +41,17 @@ pub enum TargetKind {
 pub struct VerbInfo {
     /// The script verb that this table row describes.
     pub verb: Verb,
-    /// The name of the verb in scenario files.
+    /// The keyword of the fault or command in scenario files, such as `node-power-off`.
     pub name: &'static str,
-    /// The kind of object that the verb applies to.
+    /// The kind of object, such as a node or group, that the fault or command applies to.
     pub target: TargetKind,
     /// The keys that a script step with this verb must have, besides `target`.
     pub required: &'static [&'static str],
     /// The keys that a script step with this verb may have.
     pub optional: &'static [&'static str],
-    /// A description of the verb for users.
+    /// A description of the script verb (a fault or command) for users.
     pub meaning: &'static str,
-    /// The fault class and the ids of the documented rules, if the verb is a fault.
+    /// If the script verb is a fault: its category, and the ids of the documented rules that describe it.
     pub fault: Option<(FaultClass, &'static [&'static str])>,
 }
 
@@ -235,7 +235,7 @@ pub enum Action {
     /// A one-way network cut: the first side of a [`LinkSelection::Between`] stops receiving from the second,
     /// but not the reverse.
     OneWayCut(LinkSelection),
-    /// A temporary fault that ends by itself after `lasts`. Sweeps use it.
+    /// A temporary fault that ends by itself after `lasts`. Sweeps (searches over all faults) use it.
     Interruption {
         fault: Box<Action>,
         lasts: Millis,
@@ -266,13 +266,13 @@ pub enum Action {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Setting {
     /// The cluster, node, group or resource whose property changes.
-    pub of: Settable,
+    pub of: SettingTarget,
     /// The key of the changed property in estate files.
     pub property: String,
     /// The new value of the property, as written in the file.
     pub value: String,
-    /// Pairs of estate versions: each one that can be current before the property change, and the one that
-    /// follows it.
+    /// The ids of the estate's versions before and after this property change: one pair for each version that
+    /// can be current when the change is made.
     pub next: Vec<(EstateId, EstateId)>,
     /// The side effects of the property change.
     pub side_effects: SettingSideEffects,
@@ -281,7 +281,7 @@ pub struct Setting {
 /// An object whose properties can be changed with `set`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are kinds of things")]
-pub enum Settable {
+pub enum SettingTarget {
     Cluster,
     Node(NodeId),
     Group(GroupId),
@@ -426,14 +426,14 @@ impl ServiceTarget {
     }
 }
 
-impl Settable {
-    /// Converts the owner of a property to a general [`Object`].
+impl SettingTarget {
+    /// Converts the cluster, node, group or resource whose property is set to a general [`Object`].
     pub fn object(self) -> Object {
         match self {
-            Settable::Cluster => Object::Cluster,
-            Settable::Node(node) => Object::Node(node),
-            Settable::Group(group) => Object::Group(group),
-            Settable::Resource(resource) => Object::Resource(resource),
+            SettingTarget::Cluster => Object::Cluster,
+            SettingTarget::Node(node) => Object::Node(node),
+            SettingTarget::Group(group) => Object::Group(group),
+            SettingTarget::Resource(resource) => Object::Resource(resource),
         }
     }
 }
@@ -519,6 +519,11 @@ impl Action {
         }
     }
 }
+
+/// Former name of [`SettingTarget`].
+#[deprecated(note = "renamed: `SettingTarget`")]
+#[doc(hidden)]
+pub use self::SettingTarget as Settable;
 
 #[cfg(test)]
 mod tests {

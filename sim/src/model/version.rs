@@ -147,7 +147,7 @@ pub enum SqlVersion {
 
 /// The SSIS service name, registry key and other strings of one SQL Server release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Literals {
+pub struct SsisReleaseNames {
     /// The SQL Server release that this table row describes.
     pub version: SqlVersion,
     /// The name of the SQL Server release in estate files.
@@ -158,8 +158,8 @@ pub struct Literals {
     pub service_name: &'static str,
     /// The registry key that holds the path of the SSIS configuration file, relative to HKLM.
     pub configuration_key: &'static str,
-    /// Whether the registry key is extrapolated from earlier releases and unconfirmed. The other names are
-    /// confirmed.
+    /// Whether this SQL Server release's SSIS registry key is only extrapolated from earlier releases. Its
+    /// service name and other strings are confirmed.
     pub by_pattern: bool,
     /// The source of the SSIS service's events in the Application log, such as `SQLISService130`.
     pub event_source: &'static str,
@@ -167,7 +167,7 @@ pub struct Literals {
 
 macro_rules! literals {
     ($version:ident, $name:literal, $number:literal, $by_pattern:literal) => {
-        Literals {
+        SsisReleaseNames {
             version: SqlVersion::$version,
             name: $name,
             number: $number,
@@ -184,8 +184,8 @@ macro_rules! literals {
 }
 
 /// The SSIS names of every SQL Server release, oldest first.
-pub const LITERALS: [Literals; 10] = [
-    Literals {
+pub const SSIS_RELEASE_NAMES: [SsisReleaseNames; 10] = [
+    SsisReleaseNames {
         version: SqlVersion::Sql2005,
         name: "2005",
         number: "90",
@@ -208,27 +208,41 @@ pub const LITERALS: [Literals; 10] = [
 impl SqlVersion {
     /// Looks up a SQL Server release by name, ignoring case.
     pub fn named(name: &str) -> Option<Self> {
-        LITERALS.iter().find(|row| row.name.eq_ignore_ascii_case(name.trim())).map(|row| row.version)
+        SSIS_RELEASE_NAMES
+            .iter()
+            .find(|row| row.name.eq_ignore_ascii_case(name.trim()))
+            .map(|row| row.version)
     }
 
     /// Returns the year in the name of the SQL Server release.
     pub fn year(self) -> u16 {
-        self.literals().name[..4].parse().expect("every name begins with a year")
+        self.ssis_names().name[..4].parse().expect("every name begins with a year")
     }
 
-    /// Returns the SSIS service name, registry key and other strings of this release, from [`LITERALS`].
-    pub fn literals(self) -> &'static Literals {
-        LITERALS.iter().find(|row| row.version == self).expect("every release has a row")
+    /// Returns the SSIS service name, registry key and other strings of this release, from
+    /// [`SSIS_RELEASE_NAMES`].
+    pub fn ssis_names(self) -> &'static SsisReleaseNames {
+        SSIS_RELEASE_NAMES.iter().find(|row| row.version == self).expect("every release has a row")
+    }
+
+    /// Former name of [`Self::ssis_names`].
+    #[deprecated(note = "renamed: `ssis_names`")]
+    #[doc(hidden)]
+    pub fn literals(self) -> &'static SsisReleaseNames {
+        self.ssis_names()
     }
 
     /// Returns the path of the SSIS configuration file that setup installs, with `%ProgramFiles%` expanded.
     pub fn default_configuration_file(self) -> String {
-        format!(r"{PROGRAM_FILES}\Microsoft SQL Server\{}\DTS\Binn\MsDtsSrvr.ini.xml", self.literals().number)
+        format!(
+            r"{PROGRAM_FILES}\Microsoft SQL Server\{}\DTS\Binn\MsDtsSrvr.ini.xml",
+            self.ssis_names().number
+        )
     }
 
     /// Returns the folder that the default store path `..\Packages` resolves to.
     pub fn default_packages_folder(self) -> String {
-        format!(r"{PROGRAM_FILES}\Microsoft SQL Server\{}\DTS\Packages", self.literals().number)
+        format!(r"{PROGRAM_FILES}\Microsoft SQL Server\{}\DTS\Packages", self.ssis_names().number)
     }
 }
 
@@ -238,7 +252,7 @@ pub const PROGRAM_FILES: &str = r"C:\Program Files";
 /// Returns the SQL Server releases whose SSIS service has this short name, ignoring case; 2008 and 2008 R2
 /// share one.
 pub fn ssis_versions_of_service(service_name: &str) -> impl Iterator<Item = SqlVersion> {
-    LITERALS
+    SSIS_RELEASE_NAMES
         .iter()
         .filter(move |row| row.service_name.eq_ignore_ascii_case(service_name.trim()))
         .map(|row| row.version)
@@ -246,9 +260,19 @@ pub fn ssis_versions_of_service(service_name: &str) -> impl Iterator<Item = SqlV
 
 impl fmt::Display for SqlVersion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.literals().name)
+        f.write_str(self.ssis_names().name)
     }
 }
+
+/// Former name of [`SsisReleaseNames`].
+#[deprecated(note = "renamed: `SsisReleaseNames`")]
+#[doc(hidden)]
+pub use self::SsisReleaseNames as Literals;
+
+/// Former name of [`SSIS_RELEASE_NAMES`].
+#[deprecated(note = "renamed: `SSIS_RELEASE_NAMES`")]
+#[doc(hidden)]
+pub use self::SSIS_RELEASE_NAMES as LITERALS;
 
 #[cfg(test)]
 mod tests {
@@ -256,16 +280,16 @@ mod tests {
 
     #[test]
     fn literals_follow_the_number_of_the_release() {
-        let row = SqlVersion::Sql2016.literals();
+        let row = SqlVersion::Sql2016.ssis_names();
         assert_eq!(row.service_name, "MsDtsServer130");
         assert_eq!(row.event_source, "SQLISService130");
-        assert_eq!(SqlVersion::Sql2005.literals().event_source, "SQLISService");
+        assert_eq!(SqlVersion::Sql2005.ssis_names().event_source, "SQLISService");
         assert_eq!(
             row.configuration_key,
             r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile"
         );
         assert_eq!(
-            SqlVersion::Sql2005.literals().configuration_key,
+            SqlVersion::Sql2005.ssis_names().configuration_key,
             r"SOFTWARE\Microsoft\MSDTS\ServiceConfigFile"
         );
     }

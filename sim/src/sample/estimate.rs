@@ -20,7 +20,7 @@ pub enum Confidence {
 
 impl Confidence {
     /// Returns the confidence level as a fraction, such as 0.95.
-    pub fn share(self) -> f64 {
+    pub fn as_fraction(self) -> f64 {
         match self {
             Confidence::P90 => 0.90,
             Confidence::P95 => 0.95,
@@ -29,8 +29,15 @@ impl Confidence {
         }
     }
 
+    /// Former name of [`Self::as_fraction`].
+    #[deprecated(note = "renamed: `as_fraction`")]
+    #[doc(hidden)]
+    pub fn share(self) -> f64 {
+        self.as_fraction()
+    }
+
     /// Returns the two-sided critical value of the normal distribution at this confidence level.
-    pub fn normal(self) -> f64 {
+    pub fn normal_critical_value(self) -> f64 {
         match self {
             Confidence::P90 => 1.644_853_626_951,
             Confidence::P95 => 1.959_963_984_540,
@@ -39,10 +46,17 @@ impl Confidence {
         }
     }
 
+    /// Former name of [`Self::normal_critical_value`].
+    #[deprecated(note = "renamed: `normal_critical_value`")]
+    #[doc(hidden)]
+    pub fn normal(self) -> f64 {
+        self.normal_critical_value()
+    }
+
     /// Returns the two-sided critical value of Student's t-distribution, computed as a series in the inverse
     /// of the degrees of freedom.
-    pub fn student(self, freedom: f64) -> f64 {
-        let z = self.normal();
+    pub fn student_critical_value(self, freedom: f64) -> f64 {
+        let z = self.normal_critical_value();
         let s = z * z;
         let terms = [
             (s + 1.0) / 4.0,
@@ -53,12 +67,19 @@ impl Confidence {
         let weighted = terms.iter().zip(1..).map(|(term, power)| term / freedom.powi(power));
         z * (1.0 + weighted.sum::<f64>())
     }
+
+    /// Former name of [`Self::student_critical_value`].
+    #[deprecated(note = "renamed: `student_critical_value`")]
+    #[doc(hidden)]
+    pub fn student(self, freedom: f64) -> f64 {
+        self.student_critical_value(freedom)
+    }
 }
 
 /// An estimate with its confidence interval.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Interval {
-    /// The point estimate.
+    /// The point estimate of the quantity: its mean over the sampled runs.
     pub mean: f64,
     /// The lower bound of the confidence interval.
     pub low: f64,
@@ -80,8 +101,9 @@ pub fn unavailability(tally: &Tally, length: Millis, parts: u16, confidence: Con
     Some(Interval { high: lost.high.min(1.0), ..lost })
 }
 
-/// Estimates how many executions of a package are lost per period `per`, from runs of `length`. It never
-/// exceeds the number that started. If none was lost, the upper bound comes from Wilson's interval.
+/// Estimates how many executions of an SSIS package are interrupted per period `per`, from sampled runs of
+/// `length`. The estimate never exceeds the number that started. If none was interrupted, the upper bound
+/// comes from Wilson's interval.
 pub fn lost_runs(
     tally: &Tally,
     work: &WorkTally,
@@ -102,7 +124,11 @@ fn mean_interval(moments: &Moments, runs: u64, scale: f64, confidence: Confidenc
     let mean = moments.sum as f64 / runs as f64 / scale;
     let half_width = match runs {
         1 => f64::INFINITY,
-        _ => confidence.student(runs as f64 - 1.0) * (moments.variance(runs) / runs as f64).sqrt() / scale,
+        _ => {
+            confidence.student_critical_value(runs as f64 - 1.0)
+                * (moments.variance(runs) / runs as f64).sqrt()
+                / scale
+        }
     };
     Interval { mean, low: (mean - half_width).max(0.0), high: mean + half_width }
 }
@@ -113,7 +139,7 @@ pub fn share_with_outage(tally: &Tally, confidence: Confidence) -> Option<Interv
 }
 
 fn wilson_interval(successes: u64, trials: u64, confidence: Confidence) -> Interval {
-    let (trials, z) = (trials as f64, confidence.normal());
+    let (trials, z) = (trials as f64, confidence.normal_critical_value());
     let mean = successes as f64 / trials;
     let square = z * z / trials;
     let centre = (mean + square / 2.0) / (1.0 + square);
@@ -142,7 +168,7 @@ mod tests {
             (Confidence::P999, 30.0, 3.646),
         ];
         for (confidence, freedom, published) in table {
-            let found = confidence.student(freedom);
+            let found = confidence.student_critical_value(freedom);
             assert!((found - published).abs() < 0.005, "{confidence:?} {freedom}: {found}");
         }
     }

@@ -13,35 +13,35 @@ use crate::sample::sampled_estate::{FailureEffect, SampledEstate};
 #[derive(Clone)]
 pub(crate) struct FailureSchedule<'a> {
     sampled_estate: &'a SampledEstate,
-    rates: &'a Rates,
+    failure_rates: &'a Rates,
     /// The next occurrence or repair of each failure, sorted with the soonest last.
-    upcoming_changes: Vec<(SimTime, u32, NextChange)>,
-    /// The number of unrepaired failures that cause each effect, indexed by effect.
-    active_failures: Vec<u32>,
-    /// For each failure effect, whether a repair of that effect alone is pending.
-    has_own_repair: Vec<bool>,
+    upcoming_failures_and_repairs: Vec<(SimTime, u32, FailureEventKind)>,
+    /// For each fault that failures can cause, the number of unrepaired failures that cause it now.
+    active_failures_per_effect: Vec<u32>,
+    /// For each fault that failures can cause, whether a repair of that fault alone is pending.
+    has_pending_separate_repair: Vec<bool>,
     /// The number of idle repair crews; `None` if crews are unlimited.
-    free_crews: Option<u32>,
+    free_repair_crews: Option<u32>,
     /// The repairs that wait for a free crew, oldest first.
-    queued_repairs: VecDeque<(u32, NextChange)>,
+    queued_repairs: VecDeque<(u32, FailureEventKind)>,
     likelihood_ratio: LikelihoodRatio,
 }
 
 /// The next event of a recurring failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum NextChange {
+enum FailureEventKind {
     Failure,
-    /// One repair of all effects of the failure.
-    JointRepair,
-    /// The separate repair of the effect with this index.
+    /// One repair that ends all the faults that a failure caused.
+    RepairOfAllEffects,
+    /// The separate repair of one of the faults that a failure caused, given by its index.
     SingleEffectRepair(u16),
 }
 
 /// One occurrence or repair of a recurring failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct FailureOrRepair {
-    /// The index of the failure in the estate's rates.
-    pub(crate) failure: u32,
+    /// The index of the failure in the estate's list of failure rates.
+    pub(crate) failure_index: u32,
     /// Whether the event is a failure, rather than a repair.
     pub(crate) is_failure: bool,
 }
@@ -52,11 +52,11 @@ impl<'a> FailureSchedule<'a> {
         let rates = &sampled.scenario.estate.rates;
         let mut schedule = FailureSchedule {
             sampled_estate: sampled,
-            rates,
-            upcoming_changes: Vec::with_capacity(rates.failures.len()),
-            active_failures: vec![0; sampled.effect_count],
-            has_own_repair: vec![false; sampled.effect_count],
-            free_crews: rates.crews,
+            failure_rates: rates,
+            upcoming_failures_and_repairs: Vec::with_capacity(rates.failures.len()),
+            active_failures_per_effect: vec![0; sampled.failure_effect_count],
+            has_pending_separate_repair: vec![false; sampled.failure_effect_count],
+            free_repair_crews: rates.crews,
             queued_repairs: VecDeque::new(),
             likelihood_ratio: LikelihoodRatio::default(),
         };
@@ -67,8 +67,8 @@ impl<'a> FailureSchedule<'a> {
     }
 
     /// Returns the time of the next failure or repair.
-    pub(crate) fn next_change_time(&self) -> SimTime {
-        self.upcoming_changes.last().map_or(SimTime(u64::MAX), |(at, ..)| *at)
+    pub(crate) fn next_event_time(&self) -> SimTime {
+        self.upcoming_failures_and_repairs.last().map_or(SimTime(u64::MAX), |(at, ..)| *at)
     }
 
     /// Processes the next failure or repair, and passes the script steps to simulate to the callback. Returns
@@ -78,27 +78,35 @@ impl<'a> FailureSchedule<'a> {
         random: &mut ChaCha12Rng,
         mut schedule_step: impl FnMut(u16),
     ) -> Option<FailureOrRepair> {
-        let (at, failure, change) = self.upcoming_changes.pop()?;
-        self.likelihood_ratio.advance_to(at, change == NextChange::Failure, failure, self.rates);
+        let (at, failure, change) = self.upcoming_failures_and_repairs.pop()?;
+        self.likelihood_ratio.advance_to(
+            at,
+            change == FailureEventKind::Failure,
+            failure,
+            self.failure_rates,
+        );
         let sampled = self.sampled_estate;
         let effects = &sampled.failures[failure as usize].effects;
         let happens = match change {
-            NextChange::Failure => self.apply_failure(at, failure, random, schedule_step),
-            NextChange::JointRepair => {
+            FailureEventKind::Failure => self.apply_failure(at, failure, random, schedule_step),
+            FailureEventKind::RepairOfAllEffects => {
                 effects.iter().for_each(|effect| self.deactivate_effect(*effect, &mut schedule_step));
                 self.schedule_next_failure(at, failure, random);
-                self.release_crew(at, random);
+                self.release_repair_crew(at, random);
                 true
             }
-            NextChange::SingleEffectRepair(part) => {
+            FailureEventKind::SingleEffectRepair(part) => {
                 let effect = effects[usize::from(part)];
-                self.has_own_repair[effect.index] = false;
+                self.has_pending_separate_repair[effect.index] = false;
                 self.deactivate_effect(effect, &mut schedule_step);
-                self.release_crew(at, random);
+                self.release_repair_crew(at, random);
                 true
             }
         };
-        happens.then_some(FailureOrRepair { failure, is_failure: change == NextChange::Failure })
+        happens.then_some(FailureOrRepair {
+            failure_index: failure,
+            is_failure: change == FailureEventKind::Failure,
+        })
     }
 
     /// Applies a failure, and returns whether anything changed. A target with its own repair cannot fail
@@ -112,14 +120,14 @@ impl<'a> FailureSchedule<'a> {
         mut schedule_step: impl FnMut(u16),
     ) -> bool {
         let effects = &self.sampled_estate.failures[failure as usize].effects;
-        let info = &self.rates.failures[failure as usize];
+        let info = &self.failure_rates.failures[failure as usize];
         let repairs_separately = info.repair == Repair::Each && info.mttr.is_some();
         let mut has_effect = false;
         for (part, effect) in effects.iter().enumerate() {
             let is_down = if repairs_separately {
-                self.active_failures[effect.index] > 0
+                self.active_failures_per_effect[effect.index] > 0
             } else {
-                self.has_own_repair[effect.index]
+                self.has_pending_separate_repair[effect.index]
             };
             if is_down && (repairs_separately || effects.len() == 1) {
                 continue;
@@ -127,12 +135,12 @@ impl<'a> FailureSchedule<'a> {
             has_effect = true;
             self.activate_effect(*effect, &mut schedule_step);
             if repairs_separately {
-                self.has_own_repair[effect.index] = true;
-                self.queue_repair(at, (failure, NextChange::SingleEffectRepair(part as u16)), random);
+                self.has_pending_separate_repair[effect.index] = true;
+                self.queue_repair(at, (failure, FailureEventKind::SingleEffectRepair(part as u16)), random);
             }
         }
         if has_effect && info.mttr.is_some() && !repairs_separately {
-            self.queue_repair(at, (failure, NextChange::JointRepair), random);
+            self.queue_repair(at, (failure, FailureEventKind::RepairOfAllEffects), random);
         } else {
             self.schedule_next_failure(at, failure, random);
         }
@@ -140,9 +148,9 @@ impl<'a> FailureSchedule<'a> {
     }
 
     fn activate_effect(&mut self, effect: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
-        let is_active = self.active_failures[effect.index] > 0;
+        let is_active = self.active_failures_per_effect[effect.index] > 0;
         if effect.repair_step.is_some() {
-            self.active_failures[effect.index] += 1;
+            self.active_failures_per_effect[effect.index] += 1;
         }
         if !is_active {
             schedule_step(effect.fault_step);
@@ -150,61 +158,69 @@ impl<'a> FailureSchedule<'a> {
     }
 
     fn deactivate_effect(&mut self, effect: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
-        self.active_failures[effect.index] -= 1;
-        if let Some(repair_step) = effect.repair_step.filter(|_| self.active_failures[effect.index] == 0) {
+        self.active_failures_per_effect[effect.index] -= 1;
+        if let Some(repair_step) =
+            effect.repair_step.filter(|_| self.active_failures_per_effect[effect.index] == 0)
+        {
             schedule_step(repair_step);
         }
     }
 
     fn schedule_next_failure(&mut self, at: SimTime, failure: u32, random: &mut ChaCha12Rng) {
-        self.likelihood_ratio.restore_failure_rate(failure, self.rates);
-        let delay = self.likelihood_ratio.accelerated_mttf(self.rates.failures[failure as usize].mttf);
+        self.likelihood_ratio.restore_failure_rate(failure, self.failure_rates);
+        let delay =
+            self.likelihood_ratio.accelerated_mttf(self.failure_rates.failures[failure as usize].mttf);
         let delay = draw_duration(delay, random);
-        self.insert_change((at + delay, failure, NextChange::Failure));
+        self.insert_event((at + delay, failure, FailureEventKind::Failure));
     }
 
     /// Returns whether no repair is running or waiting for a crew.
     pub(crate) fn is_all_repaired(&self) -> bool {
-        self.upcoming_changes.iter().all(|(.., change)| *change == NextChange::Failure)
+        self.upcoming_failures_and_repairs.iter().all(|(.., change)| *change == FailureEventKind::Failure)
             && self.queued_repairs.is_empty()
     }
 
     /// Multiplies the failure rates from now on and redraws the next failure times.
-    pub(crate) fn accelerate(&mut self, now: SimTime, factor: f64, random: &mut ChaCha12Rng) {
-        self.likelihood_ratio.advance_to(now, false, 0, self.rates);
+    pub(crate) fn accelerate_failure_rates(&mut self, now: SimTime, factor: f64, random: &mut ChaCha12Rng) {
+        self.likelihood_ratio.advance_to(now, false, 0, self.failure_rates);
         // The time up to the last scheduled event is already included in the likelihood ratio.
         let now = now.max(self.likelihood_ratio.updated_until);
-        self.likelihood_ratio.acceleration = factor;
-        let pending_failures =
-            self.upcoming_changes.iter().filter(|(.., change)| *change == NextChange::Failure);
-        self.likelihood_ratio.working_rate =
-            pending_failures.map(|(_, failure, _)| LikelihoodRatio::failure_rate(*failure, self.rates)).sum();
-        let (failures, repairs): (Vec<_>, Vec<_>) =
-            self.upcoming_changes.iter().partition(|(.., change)| *change == NextChange::Failure);
-        self.upcoming_changes = repairs;
+        self.likelihood_ratio.failure_rate_factor = factor;
+        let pending_failures = self
+            .upcoming_failures_and_repairs
+            .iter()
+            .filter(|(.., change)| *change == FailureEventKind::Failure);
+        self.likelihood_ratio.total_failure_rate = pending_failures
+            .map(|(_, failure, _)| LikelihoodRatio::failure_rate(*failure, self.failure_rates))
+            .sum();
+        let (failures, repairs): (Vec<_>, Vec<_>) = self
+            .upcoming_failures_and_repairs
+            .iter()
+            .partition(|(.., change)| *change == FailureEventKind::Failure);
+        self.upcoming_failures_and_repairs = repairs;
         for (_, failure, change) in failures {
             let delay = draw_duration(
-                self.likelihood_ratio.accelerated_mttf(self.rates.failures[failure as usize].mttf),
+                self.likelihood_ratio.accelerated_mttf(self.failure_rates.failures[failure as usize].mttf),
                 random,
             );
-            self.insert_change((now + delay, failure, change));
+            self.insert_event((now + delay, failure, change));
         }
     }
 
     /// Returns the likelihood ratio of the run up to `now`: its probability under the true failure rates
     /// divided by its probability under the accelerated ones.
     pub(crate) fn likelihood_ratio_at(&mut self, now: SimTime) -> f64 {
-        self.likelihood_ratio.advance_to(now, false, 0, self.rates);
+        self.likelihood_ratio.advance_to(now, false, 0, self.failure_rates);
         self.likelihood_ratio.log_ratio.exp()
     }
 
-    fn insert_change(&mut self, due: (SimTime, u32, NextChange)) {
-        let place = self.upcoming_changes.partition_point(|other| *other > due);
-        self.upcoming_changes.insert(place, due);
+    fn insert_event(&mut self, due: (SimTime, u32, FailureEventKind)) {
+        let place = self.upcoming_failures_and_repairs.partition_point(|other| *other > due);
+        self.upcoming_failures_and_repairs.insert(place, due);
     }
 
-    fn queue_repair(&mut self, at: SimTime, job: (u32, NextChange), random: &mut ChaCha12Rng) {
-        match &mut self.free_crews {
+    fn queue_repair(&mut self, at: SimTime, job: (u32, FailureEventKind), random: &mut ChaCha12Rng) {
+        match &mut self.free_repair_crews {
             Some(0) => self.queued_repairs.push_back(job),
             Some(free) => {
                 *free -= 1;
@@ -214,18 +230,23 @@ impl<'a> FailureSchedule<'a> {
         }
     }
 
-    fn release_crew(&mut self, at: SimTime, random: &mut ChaCha12Rng) {
-        match (self.queued_repairs.pop_front(), &mut self.free_crews) {
+    fn release_repair_crew(&mut self, at: SimTime, random: &mut ChaCha12Rng) {
+        match (self.queued_repairs.pop_front(), &mut self.free_repair_crews) {
             (Some(next), _) => self.begin_repair(at, next, random),
             (None, Some(free)) => *free += 1,
             (None, None) => {}
         }
     }
 
-    fn begin_repair(&mut self, at: SimTime, (failure, change): (u32, NextChange), random: &mut ChaCha12Rng) {
-        let mttr = self.rates.failures[failure as usize].mttr.expect("only what can be repaired is");
+    fn begin_repair(
+        &mut self,
+        at: SimTime,
+        (failure, change): (u32, FailureEventKind),
+        random: &mut ChaCha12Rng,
+    ) {
+        let mttr = self.failure_rates.failures[failure as usize].mttr.expect("only what can be repaired is");
         let delay = draw_duration(mttr, random);
-        self.insert_change((at + delay, failure, change));
+        self.insert_event((at + delay, failure, change));
     }
 }
 
@@ -233,9 +254,9 @@ impl<'a> FailureSchedule<'a> {
 /// likelihood under the accelerated ones.
 #[derive(Debug, Clone)]
 struct LikelihoodRatio {
-    acceleration: f64,
+    failure_rate_factor: f64,
     /// The total true failure rate per millisecond of all working components, while rates are accelerated.
-    working_rate: f64,
+    total_failure_rate: f64,
     updated_until: SimTime,
     log_ratio: f64,
 }
@@ -243,8 +264,8 @@ struct LikelihoodRatio {
 impl Default for LikelihoodRatio {
     fn default() -> Self {
         LikelihoodRatio {
-            acceleration: 1.0,
-            working_rate: 0.0,
+            failure_rate_factor: 1.0,
+            total_failure_rate: 0.0,
             updated_until: SimTime::START,
             log_ratio: 0.0,
         }
@@ -258,28 +279,29 @@ impl LikelihoodRatio {
 
     /// Updates the likelihood ratio for the time up to `at`, and for a failure at that time if one occurs.
     fn advance_to(&mut self, at: SimTime, is_failure: bool, failure: u32, rates: &Rates) {
-        if self.acceleration != 1.0 {
-            self.log_ratio +=
-                (self.acceleration - 1.0) * self.working_rate * at.since(self.updated_until).0 as f64;
+        if self.failure_rate_factor != 1.0 {
+            self.log_ratio += (self.failure_rate_factor - 1.0)
+                * self.total_failure_rate
+                * at.since(self.updated_until).0 as f64;
             if is_failure {
-                self.log_ratio -= self.acceleration.ln();
-                self.working_rate -= Self::failure_rate(failure, rates);
+                self.log_ratio -= self.failure_rate_factor.ln();
+                self.total_failure_rate -= Self::failure_rate(failure, rates);
             }
         }
         self.updated_until = self.updated_until.max(at);
     }
 
     fn restore_failure_rate(&mut self, failure: u32, rates: &Rates) {
-        if self.acceleration != 1.0 {
-            self.working_rate += Self::failure_rate(failure, rates);
+        if self.failure_rate_factor != 1.0 {
+            self.total_failure_rate += Self::failure_rate(failure, rates);
         }
     }
 
     fn accelerated_mttf(&self, mttf: Timing) -> Timing {
         match mttf {
-            Timing::Exponential(mean) if self.acceleration != 1.0 => {
-                Timing::Exponential(Millis((mean.0 as f64 / self.acceleration).round().max(1.0) as u64))
-            }
+            Timing::Exponential(mean) if self.failure_rate_factor != 1.0 => Timing::Exponential(Millis(
+                (mean.0 as f64 / self.failure_rate_factor).round().max(1.0) as u64,
+            )),
             other => other,
         }
     }

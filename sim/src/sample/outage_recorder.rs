@@ -8,8 +8,8 @@ use crate::sample::watch::Level;
 /// Accumulates the outages and downtime of one run from changes of the availability level.
 #[derive(Clone)]
 pub(crate) struct OutageRecorder {
-    level: Level,
-    level_since: SimTime,
+    current_availability: Level,
+    availability_changed_at: SimTime,
     /// The start of the current outage, and the last failure before it.
     current_outage: Option<(SimTime, Option<u32>)>,
     last_failure: Option<u32>,
@@ -17,12 +17,12 @@ pub(crate) struct OutageRecorder {
 }
 
 impl OutageRecorder {
-    /// Starts recording with the initial availability level.
+    /// Starts recording outages, given how much of the service is available at the start.
     pub(crate) fn new(level: Level) -> OutageRecorder {
         let outage = (level.lacking > 0).then_some((SimTime::START, None));
         OutageRecorder {
-            level,
-            level_since: SimTime::START,
+            current_availability: level,
+            availability_changed_at: SimTime::START,
             current_outage: outage,
             last_failure: None,
             tally: RunTally::default(),
@@ -32,17 +32,17 @@ impl OutageRecorder {
     /// Remembers the latest failure as the cause of the next outage. Repairs are ignored.
     pub(crate) fn record_failure(&mut self, change: Option<FailureOrRepair>) {
         if let Some(change) = change.filter(|change| change.is_failure) {
-            self.last_failure = Some(change.failure);
+            self.last_failure = Some(change.failure_index);
         }
     }
 
-    /// Sets the availability level from `now` on. Returns whether it changed.
-    pub(crate) fn record_level(&mut self, now: SimTime, level: Level) -> bool {
-        if level == self.level {
+    /// Records how much of the service is available from `now` on. Returns whether that changed.
+    pub(crate) fn record_availability(&mut self, now: SimTime, level: Level) -> bool {
+        if level == self.current_availability {
             return false;
         }
         self.add_downtime_until(now);
-        self.level = level;
+        self.current_availability = level;
         match (self.current_outage, level.lacking > 0) {
             (None, true) => self.current_outage = Some((now, self.last_failure)),
             (Some(outage), false) => self.close_outage(outage, now),
@@ -52,10 +52,10 @@ impl OutageRecorder {
     }
 
     fn add_downtime_until(&mut self, now: SimTime) {
-        let lasted = now.since(self.level_since).0;
-        self.tally.down += lasted * u64::from(self.level.lacking);
-        self.tally.looked_well += if self.level.looks_well { lasted } else { 0 };
-        self.level_since = now;
+        let lasted = now.since(self.availability_changed_at).0;
+        self.tally.down += lasted * u64::from(self.current_availability.lacking);
+        self.tally.looked_well += if self.current_availability.looks_well { lasted } else { 0 };
+        self.availability_changed_at = now;
     }
 
     /// Ends the current outage, and counts it unless its length is zero.
@@ -67,14 +67,16 @@ impl OutageRecorder {
         }
     }
 
-    /// Returns the downtime up to `at`, in milliseconds multiplied by the number of unavailable parts.
+    /// Returns the downtime up to `at`, in milliseconds. If availability is measured per node, each node that
+    /// is down counts.
     pub(crate) fn downtime_until(&self, at: SimTime) -> u64 {
-        self.tally.down + at.since(self.level_since).0 * u64::from(self.level.lacking)
+        self.tally.down
+            + at.since(self.availability_changed_at).0 * u64::from(self.current_availability.lacking)
     }
 
     /// Returns whether any part of the watched service is unavailable now.
     pub(crate) fn is_down(&self) -> bool {
-        self.level.lacking > 0
+        self.current_availability.lacking > 0
     }
 
     /// Finishes the run at `at`, closing any open outage.

@@ -23,14 +23,15 @@ use crate::world::World;
 use crate::world::reason::Reason;
 
 /// The base-2 logarithm of the length, in words, of each package's own segment of a run's random stream.
-const STREAM_SEGMENT_BITS: u32 = 48;
+const RNG_SEGMENT_LEN_LOG2: u32 = 48;
 
 /// A change of a service that affects recurring packages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::sample) enum PackageChange {
+pub(in crate::sample) enum PackageServiceChange {
     /// A service has ended for this reason, interrupting its packages.
     ServiceEnded(ServiceId, Reason),
-    /// The recurring package with this index now starts on this service, or cannot start.
+    /// The recurring SSIS package with this index starts on this service from now on; with `None`, it cannot
+    /// start.
     ServiceAssigned(usize, Option<ServiceId>),
 }
 
@@ -39,21 +40,21 @@ pub(in crate::sample) enum PackageChange {
 pub(in crate::sample) struct PackageSimulation<'a> {
     packages: Vec<RecurringPackage<'a>>,
     /// The trace records of the packages, if tracing is on.
-    records: Option<Vec<Record>>,
+    trace_records: Option<Vec<Record>>,
 }
 
 /// The state of one recurring package.
 #[derive(Clone)]
 struct RecurringPackage<'a> {
     schedule: &'a PackageRuns,
-    random: ChaCha12Rng,
+    rng: ChaCha12Rng,
     service: Option<ServiceId>,
     next_start: SimTime,
-    running: Vec<PackageRun>,
-    counts: PackageCounts,
+    running_executions: Vec<PackageRun>,
+    execution_counts: PackageCounts,
     stop_flag: &'a AtomicBool,
     /// The maximum number of trace records to keep.
-    max_records: usize,
+    max_trace_records: usize,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -75,33 +76,33 @@ impl<'a> PackageSimulation<'a> {
         let begin = |(number, schedule): (usize, &'a PackageRuns)| {
             let mut random = ChaCha12Rng::seed_from_u64(seed);
             random.set_stream(run);
-            random.set_word_pos((number as u128 + 1) << STREAM_SEGMENT_BITS);
+            random.set_word_pos((number as u128 + 1) << RNG_SEGMENT_LEN_LOG2);
             let next = SimTime::START + first_start_delay(schedule.every, &mut random);
             let service = running_service(estate, world, schedule);
             RecurringPackage {
-                schedule: schedule,
-                random,
+                schedule,
+                rng: random,
                 service,
                 next_start: next,
-                running: Vec::new(),
-                counts: PackageCounts::default(),
+                running_executions: Vec::new(),
+                execution_counts: PackageCounts::default(),
                 stop_flag: stop,
-                max_records: 0,
+                max_trace_records: 0,
             }
         };
         let runs = estate.rates.package_runs.iter().enumerate().map(begin).collect();
-        PackageSimulation { packages: runs, records: None }
+        PackageSimulation { packages: runs, trace_records: None }
     }
 
     /// Turns tracing on, with a limit of `max_records` records.
     pub(in crate::sample) fn enable_trace(&mut self, max_records: usize) {
-        self.records = Some(Vec::new());
-        self.packages.iter_mut().for_each(|package| package.max_records = max_records);
+        self.trace_records = Some(Vec::new());
+        self.packages.iter_mut().for_each(|package| package.max_trace_records = max_records);
     }
 
     /// Returns the number of trace records that the packages have produced so far.
     pub(in crate::sample) fn record_count(&self) -> usize {
-        self.records.as_ref().map_or(0, Vec::len)
+        self.trace_records.as_ref().map_or(0, Vec::len)
     }
 
     /// Derives the changes that affect packages from the state after a step and the services that it `ended`.
@@ -110,34 +111,40 @@ impl<'a> PackageSimulation<'a> {
         estate: &Estate,
         world: &World,
         ended: &[(ServiceId, Reason)],
-    ) -> Vec<PackageChange> {
+    ) -> Vec<PackageServiceChange> {
         if self.packages.is_empty() {
             return Vec::new();
         }
-        let ended = ended.iter().map(|(service, reason)| PackageChange::ServiceEnded(*service, *reason));
+        let ended =
+            ended.iter().map(|(service, reason)| PackageServiceChange::ServiceEnded(*service, *reason));
         let starts = self.packages.iter().enumerate().filter_map(|(number, package)| {
             let service = running_service(estate, world, package.schedule);
-            (service != package.service).then_some(PackageChange::ServiceAssigned(number, service))
+            (service != package.service).then_some(PackageServiceChange::ServiceAssigned(number, service))
         });
         ended.chain(starts).collect()
     }
 
     /// Advances the packages to time `at`, and applies a change of an SSIS service to them.
-    pub(in crate::sample) fn apply_change(&mut self, estate: &Estate, at: SimTime, change: PackageChange) {
+    pub(in crate::sample) fn apply_change(
+        &mut self,
+        estate: &Estate,
+        at: SimTime,
+        change: PackageServiceChange,
+    ) {
         match change {
-            PackageChange::ServiceEnded(service, reason) => {
+            PackageServiceChange::ServiceEnded(service, reason) => {
                 for package in &mut self.packages {
-                    package.advance_to(at, &mut self.records);
+                    package.advance_to(at, &mut self.trace_records);
                     for run in package.interrupt_runs_on(at, service) {
-                        if let Some(records) = &mut self.records {
-                            records.push(loss_record(estate, at, (package.schedule, run), reason));
+                        if let Some(records) = &mut self.trace_records {
+                            records.push(interrupted_run_record(estate, at, (package.schedule, run), reason));
                         }
                     }
                 }
             }
-            PackageChange::ServiceAssigned(number, service) => {
+            PackageServiceChange::ServiceAssigned(number, service) => {
                 let package = &mut self.packages[number];
-                package.advance_to(at, &mut self.records);
+                package.advance_to(at, &mut self.trace_records);
                 package.service = service;
             }
         }
@@ -145,8 +152,11 @@ impl<'a> PackageSimulation<'a> {
 
     /// Finishes the run, and returns the counts of each package and the trace records.
     pub(in crate::sample) fn finish(mut self, at: SimTime) -> (Vec<PackageCounts>, Vec<Record>) {
-        self.packages.iter_mut().for_each(|package| package.advance_to(at, &mut self.records));
-        (self.packages.into_iter().map(|runs| runs.counts).collect(), self.records.unwrap_or_default())
+        self.packages.iter_mut().for_each(|package| package.advance_to(at, &mut self.trace_records));
+        (
+            self.packages.into_iter().map(|runs| runs.execution_counts).collect(),
+            self.trace_records.unwrap_or_default(),
+        )
     }
 }
 
@@ -155,35 +165,36 @@ impl RecurringPackage<'_> {
     fn advance_to(&mut self, to: SimTime, records: &mut Option<Vec<Record>>) {
         while self.next_start <= to && !self.stop_flag.load(Ordering::Relaxed) {
             let since = self.next_start;
-            let finishes = since + draw_duration(self.schedule.lasts, &mut self.random);
-            self.next_start = since + draw_duration(self.schedule.every, &mut self.random).max(Millis(1));
+            let finishes = since + draw_duration(self.schedule.lasts, &mut self.rng);
+            self.next_start = since + draw_duration(self.schedule.every, &mut self.rng).max(Millis(1));
             match self.service {
                 Some(service) => {
-                    self.counts.started += 1;
-                    self.running.extend((finishes > to).then_some(PackageRun {
+                    self.execution_counts.started += 1;
+                    self.running_executions.extend((finishes > to).then_some(PackageRun {
                         service,
                         started_at: since,
                         finishes_at: finishes,
                     }));
                 }
                 None => {
-                    self.counts.refused += 1;
+                    self.execution_counts.refused += 1;
                     if let Some(records) = records
-                        && records.len() < self.max_records
+                        && records.len() < self.max_trace_records
                     {
                         records.push(self.refusal_record(since));
                     }
                 }
             }
         }
-        self.running.retain(|run| run.finishes_at > to);
+        self.running_executions.retain(|run| run.finishes_at > to);
     }
 
     /// Interrupts and returns the package executions that run on a service.
     fn interrupt_runs_on(&mut self, at: SimTime, service: ServiceId) -> Vec<PackageRun> {
-        let lost: Vec<PackageRun> = self.running.extract_if(.., |run| run.service == service).collect();
-        self.counts.lost += lost.len() as u64;
-        self.counts.lost_time += lost.iter().map(|run| at.since(run.started_at).0).sum::<u64>();
+        let lost: Vec<PackageRun> =
+            self.running_executions.extract_if(.., |run| run.service == service).collect();
+        self.execution_counts.lost += lost.len() as u64;
+        self.execution_counts.lost_time += lost.iter().map(|run| at.since(run.started_at).0).sum::<u64>();
         lost
     }
 
@@ -194,7 +205,7 @@ impl RecurringPackage<'_> {
     }
 }
 
-fn loss_record(
+fn interrupted_run_record(
     estate: &Estate,
     at: SimTime,
     (schedule, run): (&PackageRuns, PackageRun),
@@ -236,13 +247,13 @@ mod tests {
         let counts = PackageCounts::default();
         test(&mut RecurringPackage {
             schedule: &of,
-            random,
+            rng: random,
             service: Some(SERVICE()),
             next_start: next,
-            running: Vec::new(),
-            counts,
+            running_executions: Vec::new(),
+            execution_counts: counts,
             stop_flag: &AtomicBool::new(false),
-            max_records: usize::MAX,
+            max_trace_records: usize::MAX,
         });
     }
 
@@ -253,7 +264,11 @@ mod tests {
                 runs.advance_to(SimTime(ends), &mut None);
                 runs.interrupt_runs_on(SimTime(ends), SERVICE());
                 let started = ends / 100;
-                assert_eq!(runs.counts, PackageCounts { started, refused: 0, lost, lost_time }, "{ends}");
+                assert_eq!(
+                    runs.execution_counts,
+                    PackageCounts { started, refused: 0, lost, lost_time },
+                    "{ends}"
+                );
             });
         }
     }
@@ -266,7 +281,10 @@ mod tests {
             runs.advance_to(SimTime(200), &mut records);
             runs.service = Some(SERVICE());
             runs.advance_to(SimTime(350), &mut records);
-            assert_eq!(runs.counts, PackageCounts { started: 1, refused: 2, ..PackageCounts::default() });
+            assert_eq!(
+                runs.execution_counts,
+                PackageCounts { started: 1, refused: 2, ..PackageCounts::default() }
+            );
             let at: Vec<u64> = records.unwrap().iter().map(|record| record.at.0).collect();
             assert_eq!(at, [100, 200]);
         });
@@ -279,7 +297,7 @@ mod tests {
             runs.service = Some(ServiceId::from_index(1));
             runs.advance_to(SimTime(350), &mut None);
             assert_eq!(runs.interrupt_runs_on(SimTime(350), SERVICE()).len(), 1);
-            assert_eq!((runs.counts.lost_time, runs.running.len()), (250, 2));
+            assert_eq!((runs.execution_counts.lost_time, runs.running_executions.len()), (250, 2));
         });
     }
 }

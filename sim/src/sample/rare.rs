@@ -11,7 +11,7 @@
 use std::sync::atomic::AtomicBool;
 
 use crate::engine::canonical;
-use crate::history::record::{Detail, StepOutput};
+use crate::history::record::{StepOutput, TraceDetailLevel};
 use crate::model::time::{Millis, Timing};
 use crate::sample::memo::OutcomeMemo;
 use crate::sample::sampled_estate::{CannotSample, SampledEstate};
@@ -26,23 +26,24 @@ pub const CYCLES: u64 = 1000;
 const FIXED_POINT_SCALE: f64 = 1024.0;
 /// The number of steps after which a failure-and-repair cycle is aborted as endless.
 const MAX_STEPS_PER_CYCLE: u64 = 100_000;
-/// The time limit of a run of cycles: the longest that the event queue allows. It is hardly ever reached.
-pub const LENGTH: Millis = Millis(queue::LAST.0 - 1);
+/// The time limit of an importance-sampled run: the longest that the event queue allows. It is hardly ever
+/// reached.
+pub const RUN_TIME_LIMIT: Millis = Millis(queue::MAX_EVENT_TIME.0 - 1);
 
 /// A simulator that estimates rare outages of one estate, by importance sampling of failure-and-repair
 /// cycles.
-pub struct Cycles<'a> {
+pub struct RareOutageSimulator<'a> {
     sampled_estate: &'a SampledEstate,
     initial_world: World,
-    memo: Option<OutcomeMemo>,
+    outcome_memo: Option<OutcomeMemo>,
     step_output: StepOutput,
-    acceleration: f64,
+    failure_rate_factor: f64,
 }
 
 /// The integer totals of importance-sampled runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct RareTally {
-    /// The number of runs, each of at most [`CYCLES`] cycles.
+    /// The number of sampled runs, each of at most [`CYCLES`] failure-and-repair cycles.
     pub runs: u64,
     /// The number of failure-and-repair cycles in all runs.
     pub cycles: u64,
@@ -52,15 +53,15 @@ pub struct RareTally {
     pub given_up: u64,
     weighted_downtime: u128,
     simulated_time: u128,
-    downtime_squares: u128,
-    time_squares: u128,
-    downtime_time_products: u128,
+    squared_downtime_sum: u128,
+    squared_time_sum: u128,
+    downtime_time_product_sum: u128,
 }
 
-impl<'a> Cycles<'a> {
+impl<'a> RareOutageSimulator<'a> {
     /// Prepares importance sampling of an estate. Fails unless all failure times are exponential and nothing
     /// depends on the time of day.
-    pub fn of(sampled: &'a SampledEstate) -> Result<Cycles<'a>, CannotSample> {
+    pub fn of(sampled: &'a SampledEstate) -> Result<RareOutageSimulator<'a>, CannotSample> {
         let estate = &sampled.scenario.estate;
         if canonical::depends_on_time_of_day(estate) {
             return Err(CannotSample::TellsTime);
@@ -71,28 +72,29 @@ impl<'a> Cycles<'a> {
             return Err(CannotSample::NotMemoryless(number));
         }
         let start = World::unscripted(&sampled.scenario);
-        let output = StepOutput::with_detail(Detail::Nothing);
-        Ok(Cycles {
+        let output = StepOutput::with_detail(TraceDetailLevel::Nothing);
+        Ok(RareOutageSimulator {
             sampled_estate: sampled,
             initial_world: start,
-            memo: Some(OutcomeMemo::default()),
+            outcome_memo: Some(OutcomeMemo::default()),
             step_output: output,
-            acceleration: acceleration_factor(sampled),
+            failure_rate_factor: acceleration_factor(sampled),
         })
     }
 
     /// Returns an upper bound on the memory used by the cache, in bytes.
     pub fn memory(&self) -> usize {
-        self.memo.as_ref().map_or(0, OutcomeMemo::memory_bytes)
+        self.outcome_memo.as_ref().map_or(0, OutcomeMemo::memory_bytes)
     }
 
-    /// Simulates the run with index `number` in the series given by `seed`.
+    /// Simulates one importance-sampled run. `seed` and the run's index `number` determine its random
+    /// numbers.
     pub fn run(&mut self, seed: u64, number: u64) -> RareTally {
         self.run_unless_stopped(seed, number, &AtomicBool::new(false)).expect("nobody stops it")
     }
 
-    /// Simulates the run with index `number` in the series given by `seed`. Returns `None` once `stop` is
-    /// set.
+    /// Simulates one importance-sampled run. `seed` and the run's index `number` determine its random
+    /// numbers. Returns `None` once `stop` is set.
     pub fn run_unless_stopped(&mut self, seed: u64, number: u64, stop: &AtomicBool) -> Option<RareTally> {
         let mut run = SimulatedRun::new(self.sampled_estate, self.initial_world.clone(), seed, number, stop);
         let mut tally = RareTally { runs: 1, ..RareTally::default() };
@@ -100,12 +102,12 @@ impl<'a> Cycles<'a> {
         let mut continues = self.run_until_settled(&mut run);
         let begins = run.now;
         // Stop at half the time limit: a run that long has enough data.
-        while continues && tally.cycles < CYCLES && run.now.0 < LENGTH.0 / 2 {
+        while continues && tally.cycles < CYCLES && run.now.0 < RUN_TIME_LIMIT.0 / 2 {
             tally.cycles += 1;
             let mut accelerated = run.clone();
             downtime += self.simulate_accelerated_cycle(&mut accelerated, &mut tally);
             // Continue the random stream, so that the two cycles draw different numbers.
-            run.random = accelerated.random;
+            run.rng = accelerated.rng;
             continues = self.simulate_cycle(&mut run, |_, _| {});
         }
         tally.given_up += u64::from(!continues);
@@ -121,7 +123,7 @@ impl<'a> Cycles<'a> {
         let mut turns = 0..MAX_STEPS_PER_CYCLE;
         turns
             .by_ref()
-            .any(|_| is_fully_recovered(run) || !run.advance(&mut self.memo, &mut self.step_output));
+            .any(|_| is_fully_recovered(run) || !run.advance(&mut self.outcome_memo, &mut self.step_output));
         is_fully_recovered(run)
     }
 
@@ -134,10 +136,10 @@ impl<'a> Cycles<'a> {
     ) -> bool {
         let mut broken = false;
         for _ in 0..MAX_STEPS_PER_CYCLE {
-            if !run.advance(&mut self.memo, &mut self.step_output) {
+            if !run.advance(&mut self.outcome_memo, &mut self.step_output) {
                 return false;
             }
-            broken |= !run.schedule.is_all_repaired();
+            broken |= !run.failure_schedule.is_all_repaired();
             if broken && is_fully_recovered(run) {
                 return true;
             }
@@ -146,59 +148,61 @@ impl<'a> Cycles<'a> {
         false
     }
 
-    /// Simulates an accelerated cycle, and returns its downtime weighted by the likelihood ratio.
+    /// Simulates one failure-and-repair cycle with raised failure rates, and returns its downtime weighted by
+    /// the likelihood ratio (importance sampling).
     fn simulate_accelerated_cycle(&mut self, run: &mut SimulatedRun<'_>, tally: &mut RareTally) -> f64 {
         let before = run.outage_recorder.downtime_until(run.now);
-        let weight_before = run.schedule.likelihood_ratio_at(run.now);
-        let (factor, mut phase) = (self.acceleration, AccelerationPhase::BeforeFirstFailure);
+        let weight_before = run.failure_schedule.likelihood_ratio_at(run.now);
+        let (factor, mut phase) = (self.failure_rate_factor, FailureAccelerationPhase::BeforeFirstFailure);
         let ended = self.simulate_cycle(run, |run, broken| {
             // Nothing else may be drawn between a failure and its effects, because the draws of a cache
             // lookup are repeated.
-            if run.is_cached() && broken {
+            if run.is_in_cached_state() && broken {
                 phase = phase.advance(run, factor);
             }
         });
         tally.given_up += u64::from(!ended);
         let lost = run.outage_recorder.downtime_until(run.now) - before;
         tally.hits += u64::from(lost > 0);
-        lost as f64 * run.schedule.likelihood_ratio_at(run.now) / weight_before
+        lost as f64 * run.failure_schedule.likelihood_ratio_at(run.now) / weight_before
     }
 }
 
 /// Returns whether nothing is broken and the cluster has settled.
 fn is_fully_recovered(run: &SimulatedRun<'_>) -> bool {
-    run.is_idle() && run.schedule.is_all_repaired()
+    run.is_idle() && run.failure_schedule.is_all_repaired()
 }
 
 /// The phase of a failure-and-repair cycle whose failure rates are accelerated for importance sampling.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum AccelerationPhase {
+enum FailureAccelerationPhase {
     /// Nothing has failed yet, and the true failure rates apply.
     BeforeFirstFailure,
-    /// Failures are accelerated. `was_up` is whether the service has been available since that began.
+    /// The failure rates are raised for importance sampling. `was_up` is whether the service has been
+    /// available at any time since they were raised.
     Accelerated { was_up: bool },
     /// Service was lost, and the true failure rates apply again.
     AfterOutage,
 }
 
-impl AccelerationPhase {
+impl FailureAccelerationPhase {
     /// Returns the next phase, and sets the run's failure rates for it. Acceleration starts after the first
     /// failure, and ends when the service goes from up to down.
-    fn advance(self, run: &mut SimulatedRun<'_>, factor: f64) -> AccelerationPhase {
+    fn advance(self, run: &mut SimulatedRun<'_>, factor: f64) -> FailureAccelerationPhase {
         let is_down = run.outage_recorder.is_down();
         match self {
-            AccelerationPhase::BeforeFirstFailure => {
-                run.schedule.accelerate(run.now, factor, &mut run.random);
-                AccelerationPhase::Accelerated { was_up: !is_down }
+            FailureAccelerationPhase::BeforeFirstFailure => {
+                run.failure_schedule.accelerate_failure_rates(run.now, factor, &mut run.rng);
+                FailureAccelerationPhase::Accelerated { was_up: !is_down }
             }
-            AccelerationPhase::Accelerated { was_up: true } if is_down => {
-                run.schedule.accelerate(run.now, 1.0, &mut run.random);
-                AccelerationPhase::AfterOutage
+            FailureAccelerationPhase::Accelerated { was_up: true } if is_down => {
+                run.failure_schedule.accelerate_failure_rates(run.now, 1.0, &mut run.rng);
+                FailureAccelerationPhase::AfterOutage
             }
-            AccelerationPhase::Accelerated { was_up } => {
-                AccelerationPhase::Accelerated { was_up: was_up || !is_down }
+            FailureAccelerationPhase::Accelerated { was_up } => {
+                FailureAccelerationPhase::Accelerated { was_up: was_up || !is_down }
             }
-            AccelerationPhase::AfterOutage => AccelerationPhase::AfterOutage,
+            FailureAccelerationPhase::AfterOutage => FailureAccelerationPhase::AfterOutage,
         }
     }
 }
@@ -216,7 +220,7 @@ impl RareTally {
     /// Sets the totals of one run from its downtime, scaled by [`FIXED_POINT_SCALE`], and its length.
     fn set_run_totals(&mut self, down: u128, time: u128) {
         (self.weighted_downtime, self.simulated_time) = (down, time);
-        (self.downtime_squares, self.time_squares, self.downtime_time_products) =
+        (self.squared_downtime_sum, self.squared_time_sum, self.downtime_time_product_sum) =
             (down * down, time * time, down * time);
     }
 
@@ -228,22 +232,39 @@ impl RareTally {
         self.given_up += other.given_up;
         self.weighted_downtime += other.weighted_downtime;
         self.simulated_time += other.simulated_time;
-        self.downtime_squares += other.downtime_squares;
-        self.time_squares += other.time_squares;
-        self.downtime_time_products += other.downtime_time_products;
+        self.squared_downtime_sum += other.squared_downtime_sum;
+        self.squared_time_sum += other.squared_time_sum;
+        self.downtime_time_product_sum += other.downtime_time_product_sum;
     }
 
     /// Returns the estimated unavailability and its standard error; `None` with fewer than two runs.
-    pub fn share(&self, parts: u16) -> Option<(f64, f64)> {
+    pub fn unavailability(&self, parts: u16) -> Option<(f64, f64)> {
         if self.runs < 2 || self.simulated_time == 0 {
             return None;
         }
         let whole = FIXED_POINT_SCALE * f64::from(parts);
         let (runs, time) = (self.runs as f64, self.simulated_time as f64);
         let share = self.weighted_downtime as f64 / time;
-        let squares = self.downtime_squares as f64 - 2.0 * share * self.downtime_time_products as f64
-            + share * share * self.time_squares as f64;
+        let squares = self.squared_downtime_sum as f64 - 2.0 * share * self.downtime_time_product_sum as f64
+            + share * share * self.squared_time_sum as f64;
         let error = (squares.max(0.0) / (runs - 1.0) * runs).sqrt() / time;
         Some((share / whole, error / whole))
     }
+
+    /// Former name of [`Self::unavailability`].
+    #[deprecated(note = "renamed: `unavailability`")]
+    #[doc(hidden)]
+    pub fn share(&self, parts: u16) -> Option<(f64, f64)> {
+        self.unavailability(parts)
+    }
 }
+
+/// Former name of [`RUN_TIME_LIMIT`].
+#[deprecated(note = "renamed: `RUN_TIME_LIMIT`")]
+#[doc(hidden)]
+pub use self::RUN_TIME_LIMIT as LENGTH;
+
+/// Former name of [`RareOutageSimulator`].
+#[deprecated(note = "renamed: `RareOutageSimulator`")]
+#[doc(hidden)]
+pub use self::RareOutageSimulator as Cycles;

@@ -16,7 +16,7 @@ pub struct SampledEstate {
     /// The definition of availability to measure.
     pub watch: Availability,
     pub(crate) failures: Vec<FailureEffects>,
-    pub(crate) effect_count: usize,
+    pub(crate) failure_effect_count: usize,
 }
 
 /// The effects of one recurring failure, as script steps.
@@ -28,7 +28,8 @@ pub(crate) struct FailureEffects {
 /// One fault that a failure causes, with its repair.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct FailureEffect {
-    /// The index of this effect among the distinct effects of all failures. Two failures may share an effect.
+    /// The index of this fault among the distinct faults that all failures cause. Two failures may cause the
+    /// same fault.
     pub(crate) index: usize,
     /// The index of the script step that causes the fault.
     pub(crate) fault_step: u16,
@@ -58,7 +59,7 @@ impl SampledEstate {
         if estate.rates.failures.is_empty() {
             return Err(CannotSample::NothingFails);
         }
-        if length.0 >= queue::LAST.0 {
+        if length.0 >= queue::MAX_EVENT_TIME.0 {
             return Err(CannotSample::TooLong(length));
         }
         let mut script = ScriptBuilder::default();
@@ -73,7 +74,7 @@ impl SampledEstate {
             horizon: SimTime::START + length,
             ..Scenario::without_script(estate.clone())
         };
-        Ok(SampledEstate { scenario, watch, failures, effect_count: script.effects.len() })
+        Ok(SampledEstate { scenario, watch, failures, failure_effect_count: script.effects.len() })
     }
 
     /// Returns the simulated length of each run.

@@ -8,7 +8,8 @@ use crate::sample::moments::Moments;
 /// The results of one sampled run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct RunTally {
-    /// The downtime in milliseconds, multiplied by the number of unavailable parts.
+    /// The downtime of the run in milliseconds. If availability is measured per node, each node that is down
+    /// counts.
     pub down: u64,
     /// The milliseconds of downtime in which everything was Online, but an SSIS service had a wrong
     /// configuration.
@@ -107,14 +108,14 @@ impl Tally {
         self.looked_well += u128::from(run.looked_well);
         self.steps += u128::from(run.steps);
         self.add_outages(&run.outages);
-        self.grow_work(run.work.len());
+        self.grow_package_totals(run.work.len());
         self.work.iter_mut().zip(&run.work).for_each(|(work, run)| work.add_run(run));
     }
 
     pub(super) fn add_outages(&mut self, outages: &[(Millis, Option<u32>)]) {
         let failures =
             outages.iter().filter_map(|(_, cause)| *cause).max().map_or(0, |last| last as usize + 1);
-        let no_failure = self.grow_causes(failures);
+        let no_failure = self.grow_outage_causes(failures);
         for (length, cause) in outages {
             self.outages.add(*length);
             let (count, total_length) =
@@ -126,7 +127,7 @@ impl Tally {
 
     /// Makes room for at least this many failures, because [`Tally::default`] has none. Returns the index
     /// for outages without a failure, which stays the last.
-    fn grow_causes(&mut self, failures: usize) -> usize {
+    fn grow_outage_causes(&mut self, failures: usize) -> usize {
         if self.causes.len() <= failures {
             let without_failure = self.causes.pop().unwrap_or_default();
             self.causes.resize(failures, (0, 0));
@@ -135,7 +136,7 @@ impl Tally {
         self.causes.len() - 1
     }
 
-    fn grow_work(&mut self, packages: usize) {
+    fn grow_package_totals(&mut self, packages: usize) {
         self.work.resize(self.work.len().max(packages), WorkTally::default());
     }
 
@@ -148,7 +149,7 @@ impl Tally {
         self.outages.merge(&other.outages);
         self.steps += other.steps;
         if let Some((without_failure, by_failure)) = other.causes.split_last() {
-            let no_failure = self.grow_causes(by_failure.len());
+            let no_failure = self.grow_outage_causes(by_failure.len());
             for (cause, (count, length)) in
                 by_failure.iter().enumerate().chain([(no_failure, without_failure)])
             {
@@ -156,7 +157,7 @@ impl Tally {
                 self.causes[cause].1 += length;
             }
         }
-        self.grow_work(other.work.len());
+        self.grow_package_totals(other.work.len());
         self.work.iter_mut().zip(&other.work).for_each(|(work, more)| work.merge(more));
     }
 }

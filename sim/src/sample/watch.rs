@@ -12,7 +12,7 @@ pub enum Availability {
     Every(Vec<ResourceId>),
     /// In at least one of these lists, all resources are working with their intended configuration.
     Any(Vec<Vec<ResourceId>>),
-    /// The cluster has quorum.
+    /// The cluster counts as available while it has quorum.
     Quorum,
     /// Availability is the fraction of nodes whose machine is running.
     Nodes,
@@ -21,7 +21,8 @@ pub enum Availability {
 /// The availability of the cluster in one state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Level {
-    /// The number of unavailable parts, out of [`Availability::parts`].
+    /// The number of unavailable parts of the service: nodes that are down if availability is measured per
+    /// node, otherwise 0 or 1; see [`Availability::parts`].
     pub lacking: u16,
     /// Whether the outage is hidden: everything is Online, but an SSIS service has a wrong configuration.
     pub looks_well: bool,
@@ -41,9 +42,9 @@ impl Availability {
     pub fn level(&self, estate: &Estate, world: &World) -> Level {
         let available = Level { lacking: 0, looks_well: false };
         match self {
-            Availability::Every(resources) => level_of_resources(estate, world, resources),
+            Availability::Every(resources) => availability_of_resources(estate, world, resources),
             Availability::Any(parts) => {
-                let levels = || parts.iter().map(|part| level_of_resources(estate, world, part));
+                let levels = || parts.iter().map(|part| availability_of_resources(estate, world, part));
                 let worst = Level { lacking: 1, looks_well: levels().any(|level| level.looks_well) };
                 levels().find(|level| level.lacking == 0).unwrap_or(worst)
             }
@@ -58,12 +59,12 @@ impl Availability {
     }
 }
 
-fn level_of_resources(estate: &Estate, world: &World, resources: &[ResourceId]) -> Level {
+fn availability_of_resources(estate: &Estate, world: &World, resources: &[ResourceId]) -> Level {
     if !resources.iter().all(|resource| world.serving(estate, *resource)) {
         return Level { lacking: 1, looks_well: false };
     }
     let wrong = |resource: &ResourceId| {
-        ssis::effective(estate, world, *resource).is_some_and(EffectiveConfig::is_wrong)
+        ssis::effective_config(estate, world, *resource).is_some_and(EffectiveConfig::is_wrong)
     };
     let looks_well = resources.iter().any(wrong);
     Level { lacking: u16::from(looks_well), looks_well }

@@ -21,7 +21,7 @@ pub enum Change {
     List {
         /// The accounts that the SSIS service uses on its possible owner nodes.
         accounts: Vec<String>,
-        /// The SPN to which they may then delegate.
+        /// The SPN to which the SSIS service's accounts may then delegate.
         spn: String,
     },
     /// Adds accounts to `msDS-AllowedToActOnBehalfOfOtherIdentity` of the package store's account.
@@ -75,7 +75,7 @@ impl Change {
             Change::Register { spn, account } => register_spn(directory, spn, account),
             Change::List { accounts, spn } => {
                 update_accounts(directory, accounts, |account| {
-                    account.allowed_to_delegate_to.push(spn.clone())
+                    account.allowed_to_delegate_to.push(spn.clone());
                 });
             }
             Change::AllowToAct { account, accounts } => {
@@ -138,11 +138,11 @@ impl Change {
                 "the service can then act as users who never connected to it (delegation:D-15, delegation:D-25){}",
                 every_owner_note(accounts)
             ),
-            other => other.static_side_effect().to_owned(),
+            other => other.fixed_side_effect_text().to_owned(),
         }
     }
 
-    fn static_side_effect(&self) -> &'static str {
+    fn fixed_side_effect_text(&self) -> &'static str {
         match self {
             Change::TrustForDelegation { .. } => {
                 "whoever controls the account can then act as its users on any server (delegation:D-04)"

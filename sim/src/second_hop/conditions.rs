@@ -5,7 +5,7 @@ use super::follow::simulate_store_access;
 use super::placement::RolePlacement;
 use super::regroup::{with_ssis_in_own_role, with_ssis_in_sql_role};
 use super::target::StoreTarget;
-use crate::decisions::clients::{Answer, ssis_on};
+use crate::decisions::clients::{Answer, ssis_service_on_node};
 use crate::delegation::mode::KdcMode;
 use crate::model::client::Access;
 use crate::model::estate::Estate;
@@ -13,25 +13,26 @@ use crate::model::ids::*;
 use crate::model::ssis::SqlTarget;
 use crate::world::World;
 
-/// One combination of the two conditions for a double hop, with its simulated result.
+/// One combination of Microsoft's two conditions for a double hop (SSIS and SQL Server are separate servers;
+/// the client is on neither), with its simulated result.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ConditionCase {
+pub struct DoubleHopCase {
     /// Whether SSIS and SQL Server are separate (virtual) servers.
     pub separate: bool,
     /// Whether the user is at a computer that runs neither SSIS nor SQL Server.
     pub third_computer: bool,
-    /// The result of the user's request under these conditions.
+    /// The result of the user's request to SSIS with this layout of servers and client.
     pub answer: Answer,
 }
 
 /// Simulates all four combinations of the double-hop conditions for one SQL Server instance. Returns `None`
 /// unless both SSIS and the instance are clustered and SSIS is running.
-pub fn simulate_conditions(
+pub fn simulate_double_hop_cases(
     estate: &Estate,
     placement: &RolePlacement,
     mode: KdcMode,
     target: StoreTarget,
-) -> Option<Vec<ConditionCase>> {
+) -> Option<Vec<DoubleHopCase>> {
     let StoreTarget::Msdb(SqlTarget::Clustered { resource: sql, .. }) = target else { return None };
     let world = placement.world(estate);
     let (ssis, node) = find_clustered_ssis(estate, &world)?;
@@ -50,14 +51,13 @@ pub fn simulate_conditions(
             with_client.clients[client].node = (!third_computer).then_some(node);
             grant_dcom_access(&mut with_client, client);
             let answer = simulate_store_access(&with_client, &world, mode, client, target).answer;
-            cells.push(ConditionCase { separate, third_computer, answer });
+            cells.push(DoubleHopCase { separate, third_computer, answer });
         }
     }
     Some(cells)
 }
 
-/// Grants a client DCOM access on every node, because a DCOM refusal would hide the effect of the two
-/// conditions.
+/// Grants a client DCOM access on every node, because a DCOM refusal would hide whether the double hop fails.
 fn grant_dcom_access(estate: &mut Estate, client: ClientId) {
     for node in estate.cluster.nodes.ids() {
         estate.cluster.nodes[node].dcom[client.index()] = Access::Granted;
@@ -65,15 +65,15 @@ fn grant_dcom_access(estate: &mut Estate, client: ClientId) {
 }
 
 fn find_clustered_ssis(estate: &Estate, world: &World) -> Option<(ResourceId, NodeId)> {
-    estate.cluster.nodes.ids().find_map(|node| Some((ssis_on(estate, world, node)?.1.by?, node)))
+    estate.cluster.nodes.ids().find_map(|node| Some((ssis_service_on_node(estate, world, node)?.1.by?, node)))
 }
 
-/// Former name of [`ConditionCase`].
-#[deprecated(note = "renamed: `ConditionCase`")]
+/// Former name of [`DoubleHopCase`].
+#[deprecated(note = "renamed: `DoubleHopCase`")]
 #[doc(hidden)]
-pub use self::ConditionCase as Cell;
+pub use self::DoubleHopCase as Cell;
 
-/// Former name of [`simulate_conditions`].
-#[deprecated(note = "renamed: `simulate_conditions`")]
+/// Former name of [`simulate_double_hop_cases`].
+#[deprecated(note = "renamed: `simulate_double_hop_cases`")]
 #[doc(hidden)]
-pub use self::simulate_conditions as cells;
+pub use self::simulate_double_hop_cases as cells;

@@ -40,7 +40,7 @@ fn build_directory(estate: &Estate) -> FullDirectory {
         .map(|stated| (normalize_name(&stated.name), stated.spns.is_some()))
         .collect();
     let mut assumed = Vec::new();
-    for default in expected.list {
+    for default in expected.accounts {
         let stated = states_spns.get(&normalize_name(&default.name));
         if stated != Some(&true) {
             assumed.extend(default.assumption_text);
@@ -81,13 +81,13 @@ struct DefaultAccount {
 /// The default accounts of an estate, indexed by lowercase name.
 #[derive(Default)]
 struct DefaultAccounts {
-    list: Vec<DefaultAccount>,
-    positions: BTreeMap<String, usize>,
+    accounts: Vec<DefaultAccount>,
+    index_by_name: BTreeMap<String, usize>,
 }
 
 impl DefaultAccounts {
     fn get(&self, name: &str) -> Option<&DefaultAccount> {
-        self.positions.get(&normalize_name(name)).map(|at| &self.list[*at])
+        self.index_by_name.get(&normalize_name(name)).map(|at| &self.accounts[*at])
     }
 
     /// Stops assuming the SPNs that another account lists: an SPN belongs to one account unless the estate
@@ -98,7 +98,7 @@ impl DefaultAccounts {
             .flat_map(|account| account.spns.iter().flatten())
             .map(|spn| normalize_name(spn))
             .collect();
-        for account in &mut self.list {
+        for account in &mut self.accounts {
             let count = account.spns.len();
             account.spns.retain(|spn| !listed.contains(&normalize_name(spn)));
             account.assumption_text.take_if(|_| account.spns.len() < count);
@@ -113,15 +113,15 @@ impl DefaultAccounts {
         spns: Vec<String>,
         assumed: Option<String>,
     ) {
-        match self.positions.entry(normalize_name(&name)) {
+        match self.index_by_name.entry(normalize_name(&name)) {
             Entry::Occupied(at) => {
-                let known = &mut self.list[*at.get()];
+                let known = &mut self.accounts[*at.get()];
                 known.spns.extend(spns);
                 known.assumption_text = known.assumption_text.take().or(assumed);
             }
             Entry::Vacant(at) => {
-                at.insert(self.list.len());
-                self.list.push(DefaultAccount { name, kind, spns, assumption_text: assumed });
+                at.insert(self.accounts.len());
+                self.accounts.push(DefaultAccount { name, kind, spns, assumption_text: assumed });
             }
         }
     }

@@ -3,7 +3,7 @@
 use super::domain;
 use super::names;
 use super::target::StoreTarget;
-use crate::decisions::clients::{self, Answer, Connect};
+use crate::decisions::clients::{self, Answer, ConnectOutcome};
 use crate::delegation::hop::{Hop, MiddleService, SameMachine, TargetService};
 use crate::delegation::mode::KdcMode;
 use crate::delegation::play::{simulate_hop, simulate_local_connection, simulate_single_hop};
@@ -22,7 +22,7 @@ use crate::world::World;
 /// The result of a client's attempt to reach a package store through the SSIS service.
 #[derive(Debug, Clone)]
 pub struct StoreAccess {
-    /// The result according to Microsoft's documented rules.
+    /// The result of the request according to Microsoft's documentation of SSIS, without simulating Kerberos.
     pub answer: Answer,
     /// The simulated Kerberos and NTLM exchanges; `None` if the request failed before authentication.
     pub way: Option<CredentialPath>,
@@ -70,18 +70,20 @@ pub fn simulate_store_access(
 ) -> StoreAccess {
     let (store, requested) = target.requested_store();
     let request = Request { store, action: RequestAction::List, package: None };
-    let answer = clients::ask_for(estate, world, client, request, requested);
+    let answer = clients::evaluate_request_to_store(estate, world, client, request, requested);
     let way = match answer.connect {
-        Connect::Ok => answer.store.and_then(|_| credential_path_to(estate, world, mode, &answer, target)),
+        ConnectOutcome::Ok => {
+            answer.store.and_then(|_| credential_path_to(estate, world, mode, &answer, target))
+        }
         // The steps after DCOM show whether granting access would be enough.
-        Connect::DeniedDcom => credential_path_to(estate, world, mode, &answer, target),
-        Connect::Unavailable => None,
+        ConnectOutcome::DeniedDcom => credential_path_to(estate, world, mode, &answer, target),
+        ConnectOutcome::Unavailable => None,
     };
     StoreAccess { answer, way }
 }
 
-/// Simulates the authentication behind a client's answer. Returns `None` if the request reached no SSIS
-/// service or no store.
+/// Simulates the Kerberos and NTLM authentication for a client's request to SSIS, given its result `answer`.
+/// Returns `None` if the request reached no SSIS service or no package store.
 pub fn credential_path(
     estate: &Estate,
     world: &World,
@@ -102,9 +104,9 @@ fn credential_path_to(
     let back = store_target_service(estate, world, target, node)?;
     let client = &estate.clients[answer.client];
     let directory = domain::directory(estate);
-    let policy = estate.domain.policy;
+    let policy = estate.domain.controller_policy;
     if client.node == Some(node) {
-        let hop = Hop { policy, ..Hop::single(client.credentials.clone(), back) };
+        let hop = Hop { domain_policy: policy, ..Hop::single(client.credentials.clone(), back) };
         let (kind, played) = match hop.back.same_machine {
             Some(_) => (CredentialPathKind::OneMachine, simulate_local_connection(directory, mode, &hop)),
             None => (CredentialPathKind::FromTheHost, simulate_single_hop(directory, mode, &hop)),
@@ -113,7 +115,7 @@ fn credential_path_to(
     }
     let typed = client.connects_to.as_ref().map_or("", |name| name.name.as_str());
     let front = ssis_middle_service(estate, world, answer.client, node, typed)?;
-    let hop = Hop { policy, ..Hop::new(client.credentials.clone(), front, back) };
+    let hop = Hop { domain_policy: policy, ..Hop::new(client.credentials.clone(), front, back) };
     let played = simulate_hop(directory, mode, &hop);
     let kind = if hop.back.same_machine.is_some() {
         CredentialPathKind::OneMachine

@@ -15,7 +15,7 @@ use crate::model::ids::*;
 use crate::model::service::NetworkIdentity;
 
 /// The maximum number of changes that one remedy combines.
-const MAX_CHANGES: usize = 3;
+const MAX_CHANGES_PER_REMEDY: usize = 3;
 
 /// Finds the minimal sets of changes with which the KDC allows a request, smallest first. The result is empty
 /// if the KDC allows it already.
@@ -25,9 +25,9 @@ pub fn find_kdc_remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
     };
     let fronts = ssis_network_accounts(denied);
     let changes = candidate_changes(denied, &path.hop, &fronts);
-    let directory = &relevant_directory(denied, &path.hop, &fronts);
+    let directory = &directory_subset_for_hop(denied, &path.hop, &fronts);
     let mut found: Vec<Vec<usize>> = Vec::new();
-    for size in 1..=MAX_CHANGES {
+    for size in 1..=MAX_CHANGES_PER_REMEDY {
         for set in index_combinations(changes.len(), size) {
             let contains = |smaller: &Vec<usize>| smaller.iter().all(|change| set.contains(change));
             let chosen = set.iter().map(|at| &changes[*at]);
@@ -118,19 +118,23 @@ fn candidate_changes(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) ->
 
 /// Returns a directory with only the accounts that the candidate changes can affect, and the owners of the
 /// SPNs involved.
-fn relevant_directory(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) -> Directory {
+fn directory_subset_for_hop(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) -> Directory {
     let node = denied.followed.answer.node.map(|node| &denied.estate.cluster.nodes[node].name);
     let of_node = node.map(|node| spn::dcom_spn(node)).unwrap_or_default();
     let mut accounts =
         vec![hop.client.user.as_str(), &hop.front.account, &hop.front.acts_as, &hop.back.account];
     accounts.extend(fronts.iter().map(String::as_str));
-    domain::directory(denied.estate).subset_for(&accounts, &[&hop.front.spn, &hop.back.spn, &of_node])
+    domain::directory(denied.estate).with_only_accounts(&accounts, &[&hop.front.spn, &hop.back.spn, &of_node])
 }
 
 /// Lists the accounts that the SSIS service uses on its possible owner nodes.
 fn ssis_network_accounts(denied: DeniedRequest<'_>) -> Vec<String> {
     let estate = denied.estate;
-    let here = denied.followed.answer.node.and_then(|node| clients::ssis_on(estate, denied.world, node));
+    let here = denied
+        .followed
+        .answer
+        .node
+        .and_then(|node| clients::ssis_service_on_node(estate, denied.world, node));
     let Some((service, running)) = here else { return Vec::new() };
     let account_of = |service: ServiceId| {
         let info = &estate.services[service];

@@ -1,5 +1,5 @@
-//! Decides which client can reach which SSIS package store, both by Microsoft's documented rule and by
-//! simulating a KDC. The two results are always kept separate (`delegation:D-77`).
+//! Decides which client can reach which SSIS package store, in two ways: by Microsoft's documentation of when
+//! a double hop fails, and by simulating a KDC. The two results are always kept separate (`delegation:D-77`).
 
 pub mod change;
 pub mod conditions;

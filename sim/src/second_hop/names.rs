@@ -5,7 +5,7 @@ use crate::delegation::spn::{self, SqlEndpoint};
 use crate::model::resource::{Resource, ResourceKind};
 
 /// The TCP port of a default SQL Server instance.
-const DEFAULT_PORT: u16 = 1433;
+const DEFAULT_SQL_PORT: u16 = 1433;
 
 /// Appends the DNS domain, if there is one, to a host name that has none.
 pub fn full_name(host: &str, domain: Option<&str>) -> String {
@@ -49,7 +49,7 @@ pub fn requested_sql_spn(host: &str, instance: &str, port: Option<u16>, domain: 
     let host = full_name(host, domain);
     let endpoint = match (port, is_default_instance(instance)) {
         (Some(port), _) => SqlEndpoint::Tcp(port),
-        (None, true) => SqlEndpoint::Tcp(DEFAULT_PORT),
+        (None, true) => SqlEndpoint::Tcp(DEFAULT_SQL_PORT),
         (None, false) => SqlEndpoint::NamedInstance(instance),
     };
     spn::sql_server_spn(&host, endpoint)

@@ -7,7 +7,8 @@ use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
-/// An owner node for each of some roles. By default, these are the roles that contain SSIS or SQL Server.
+/// An assignment of owner nodes to a subset of the roles. By default, these are the roles that contain SSIS
+/// or SQL Server.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct RolePlacement(pub Vec<(GroupId, NodeId)>);
 
@@ -22,14 +23,14 @@ impl RolePlacement {
         RolePlacement(roles.iter().map(|role| (*role, estate.groups[*role].owner_node)).collect())
     }
 
-    /// Lists every placement of the roles with SSIS or SQL Server, the estate's own first. Returns `None` if
-    /// there are more than `limit`.
+    /// Lists every assignment of owner nodes to the roles with SSIS or SQL Server, starting with the one that
+    /// the estate states. Returns `None` if there are more than `limit`.
     pub fn all(estate: &Estate, limit: usize) -> Option<Vec<RolePlacement>> {
         RolePlacement::all_for_roles(estate, &roles_with_ssis_or_sql(estate), limit)
     }
 
-    /// Lists every placement of the given roles, the estate's own first. Returns `None` if there are more
-    /// than `limit`.
+    /// Lists every assignment of owner nodes to the given roles, starting with the one that the estate
+    /// states. Returns `None` if there are more than `limit`.
     pub fn all_for_roles(estate: &Estate, roles: &[GroupId], limit: usize) -> Option<Vec<RolePlacement>> {
         let mut placements = vec![RolePlacement::default()];
         for &group in roles {
@@ -56,7 +57,7 @@ impl RolePlacement {
         self.0.iter().find(|(known, _)| *known == group).map(|(_, owner)| *owner)
     }
 
-    /// Builds the initial simulation state with the roles on these nodes.
+    /// Builds the initial simulation state, with each role on its assigned owner node.
     pub fn world(&self, estate: &Estate) -> World {
         let mut placed = estate.clone();
         for (group, owner) in &self.0 {

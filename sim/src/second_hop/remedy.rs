@@ -1,4 +1,4 @@
-//! Finds the changes that make a denied SSIS request succeed under Microsoft's documented rule, by simulating
+//! Finds the changes that make a denied SSIS request succeed in a way that Microsoft supports, by simulating
 //! each.
 
 use super::domain;
@@ -32,7 +32,7 @@ pub struct DeniedRequest<'a> {
     pub estate: &'a Estate,
     /// The owner nodes of the roles at the time of the request.
     pub placement: &'a RolePlacement,
-    /// The simulation state with the roles on those nodes.
+    /// The simulation state with each role on the owner node that `placement` gives.
     pub world: &'a World,
     /// The KDC implementation to simulate.
     pub mode: KdcMode,
@@ -48,7 +48,7 @@ pub struct DeniedRequest<'a> {
 pub fn remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
     match denied.followed.answer.verdict {
         RequestVerdict::DeniedDoubleHop => {
-            [try_same_role(denied), try_client_on_ssis_node(denied), try_ssis_on_client(denied)]
+            [try_ssis_in_sql_role(denied), try_client_on_ssis_node(denied), try_ssis_on_client(denied)]
                 .into_iter()
                 .flatten()
                 .collect()
@@ -79,10 +79,10 @@ fn try_granting_dcom_access(denied: DeniedRequest<'_>) -> Option<Remedy> {
 }
 
 /// Tries moving SSIS into the role of SQL Server, so that both are one virtual server.
-fn try_same_role(denied: DeniedRequest<'_>) -> Option<Remedy> {
+fn try_ssis_in_sql_role(denied: DeniedRequest<'_>) -> Option<Remedy> {
     let StoreTarget::Msdb(SqlTarget::Clustered { resource: sql, .. }) = denied.target else { return None };
     let node = denied.followed.answer.node?;
-    let ssis = clients::ssis_on(denied.estate, denied.world, node)?.1.by?;
+    let ssis = clients::ssis_service_on_node(denied.estate, denied.world, node)?.1.by?;
     let (changed, typed) = with_ssis_in_sql_role(denied.estate, ssis, sql)?;
     let group = changed.resources[ssis].group;
     let world = denied.placement.world(&changed);
@@ -113,7 +113,10 @@ fn try_client_on_ssis_node(denied: DeniedRequest<'_>) -> Option<Remedy> {
 fn try_ssis_on_client(denied: DeniedRequest<'_>) -> Option<Remedy> {
     let StoreTarget::Msdb(_) = denied.target else { return None };
     let path = denied.followed.way.as_ref().filter(|path| path.kind != CredentialPathKind::FromTheHost)?;
-    let hop = Hop { policy: path.hop.policy, ..Hop::single(path.hop.client.clone(), path.hop.back.clone()) };
+    let hop = Hop {
+        domain_policy: path.hop.domain_policy,
+        ..Hop::single(path.hop.client.clone(), path.hop.back.clone())
+    };
     let played = simulate_single_hop(domain::directory(denied.estate), denied.mode, &hop);
     let computer = &denied.estate.clients[denied.client].computer;
     let change =

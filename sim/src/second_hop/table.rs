@@ -1,4 +1,5 @@
-//! Builds the access table: the result for every client, package store and placement of roles.
+//! Builds a table of access to SSIS package stores: the result for every client, store and assignment of
+//! roles to owner nodes.
 
 use super::follow::{StoreAccess, simulate_store_access};
 use super::kdc_only::find_kdc_remedies;
@@ -9,10 +10,10 @@ use crate::delegation::mode::KdcMode;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 
-/// The maximum number of rows in an access table.
+/// The maximum number of rows in the table of which client can reach which SSIS package store.
 pub const MAX_ROWS: usize = 4_096;
 
-/// One row of the access table: the result for one client, package store and placement of roles.
+/// Whether one client can reach one SSIS package store, for one assignment of roles to owner nodes.
 #[derive(Debug, Clone)]
 pub struct Row {
     /// The client that makes the request.
@@ -23,13 +24,13 @@ pub struct Row {
     pub placement: RolePlacement,
     /// The result of the request.
     pub followed: StoreAccess,
-    /// The changes that make the request succeed under Microsoft's documented rule.
+    /// The changes that make the denied request succeed in a way that Microsoft supports.
     pub remedies: Vec<Remedy>,
     /// The changes with which the KDC would allow the request, although Microsoft does not support that.
     pub kdc_only: Vec<Remedy>,
 }
 
-/// The clients, package stores and placements to include in an access table.
+/// The clients, package stores and owner nodes for which access to SSIS packages is simulated.
 #[derive(Debug, Clone, Default)]
 pub struct Selection {
     /// The clients to include; all if the list is empty.
@@ -40,7 +41,8 @@ pub struct Selection {
     pub as_stated: bool,
 }
 
-/// Builds the access table of an estate. Returns `None` if it would have more than [`MAX_ROWS`] rows.
+/// Builds the table of which client can reach which SSIS package store. Returns `None` if it would have more
+/// than [`MAX_ROWS`] rows.
 pub fn table(estate: &Estate, mode: KdcMode, selection: &Selection) -> Option<Vec<Row>> {
     let clients: Vec<ClientId> = match selection.clients.as_slice() {
         [] => estate.clients.ids().collect(),

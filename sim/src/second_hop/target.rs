@@ -43,7 +43,8 @@ impl StoreTarget {
         targets
     }
 
-    /// Converts a store id to the target of a request.
+    /// Converts the id of an SSIS package store to the form in which a client requests it: msdb, a folder or
+    /// a file share.
     pub fn of_store(estate: &Estate, store: StoreId) -> StoreTarget {
         match estate.stores[store].kind {
             StoreKind::ClusteredMsdb(resource) => StoreTarget::Msdb(SqlTarget::Clustered { resource, store }),

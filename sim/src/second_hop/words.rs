@@ -1,7 +1,7 @@
 //! Describes the result of a simulated credential path in keywords and sentences.
 
 use super::follow::{CredentialPath, CredentialPathKind};
-use crate::delegation::played::{Arrival, HopTrace};
+use crate::delegation::played::{HopTrace, IdentityAtTarget};
 use crate::delegation::refusal::{KrbError, Refusal};
 
 /// The keyword for a connection that the KDC allows.
@@ -10,6 +10,8 @@ pub const ALLOWED: &str = "allowed";
 pub const REFUSED: &str = "refused";
 /// The keyword for a request that never involves the KDC.
 pub const NOT_ASKED: &str = "not-asked";
+
+const KDC_NOT_NEEDED: &str = "not needed, because both services run on one node";
 
 /// Returns the keyword for the KDC's answer: `allowed`, `not-asked`, the name of a Kerberos error, or
 /// `refused` for any other error.
@@ -26,16 +28,18 @@ pub fn kdc_word(path: Option<&CredentialPath>) -> &'static str {
 pub fn describe_kdc_result(path: &CredentialPath) -> String {
     match path.kind {
         CredentialPathKind::OneMachine if path.arrives() => {
-            "not needed, because both services run on one node (delegation:D-01)".to_owned()
+            format!("{KDC_NOT_NEEDED} (delegation:D-01)")
         }
         _ => describe_hop_result(&path.played),
     }
 }
 
-/// Describes the KDC's answer for a timeline: without the name of the protocol step, and without source ids.
+/// Describes the KDC's answer briefly, for the timeline of a run: a refusal has neither the name of the
+/// protocol step nor the ids of its sources.
 pub(crate) fn summarize_kdc_result(path: &CredentialPath) -> String {
     match path.played.failed().and_then(|step| step.refusal()) {
         Some(refusal) => format!("delegation fails ({refusal})"),
+        None if path.kind == CredentialPathKind::OneMachine => format!("KDC: {KDC_NOT_NEEDED}"),
         None => format!("KDC: {}", describe_hop_result(&path.played)),
     }
 }
@@ -48,8 +52,8 @@ fn describe_hop_result(trace: &HopTrace) -> String {
     }
     let mechanism_name = trace.mechanism.map_or("the user's own credentials", |mechanism| mechanism.name());
     match &trace.arrival {
-        Arrival::As(account) => format!("allowed by {mechanism_name}: the server sees `{account}`"),
-        Arrival::TicketToItself | Arrival::Anonymous | Arrival::Never => {
+        IdentityAtTarget::As(account) => format!("allowed by {mechanism_name}: the server sees `{account}`"),
+        IdentityAtTarget::TicketToItself | IdentityAtTarget::Anonymous | IdentityAtTarget::Never => {
             format!("allowed by {mechanism_name}")
         }
     }

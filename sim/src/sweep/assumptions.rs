@@ -7,7 +7,7 @@ use crate::model::assumptions::{AllowedValues, Assumption, Assumptions};
 /// The maximum number of combinations of assumption values to try.
 pub const MAX_COMBINATIONS: usize = 256;
 
-/// A value for each assumption that is varied.
+/// A value for each assumption (a behavior that Microsoft does not document) that is varied.
 pub type Combination = BTreeMap<Assumption, String>;
 
 /// The result of one sweep: the broken promises, and the assumptions that it used.
@@ -22,7 +22,8 @@ pub struct Verdicts {
 /// The results of a sweep under all combinations of assumption values.
 #[derive(Debug, Clone, Default)]
 pub struct AssumptionSensitivity {
-    /// Every simulated combination, with whether each promise is broken.
+    /// Every simulated combination of assumption values, with whether each of the estate's promises is broken
+    /// under it.
     pub played: BTreeMap<Combination, Vec<bool>>,
     /// The assumptions that were varied.
     pub knobs: BTreeSet<Assumption>,
@@ -70,7 +71,7 @@ pub fn vary(
         let (combinations, left_out) = list_combinations(stated, &varied.knobs);
         varied.left_out = left_out;
         for combination in &combinations {
-            let changed = changed_values(stated, combination);
+            let changed = values_differing_from_estate(stated, combination);
             known.entry(changed).or_insert_with_key(|changed| {
                 let verdicts = if changed.is_empty() { Some(first.clone()) } else { simulate(changed) };
                 found.extend(verdicts.iter().flat_map(|verdicts| verdicts.knobs.iter().copied()));
@@ -79,7 +80,7 @@ pub fn vary(
         }
         varied.played.clear();
         for combination in combinations {
-            match &known[&changed_values(stated, &combination)] {
+            match &known[&values_differing_from_estate(stated, &combination)] {
                 Some(broken) => drop(varied.played.insert(combination, broken.clone())),
                 None => varied.left_out += 1,
             }
@@ -114,7 +115,7 @@ fn list_combinations(stated: &Assumptions, assumptions: &BTreeSet<Assumption>) -
 }
 
 /// Returns the assumption values of a combination that differ from the estate's.
-fn changed_values(stated: &Assumptions, combination: &Combination) -> Combination {
+fn values_differing_from_estate(stated: &Assumptions, combination: &Combination) -> Combination {
     let differs = |(assumption, value): &(&Assumption, &String)| stated.text(**assumption) != **value;
     combination.iter().filter(differs).map(|(assumption, value)| (*assumption, value.clone())).collect()
 }

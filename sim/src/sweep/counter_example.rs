@@ -7,7 +7,7 @@ use crate::model::promise::Promise;
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
 use crate::run::{self, Run};
-use crate::world::choices::Stated;
+use crate::world::choices::FixedChoices;
 
 /// A scenario that reproduces a broken promise, with its run.
 #[derive(Debug, Clone)]
@@ -39,7 +39,7 @@ impl CounterExample {
             promise,
             broken.breach.at,
         );
-        let run = run::run(&scenario, &mut Stated::new(&scenario.choices));
+        let run = run::run(&scenario, &mut FixedChoices::new(&scenario.choices));
         CounterExample { run, scenario, broken_at: broken.breach.at, instead: broken.breach.instead.clone() }
     }
 

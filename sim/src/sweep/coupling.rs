@@ -25,77 +25,90 @@ use crate::model::storage::{StoreKind, Volume};
 
 /// A partition of an estate's roles into sets whose random outcomes can affect each other.
 #[derive(Debug, Clone)]
-pub struct Coupling {
+pub struct RoleCoupling {
     /// For each role, the first role of its set of coupled roles. `None` marks the set that every role
     /// depends on, which includes the core group.
-    set_leaders: IdVec<GroupId, Option<GroupId>>,
+    first_coupled_roles: IdVec<GroupId, Option<GroupId>>,
     /// The number of roles in each set of coupled roles, indexed by the set's first role.
-    set_sizes: IdVec<GroupId, usize>,
+    coupled_set_sizes: IdVec<GroupId, usize>,
 }
 
-impl Coupling {
-    /// Computes which roles are coupled by the settings of an estate.
-    pub fn from_estate(estate: &Estate) -> Coupling {
-        Coupling::from_links(estate, coupling_links(estate), quorum_roles(estate))
+impl RoleCoupling {
+    /// Computes which roles can affect each other's outcomes through the settings of an estate.
+    pub fn from_estate(estate: &Estate) -> RoleCoupling {
+        RoleCoupling::from_linked_roles(
+            estate,
+            directly_coupled_roles(estate),
+            roles_needed_for_quorum(estate),
+        )
     }
 
     /// Computes which roles are coupled in the run of a scenario, including by the settings that its script
     /// changes and the resource DLLs that it makes hang.
-    pub fn from_scenario(scenario: &Scenario) -> Coupling {
+    pub fn from_scenario(scenario: &Scenario) -> RoleCoupling {
         let estate = &scenario.estate;
-        let links = std::iter::once(estate).chain(&scenario.later).flat_map(coupling_links).collect();
+        let links = std::iter::once(estate).chain(&scenario.later).flat_map(directly_coupled_roles).collect();
         let hung = scenario.script.iter().filter_map(|step| role_with_hung_monitor(estate, &step.action));
-        Coupling::from_links(estate, links, quorum_roles(estate).chain(hung))
+        RoleCoupling::from_linked_roles(estate, links, roles_needed_for_quorum(estate).chain(hung))
     }
 
-    /// Returns which roles are coupled after one more action, which must not change a setting.
-    pub fn after_action(&self, estate: &Estate, action: &Action) -> Coupling {
-        let hung = role_with_hung_monitor(estate, action).and_then(|role| self.set_leaders[role]);
-        let first = self.set_leaders.iter().map(|first| first.filter(|first| Some(*first) != hung));
-        Coupling { set_leaders: first.collect(), set_sizes: self.set_sizes.clone() }
+    /// Returns which roles can affect each other's outcomes after one more action, which must not change a
+    /// setting.
+    pub fn after_action(&self, estate: &Estate, action: &Action) -> RoleCoupling {
+        let hung = role_with_hung_monitor(estate, action).and_then(|role| self.first_coupled_roles[role]);
+        let first = self.first_coupled_roles.iter().map(|first| first.filter(|first| Some(*first) != hung));
+        RoleCoupling {
+            first_coupled_roles: first.collect(),
+            coupled_set_sizes: self.coupled_set_sizes.clone(),
+        }
     }
 
     /// Returns whether a random outcome of one of two roles can change what happens to the other.
     pub fn are_coupled(&self, one: GroupId, other: GroupId) -> bool {
-        self.set_leaders[one].zip(self.set_leaders[other]).is_none_or(|(one, other)| one == other)
+        self.first_coupled_roles[one]
+            .zip(self.first_coupled_roles[other])
+            .is_none_or(|(one, other)| one == other)
     }
 
     /// Returns whether a role depends on nothing but the cluster itself, and nothing depends on it.
     pub fn is_independent(&self, role: GroupId) -> bool {
-        self.set_leaders[role].is_some_and(|first| self.set_sizes[first] == 1)
+        self.first_coupled_roles[role].is_some_and(|first| self.coupled_set_sizes[first] == 1)
     }
 
-    /// Returns the first role of a role's set of coupled roles; `None` if every role depends on that set.
-    pub(super) fn set_leader(&self, role: GroupId) -> Option<GroupId> {
-        self.set_leaders[role]
+    /// Returns the first of the roles that can affect this role's outcome, itself included, which identifies
+    /// their set; `None` if every role depends on that set.
+    pub(super) fn first_coupled_role(&self, role: GroupId) -> Option<GroupId> {
+        self.first_coupled_roles[role]
     }
 
     /// Builds the sets of coupled roles by joining the roles of each link, and marks the sets that contain a
     /// `shared` role, which all others depend on.
-    fn from_links(
+    fn from_linked_roles(
         estate: &Estate,
         links: Vec<Vec<GroupId>>,
         shared: impl IntoIterator<Item = GroupId>,
-    ) -> Coupling {
+    ) -> RoleCoupling {
         let mut parents: IdVec<GroupId, GroupId> = estate.groups.ids().collect();
         for link in links {
             for pair in link.windows(2) {
-                let (one, other) = (find_root(&mut parents, pair[0]), find_root(&mut parents, pair[1]));
+                let (one, other) =
+                    (find_union_root(&mut parents, pair[0]), find_union_root(&mut parents, pair[1]));
                 parents[one.max(other)] = one.min(other);
             }
         }
-        let shared: Vec<GroupId> = shared.into_iter().map(|role| find_root(&mut parents, role)).collect();
+        let shared: Vec<GroupId> =
+            shared.into_iter().map(|role| find_union_root(&mut parents, role)).collect();
         let first: IdVec<GroupId, Option<GroupId>> = (estate.groups.ids())
-            .map(|role| Some(find_root(&mut parents, role)).filter(|first| !shared.contains(first)))
+            .map(|role| Some(find_union_root(&mut parents, role)).filter(|first| !shared.contains(first)))
             .collect();
         let mut sizes: IdVec<GroupId, usize> = estate.groups.iter().map(|_| 0).collect();
         first.iter().flatten().for_each(|first| sizes[*first] += 1);
-        Coupling { set_leaders: first, set_sizes: sizes }
+        RoleCoupling { first_coupled_roles: first, coupled_set_sizes: sizes }
     }
 }
 
 /// Returns the roles on which quorum depends: the core group, and the role that serves the witness share.
-fn quorum_roles(estate: &Estate) -> impl Iterator<Item = GroupId> {
+fn roles_needed_for_quorum(estate: &Estate) -> impl Iterator<Item = GroupId> {
     let share_host = match estate.cluster.witness_share_host() {
         Some(WitnessShareHost::Resource(server)) => Some(estate.resources[server].group),
         Some(WitnessShareHost::Node(_) | WitnessShareHost::WitnessOwner) | None => None,
@@ -104,7 +117,7 @@ fn quorum_roles(estate: &Estate) -> impl Iterator<Item = GroupId> {
 }
 
 /// Returns the root of a role in a union-find forest, and shortens the path to it.
-fn find_root(parents: &mut IdVec<GroupId, GroupId>, mut role: GroupId) -> GroupId {
+fn find_union_root(parents: &mut IdVec<GroupId, GroupId>, mut role: GroupId) -> GroupId {
     while parents[role] != role {
         parents[role] = parents[parents[role]];
         role = parents[role];
@@ -123,7 +136,7 @@ pub(super) fn role_with_hung_monitor(estate: &Estate, action: &Action) -> Option
 }
 
 /// Returns the lists of roles that a setting couples directly, such as by anti-affinity or start order.
-fn coupling_links(estate: &Estate) -> Vec<Vec<GroupId>> {
+fn directly_coupled_roles(estate: &Estate) -> Vec<Vec<GroupId>> {
     let role = |resource: ResourceId| estate.resources[resource].group;
     let classes = (estate.groups.pairs())
         .flat_map(|(id, group)| group.anti_affinity_class_names.iter().map(move |class| (class, id)));
@@ -145,7 +158,8 @@ fn coupling_links(estate: &Estate) -> Vec<Vec<GroupId>> {
         first_users.map(move |first| vec![role(*first), role(id)])
     });
     let affinity = estate.affinity_rules.iter().map(|rule| rule.groups.clone());
-    let ssis = ssis_resources(estate).into_iter().chain(client_resources(estate)).map(role).collect();
+    let ssis =
+        ssis_resources(estate).into_iter().chain(resources_used_by_clients(estate)).map(role).collect();
     (roles_by_shared_item(classes)
         .chain(roles_by_shared_item(services))
         .chain(roles_by_shared_item(registry_values)))
@@ -153,7 +167,7 @@ fn coupling_links(estate: &Estate) -> Vec<Vec<GroupId>> {
     .chain(hosted_replicas)
     .chain(identifiers)
     .chain(affinity)
-    .chain(sql_server_links(estate))
+    .chain(roles_sharing_sql_instances(estate))
     .chain(estate.call_graph.roles_per_call_chain())
     .chain([ssis])
     .collect()
@@ -161,7 +175,7 @@ fn coupling_links(estate: &Estate) -> Vec<Vec<GroupId>> {
 
 /// Returns the lists of availability groups that share a SQL Server instance, with the role of that instance
 /// if it is clustered. A group without stated replicas can be on any stand-alone instance.
-fn sql_server_links(estate: &Estate) -> Vec<Vec<GroupId>> {
+fn roles_sharing_sql_instances(estate: &Estate) -> Vec<Vec<GroupId>> {
     let role = |resource: ResourceId| estate.resources[resource].group;
     let (mut links, mut uses) = (Vec::new(), Vec::new());
     for replica in estate.replicas.iter() {
@@ -186,7 +200,7 @@ fn sql_server_links(estate: &Estate) -> Vec<Vec<GroupId>> {
     links
 }
 
-/// Groups roles by the item that they use.
+/// Groups the roles that use the same item, such as a service, a registry value or an anti-affinity class.
 fn roles_by_shared_item<T: Ord>(
     uses: impl Iterator<Item = (T, GroupId)>,
 ) -> impl Iterator<Item = Vec<GroupId>> {
@@ -229,7 +243,7 @@ fn ssis_resources(estate: &Estate) -> Vec<ResourceId> {
 
 /// Returns the resources besides SSIS that a client's request uses: network names, instances with msdb, and
 /// disks with packages.
-fn client_resources(estate: &Estate) -> Vec<ResourceId> {
+fn resources_used_by_clients(estate: &Estate) -> Vec<ResourceId> {
     if estate.clients.is_empty() {
         return Vec::new();
     }

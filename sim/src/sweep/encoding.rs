@@ -6,7 +6,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::containers::sparse::Sparse;
+use crate::containers::sparse::SparseIdMap;
 use crate::decisions::polls;
 use crate::engine::canonical::{self, NOW};
 use crate::model::estate::Estate;
@@ -16,88 +16,92 @@ use crate::world::faults::Faults;
 use crate::world::{GroupSetWorld, StartWait};
 use crate::world::{NodeWorld, ResourceState, ResourceWorld, RunningPackage, World};
 
-/// The number of groups or resources in one part of an encoded state.
-const ITEMS_PER_PART: usize = 8;
+/// The number of roles or resources that are serialized into one chunk of bytes. Chunks that many simulation
+/// states share are stored once.
+const ITEMS_PER_CHUNK: usize = 8;
 
 /// An encoder that turns the simulation states of one estate into bytes, for deduplication.
 #[derive(Debug, Clone)]
 pub struct Encoding<'a> {
     estate: &'a Estate,
     /// The period after which the health checks of each resource repeat.
-    poll_periods: IdVec<ResourceId, Option<Millis>>,
+    health_check_periods: IdVec<ResourceId, Option<Millis>>,
     depends_on_time_of_day: bool,
 }
 
 /// Whether an encoding includes the times of past events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum HistoryMode {
+enum HistoryInclusion {
     Included,
     Omitted,
 }
 
-/// A simulation state encoded as a sequence of byte strings (parts). All states of an estate have the same
-/// number of parts.
+/// A simulation state serialized as a sequence of byte strings (chunks, or parts), so that states can share
+/// equal chunks. All states of an estate have the same number of chunks.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Encoded {
     bytes: Vec<u8>,
-    part_ends: Vec<u32>,
+    chunk_end_offsets: Vec<u32>,
 }
 
 impl<'a> Encoding<'a> {
     /// Creates an encoder for an estate.
     pub fn of(estate: &'a Estate) -> Encoding<'a> {
-        let poll_periods = estate.resources.ids().map(|resource| polls::poll_period(estate, resource));
+        let poll_periods =
+            estate.resources.ids().map(|resource| polls::health_check_cycle_length(estate, resource));
         Encoding {
             estate,
-            poll_periods: poll_periods.collect(),
+            health_check_periods: poll_periods.collect(),
             depends_on_time_of_day: canonical::depends_on_time_of_day(estate),
         }
     }
 
     /// Encodes the canonical form of a simulation state, so that equivalent states give equal bytes.
     pub fn encode(&self, world: &World) -> Encoded {
-        let (mut parts, ages) = self.encode_current_state(world);
-        self.encode_history(world, HistoryMode::Included, &ages, &mut parts);
-        parts.encoded
+        let (mut parts, ages) = self.encode_without_history(world);
+        self.encode_history(world, HistoryInclusion::Included, &ages, &mut parts);
+        parts.encoded_state
     }
 
-    /// Encodes a world twice: in full, and without history. The second keeps only which objects had failovers
-    /// or losses, and drops the phase of health checks that detect nothing.
+    /// Encodes a simulation state twice: in full, and without its history. The second keeps only which roles
+    /// had failovers and which nodes lost membership, and drops the timing of health checks that detect
+    /// nothing.
     pub fn encode_both(&self, world: &World) -> (Encoded, Encoded) {
-        let (mut parts, ages) = self.encode_current_state(world);
-        let mut without = PartWriter { encoded: parts.encoded.clone(), collected_times: None };
-        self.encode_history(world, HistoryMode::Included, &ages, &mut parts);
-        self.encode_history(world, HistoryMode::Omitted, &ages, &mut without);
-        (parts.encoded, without.encoded)
+        let (mut parts, ages) = self.encode_without_history(world);
+        let mut without =
+            StateChunkWriter { encoded_state: parts.encoded_state.clone(), collected_times: None };
+        self.encode_history(world, HistoryInclusion::Included, &ages, &mut parts);
+        self.encode_history(world, HistoryInclusion::Omitted, &ages, &mut without);
+        (parts.encoded_state, without.encoded_state)
     }
 
     /// Encodes a simulation state without its history, and returns when each resource entered its state.
-    fn encode_current_state(&self, world: &World) -> (PartWriter, Vec<StateAge>) {
-        let mut parts = PartWriter::default();
+    fn encode_without_history(&self, world: &World) -> (StateChunkWriter, Vec<StateEntryTime>) {
+        let mut parts = StateChunkWriter::default();
         self.encode_nodes_and_groups(world, &mut parts);
-        self.encode_other_fields(world, &mut parts);
+        self.encode_remaining_world_fields(world, &mut parts);
         let ages = self.encode_resources(world, &mut parts);
         encode_queue(world, &mut parts);
         (parts, ages)
     }
 
-    fn encode_nodes_and_groups(&self, world: &World, parts: &mut PartWriter) {
+    fn encode_nodes_and_groups(&self, world: &World, parts: &mut StateChunkWriter) {
         for node in world.nodes.iter() {
-            if canonical::has_membership_history(node) {
+            if canonical::has_past_membership_losses(node) {
                 NodeWorld { losses: Vec::new(), ..canonical::normalized_node(node, world.now) }.hash(parts);
             } else {
                 node.hash(parts);
             }
-            parts.end_part();
+            parts.end_chunk();
         }
         for (number, group) in world.groups.iter().enumerate() {
             group.hash(parts);
-            parts.end_part_if_full(number + 1 == world.groups.len(), number);
+            parts.end_chunk_if_full(number + 1 == world.groups.len(), number);
         }
     }
 
     /// Encodes the fields of a simulation state other than nodes, groups, resources and the event queue.
-    fn encode_other_fields(&self, world: &World, parts: &mut PartWriter) {
+    fn encode_remaining_world_fields(&self, world: &World, parts: &mut StateChunkWriter) {
         // Every field is named, so that a new one is not forgotten.
         let World {
             now,
@@ -162,49 +166,62 @@ impl<'a> Encoding<'a> {
         if !replication.is_empty() {
             replication.hash(parts);
         }
-        parts.end_part();
+        parts.end_chunk();
         (files, checkpoints, packages, services).hash(parts);
-        parts.end_part();
+        parts.end_chunk();
     }
 
     /// Encodes the state of each resource, and returns when each entered it.
-    fn encode_resources(&self, world: &World, parts: &mut PartWriter) -> Vec<StateAge> {
+    fn encode_resources(&self, world: &World, parts: &mut StateChunkWriter) -> Vec<StateEntryTime> {
         let mut ages = Vec::with_capacity(world.resources.len());
         for (number, resource) in world.resources.ids().enumerate() {
             let state = canonical::normalized_resource(self.estate, world, resource, |resource| {
-                self.poll_periods[resource]
+                self.health_check_periods[resource]
             });
             let is_online = state.state == ResourceState::Online;
             let is_only_poll_phase =
-                is_online && canonical::are_checks_on_schedule(self.estate, world, resource);
-            ages.push(StateAge { since: state.since, is_only_poll_phase });
+                is_online && canonical::are_health_checks_on_schedule(self.estate, world, resource);
+            ages.push(StateEntryTime {
+                entered_at: state.since,
+                affects_only_health_checks: is_only_poll_phase,
+            });
             parts.write_resource(&state);
-            parts.end_part_if_full(number + 1 == world.resources.len(), number);
+            parts.end_chunk_if_full(number + 1 == world.resources.len(), number);
         }
         ages
     }
 
     /// Encodes the history: membership losses, owner changes and restarts, then which resources entered their
     /// states at the same time, and those times.
-    fn encode_history(&self, world: &World, past: HistoryMode, ages: &[StateAge], parts: &mut PartWriter) {
+    fn encode_history(
+        &self,
+        world: &World,
+        past: HistoryInclusion,
+        ages: &[StateEntryTime],
+        parts: &mut StateChunkWriter,
+    ) {
         let (mut failovers, mut restarts) = (world.failovers.clone(), world.restarts.clone());
-        if past == HistoryMode::Omitted {
+        if past == HistoryInclusion::Omitted {
             failovers.ids().collect::<Vec<_>>().hash(parts);
-            failovers = Sparse::default();
+            failovers = SparseIdMap::default();
         }
-        canonical::normalize_histories(self.estate, world.now, &mut failovers, &mut restarts);
+        canonical::normalize_failovers_and_restarts(self.estate, world.now, &mut failovers, &mut restarts);
         parts.write_with_separate_times(|parts| (failovers, restarts).hash(parts));
         for (node, state) in world.nodes.pairs().filter(|(_, node)| !node.losses.is_empty()) {
             let counting = canonical::normalized_node(state, world.now).losses;
-            if past == HistoryMode::Omitted || !counting.is_empty() {
-                (node, (past == HistoryMode::Included).then_some(counting)).hash(parts);
+            if past == HistoryInclusion::Omitted || !counting.is_empty() {
+                (node, (past == HistoryInclusion::Included).then_some(counting)).hash(parts);
             }
         }
-        parts.end_part();
+        parts.end_chunk();
         let mut times: Vec<SimTime> = Vec::new();
         let mut last = 0;
         for (number, age) in ages.iter().enumerate() {
-            let since = if past == HistoryMode::Omitted && age.is_only_poll_phase { NOW } else { age.since };
+            let since = if past == HistoryInclusion::Omitted && age.affects_only_health_checks {
+                NOW
+            } else {
+                age.entered_at
+            };
             if times.get(last) != Some(&since) {
                 last = times.iter().position(|time| *time == since).unwrap_or_else(|| {
                     times.push(since);
@@ -212,80 +229,86 @@ impl<'a> Encoding<'a> {
                 });
             }
             parts.write_varint(last as u64);
-            parts.end_part_if_full(number + 1 == ages.len(), number);
+            parts.end_chunk_if_full(number + 1 == ages.len(), number);
         }
         times.hash(parts);
-        parts.end_part();
+        parts.end_chunk();
     }
 }
 
 /// The time at which a resource entered its state.
 #[derive(Debug, Clone, Copy)]
-struct StateAge {
-    since: SimTime,
-    /// Whether the time of the state change matters only as the phase of the resource's health checks.
-    is_only_poll_phase: bool,
+struct StateEntryTime {
+    entered_at: SimTime,
+    /// Whether the time at which the resource entered its state matters only because it sets the times of the
+    /// resource's health checks.
+    affects_only_health_checks: bool,
 }
 
-/// Encodes the scheduled events in order, and their times as a separate part.
-fn encode_queue(world: &World, parts: &mut PartWriter) {
+/// Serializes the scheduled events in order, and then their times as a separate chunk of bytes.
+fn encode_queue(world: &World, parts: &mut StateChunkWriter) {
     let due = world.queue.find(|_| true);
     due.iter().for_each(|(_, event)| event.hash(parts));
-    parts.end_part();
+    parts.end_chunk();
     due.iter().for_each(|(at, _)| canonical::rebase_time(world.now, *at).hash(parts));
-    parts.end_part();
+    parts.end_chunk();
 }
 
 impl Encoded {
     /// Returns the memory used by the encoded state, in bytes.
     pub(super) fn memory_bytes(&self) -> usize {
-        self.bytes.capacity() + self.part_ends.capacity() * size_of::<u32>()
+        self.bytes.capacity() + self.chunk_end_offsets.capacity() * size_of::<u32>()
     }
 
-    /// Appends a part with further data that distinguishes states.
+    /// Appends a chunk of bytes to the serialized simulation state, with further data that tells states
+    /// apart.
     pub fn add(&mut self, part: &impl Hash) {
-        let mut parts = PartWriter { encoded: std::mem::take(self), collected_times: None };
+        let mut parts = StateChunkWriter { encoded_state: std::mem::take(self), collected_times: None };
         part.hash(&mut parts);
-        parts.end_part();
-        *self = parts.encoded;
+        parts.end_chunk();
+        *self = parts.encoded_state;
     }
 
     /// Iterates over the byte strings that make up the encoded state.
     pub fn parts(&self) -> impl Iterator<Item = &[u8]> {
-        let starts = std::iter::once(0).chain(self.part_ends.iter().copied());
-        starts.zip(&self.part_ends).map(|(start, end)| &self.bytes[start as usize..*end as usize])
+        let starts = std::iter::once(0).chain(self.chunk_end_offsets.iter().copied());
+        starts.zip(&self.chunk_end_offsets).map(|(start, end)| &self.bytes[start as usize..*end as usize])
     }
 }
 
 /// A `Hasher` that keeps all bytes instead of hashing them, so that `Hash` serves as a serializer.
 #[derive(Default)]
-struct PartWriter {
-    encoded: Encoded,
-    /// The distinct timestamps seen so far, while they are collected into a separate part.
+struct StateChunkWriter {
+    encoded_state: Encoded,
+    /// The distinct timestamps serialized so far; `None` unless timestamps are being moved to a chunk of
+    /// bytes of their own.
     collected_times: Option<Vec<i64>>,
 }
 
-impl PartWriter {
-    /// Writes two parts: the value with its timestamps replaced by indexes, and then the timestamps.
-    fn write_with_separate_times(&mut self, write: impl FnOnce(&mut PartWriter)) {
+impl StateChunkWriter {
+    /// Serializes a value as two chunks of bytes: the value with its timestamps replaced by indexes, and then
+    /// the timestamps.
+    fn write_with_separate_times(&mut self, write: impl FnOnce(&mut StateChunkWriter)) {
         self.collected_times = Some(Vec::new());
         write(self);
-        self.end_part();
+        self.end_chunk();
         self.collected_times.take().hash(self);
-        self.end_part();
+        self.end_chunk();
     }
 
-    /// Ends the current part of the encoded state.
-    fn end_part(&mut self) {
-        self.encoded
-            .part_ends
-            .push(u32::try_from(self.encoded.bytes.len()).expect("a world has less than 4 GB"));
+    /// Ends the chunk of bytes that is being written, so that further bytes of the serialized state begin a
+    /// new one.
+    fn end_chunk(&mut self) {
+        self.encoded_state
+            .chunk_end_offsets
+            .push(u32::try_from(self.encoded_state.bytes.len()).expect("a world has less than 4 GB"));
     }
 
-    /// Ends the current part after every [`ITEMS_PER_PART`] items, and after the last.
-    fn end_part_if_full(&mut self, is_last: bool, number: usize) {
-        if is_last || number % ITEMS_PER_PART == ITEMS_PER_PART - 1 {
-            self.end_part();
+    /// Ends the current chunk of bytes after every [`ITEMS_PER_CHUNK`] roles or resources, and after the
+    /// last.
+    fn end_chunk_if_full(&mut self, is_last: bool, number: usize) {
+        if is_last || number % ITEMS_PER_CHUNK == ITEMS_PER_CHUNK - 1 {
+            self.end_chunk();
         }
     }
 
@@ -347,24 +370,24 @@ impl PartWriter {
     /// Appends a number as a varint: seven bits per byte, with the highest bit clear in the last.
     fn write_varint(&mut self, mut number: u64) {
         while number >= 0x80 {
-            self.encoded.bytes.push(number as u8 | 0x80);
+            self.encoded_state.bytes.push(number as u8 | 0x80);
             number >>= 7;
         }
-        self.encoded.bytes.push(number as u8);
+        self.encoded_state.bytes.push(number as u8);
     }
 }
 
-impl Hasher for PartWriter {
+impl Hasher for StateChunkWriter {
     fn finish(&self) -> u64 {
         unreachable!("bytes are compared, never a hash")
     }
 
     fn write(&mut self, bytes: &[u8]) {
-        self.encoded.bytes.extend_from_slice(bytes);
+        self.encoded_state.bytes.extend_from_slice(bytes);
     }
 
     fn write_u8(&mut self, number: u8) {
-        self.encoded.bytes.push(number);
+        self.encoded_state.bytes.push(number);
     }
 
     fn write_u16(&mut self, number: u16) {
@@ -407,9 +430,9 @@ mod tests {
     use super::*;
 
     fn hashed_bytes(number: &impl Hash) -> Vec<u8> {
-        let mut parts = PartWriter::default();
+        let mut parts = StateChunkWriter::default();
         number.hash(&mut parts);
-        parts.encoded.bytes
+        parts.encoded_state.bytes
     }
 
     #[test]
@@ -427,9 +450,9 @@ mod tests {
     #[test]
     fn separating_times_leaves_equal_structure() {
         let of = |moments: [u64; 3]| {
-            let mut parts = PartWriter::default();
+            let mut parts = StateChunkWriter::default();
             parts.write_with_separate_times(|parts| moments.map(SimTime).hash(parts));
-            parts.encoded.parts().map(<[u8]>::to_vec).collect::<Vec<_>>()
+            parts.encoded_state.parts().map(<[u8]>::to_vec).collect::<Vec<_>>()
         };
         let (one, other, third) = (of([5, 7, 5]), of([1, 2, 1]), of([5, 7, 7]));
         assert_eq!(one[0], other[0]);

@@ -5,11 +5,11 @@
 //! side](super::side_by_side). If they turn out to be coupled through [time](super::timing), it restarts once
 //! more.
 
-use super::coupling::{Coupling, role_with_hung_monitor};
+use super::coupling::{RoleCoupling, role_with_hung_monitor};
 use super::exhaustive::Exhaustive;
-use super::side_by_side::SideBySide;
+use super::side_by_side::IndependentRolesEnumerator;
 use super::sweep_run::SweepRun;
-use super::timing::RoundTimes;
+use super::timing::RunTimingComparison;
 use super::visited::Visited;
 use crate::model::estate::Estate;
 use crate::model::fault_class::FaultClass;
@@ -21,14 +21,14 @@ use crate::world::World;
 pub(super) struct OutcomeEnumeration<'a> {
     estate: &'a Estate,
     /// The state before the fault.
-    world: &'a World,
+    world_before_fault: &'a World,
     fault: &'a Action,
     /// The enumeration that varies independent roles in the same run; `None` if every combination must be
     /// tried.
-    side_by_side: Option<SideBySide<'a>>,
-    /// The event times of the runs that share the cluster-wide choices, while independent roles are varied in
-    /// the same run.
-    round_times: Option<RoundTimes>,
+    independent_roles_enumerator: Option<IndependentRolesEnumerator<'a>>,
+    /// The event times of the runs that make the same cluster-wide random choices; `None` unless several
+    /// independent roles are varied in each run.
+    timing_comparison: Option<RunTimingComparison>,
     /// The states that earlier runs of the same fault have reached. Only used while every combination is
     /// tried.
     pub(super) reached_states: Visited,
@@ -37,59 +37,61 @@ pub(super) struct OutcomeEnumeration<'a> {
 impl<'a> OutcomeEnumeration<'a> {
     pub(super) fn new(
         estate: &'a Estate,
-        coupling: Option<&'a Coupling>,
+        coupling: Option<&'a RoleCoupling>,
         world: &'a World,
         fault: &'a Action,
     ) -> Self {
         OutcomeEnumeration {
             estate,
-            world,
+            world_before_fault: world,
             fault,
-            side_by_side: coupling.map(SideBySide::new),
-            round_times: None,
+            independent_roles_enumerator: coupling.map(IndependentRolesEnumerator::new),
+            timing_comparison: None,
             reached_states: Visited::default(),
         }
     }
 
     /// Returns whether the next run varies several independent roles at once, and so must record its event
     /// times.
-    pub(super) fn is_side_by_side(&self) -> bool {
-        self.round_times.is_some()
+    pub(super) fn varies_roles_concurrently(&self) -> bool {
+        self.timing_comparison.is_some()
     }
 
     /// Returns the random choices for the run after this one; `None` when every outcome was tried.
     pub(super) fn next_choices(&mut self, run: &mut SweepRun<'_>) -> Option<Exhaustive> {
-        let (estate, world, choices) = (self.estate, self.world, &run.choices);
-        let Some(sets) = &mut self.side_by_side else { return choices.next() };
-        let Some(round) = &mut self.round_times else {
-            if sets.has_several_sets(choices) {
+        let (estate, world, choices) = (self.estate, self.world_before_fault, &run.choices);
+        let Some(sets) = &mut self.independent_roles_enumerator else { return choices.next() };
+        let Some(round) = &mut self.timing_comparison else {
+            if sets.involves_several_role_sets(choices) {
                 let hung = world.resources.positions(|resource| resource.faults.dll_hangs.is_some());
                 let hung = hung.into_iter().map(|resource| estate.resources[resource].group);
                 hung.chain(role_with_hung_monitor(estate, self.fault))
-                    .for_each(|role| sets.mark_cluster_wide(role));
+                    .for_each(|role| sets.mark_role_cluster_wide(role));
             }
-            if !sets.has_several_sets(choices) {
+            if !sets.involves_several_role_sets(choices) {
                 return choices.next();
             }
-            (self.round_times, self.reached_states) = (Some(RoundTimes::default()), Visited::default());
-            return Some(choices.restart_with([]));
+            (self.timing_comparison, self.reached_states) =
+                (Some(RunTimingComparison::default()), Visited::default());
+            return Some(choices.restart_with_options([]));
         };
         round.add_run(estate, sets, run.timeline.take().expect("a run side by side has a timeline"));
-        if let Some(next) = sets.next_in_round(choices) {
+        if let Some(next) = sets.next_role_choices(choices) {
             return Some(next);
         }
         let is_drained = !world.drains.is_empty() || FaultClass::of(self.fault).is_none();
-        let awaited = std::mem::take(round).awaited_varying_roles(estate, is_drained);
+        let awaited = std::mem::take(round).awaited_roles_with_varying_times(estate, is_drained);
         if awaited.is_empty() {
-            return sets.next_round(choices);
+            return sets.next_cluster_wide_choices(choices);
         }
-        awaited.into_iter().for_each(|role| sets.mark_cluster_wide(role));
-        self.round_times = None;
-        Some(choices.restart_with([]))
+        awaited.into_iter().for_each(|role| sets.mark_role_cluster_wide(role));
+        self.timing_comparison = None;
+        Some(choices.restart_with_options([]))
     }
 
-    /// Returns the roles whose random outcomes had to be tried in every combination in a run.
+    /// Returns the roles that affect each other in a run, so that every combination of their random choices
+    /// (such as the failover target) had to be simulated.
     pub(super) fn coupled_roles(&self, run: &Exhaustive) -> Vec<GroupId> {
-        self.side_by_side.as_ref().map_or_else(Vec::new, |sets| sets.coupled_roles(run))
+        self.independent_roles_enumerator.as_ref().map_or_else(Vec::new, |sets| sets.coupled_roles(run))
     }
 }

@@ -10,23 +10,24 @@ use crate::model::ids::GroupId;
 use crate::model::time::Millis;
 use crate::world::choices::{ChoicePoint, Choices, Decision};
 
-/// A [`Choices`] for depth-first enumeration: it follows a given prefix of options, and then takes the
-/// typical outcomes.
+/// A [`Choices`] that enumerates the outcomes of random choices depth first: it takes a given list of
+/// options, and then the default option of every further choice.
 #[derive(Debug, Clone, Default)]
 pub struct Exhaustive {
-    /// Whether only the typical outcome of each random choice is tried.
+    /// Whether only the default outcome of each random choice is tried: its first option, or its nominal
+    /// duration.
     pub textbook: bool,
-    /// Selects the choice points to enumerate; `None` selects all.
+    /// A filter for the kinds of random choice whose options are enumerated; `None` enumerates all.
     choice_point_filter: Option<fn(ChoicePoint) -> bool>,
-    prefix: Vec<u32>,
+    forced_options: Vec<u32>,
     /// The options to take first, by the role that they concern. Used when roles may make their random
     /// choices in another order than in the previous run.
-    prefix_by_role: BTreeMap<Option<GroupId>, VecDeque<u32>>,
+    forced_options_by_role: BTreeMap<Option<GroupId>, VecDeque<u32>>,
     /// The role that the next random choice concerns.
-    next_role: Option<GroupId>,
+    role_of_next_choice: Option<GroupId>,
     taken_options: Vec<TakenOption>,
     choice_count: usize,
-    deviations: Vec<(usize, Decision)>,
+    non_default_decisions: Vec<(usize, Decision)>,
 }
 
 /// A random choice that had several options, with the one that was taken.
@@ -38,8 +39,8 @@ pub(super) struct TakenOption {
     option_count: u32,
 }
 
-/// Advances a list of choices to the prefix of the next combination. After the last one, it empties the list
-/// and returns `false`.
+/// Advances a list of taken options like an odometer, to the options that the next run must take first. After
+/// the last combination, it empties the list and returns `false`.
 pub(super) fn advance_combination(decisions: &mut Vec<TakenOption>) -> bool {
     while let Some(last) = decisions.pop() {
         if last.index + 1 < last.option_count {
@@ -52,25 +53,32 @@ pub(super) fn advance_combination(decisions: &mut Vec<TakenOption>) -> bool {
 
 impl Exhaustive {
     /// Creates an enumerator that first takes these options, one for each choice that has several.
-    pub fn given(typical_only: bool, options: &[u32]) -> Self {
-        Exhaustive { textbook: typical_only, prefix: options.to_vec(), ..Exhaustive::default() }
+    pub fn with_prefix(typical_only: bool, options: &[u32]) -> Self {
+        Exhaustive { textbook: typical_only, forced_options: options.to_vec(), ..Exhaustive::default() }
     }
 
-    /// Creates an enumerator that varies only some choice points, and takes the typical outcome at all
-    /// others.
+    /// Former name of [`Self::with_prefix`].
+    #[deprecated(note = "renamed: `with_prefix`")]
+    #[doc(hidden)]
+    pub fn given(typical_only: bool, options: &[u32]) -> Self {
+        Self::with_prefix(typical_only, options)
+    }
+
+    /// Creates an enumerator that varies only some kinds of random choice, and takes the default outcome of
+    /// all others.
     pub(super) fn for_choice_points(sites: fn(ChoicePoint) -> bool) -> Self {
         Exhaustive { choice_point_filter: Some(sites), ..Exhaustive::default() }
     }
 
     /// Creates the enumerator for another run, in which each role first takes its options from `decisions`.
-    pub(super) fn restart_with(&self, decisions: impl IntoIterator<Item = TakenOption>) -> Self {
+    pub(super) fn restart_with_options(&self, decisions: impl IntoIterator<Item = TakenOption>) -> Self {
         let mut again = Exhaustive {
             textbook: self.textbook,
             choice_point_filter: self.choice_point_filter,
             ..Exhaustive::default()
         };
         for decision in decisions {
-            again.prefix_by_role.entry(decision.role).or_default().push_back(decision.index);
+            again.forced_options_by_role.entry(decision.role).or_default().push_back(decision.index);
         }
         again
     }
@@ -82,15 +90,15 @@ impl Exhaustive {
 
     /// Replaces the options that the enumerator takes first. They must begin with those already taken.
     pub fn extend_prefix(&mut self, options: &[u32]) {
-        self.prefix.clear();
-        self.prefix.extend_from_slice(options);
+        self.forced_options.clear();
+        self.forced_options.extend_from_slice(options);
     }
 
     /// Former name of [`Self::extend_prefix`].
     #[deprecated(note = "renamed: `extend_prefix`")]
     #[doc(hidden)]
     pub fn go_on_with(&mut self, options: &[u32]) {
-        self.extend_prefix(options)
+        self.extend_prefix(options);
     }
 
     /// Returns the option taken at each random choice that had several.
@@ -110,9 +118,16 @@ impl Exhaustive {
         self.branching_count()
     }
 
-    /// Returns the number of options that were fixed in advance for this run.
+    /// Returns the number of random choices whose option was fixed before the run began.
+    pub fn prefix_len(&self) -> usize {
+        self.forced_options.len()
+    }
+
+    /// Former name of [`Self::prefix_len`].
+    #[deprecated(note = "renamed: `prefix_len`")]
+    #[doc(hidden)]
     pub fn given_count(&self) -> usize {
-        self.prefix.len()
+        self.prefix_len()
     }
 
     /// Returns the number of random choices made so far, including those with only one option.
@@ -120,23 +135,24 @@ impl Exhaustive {
         self.choice_count
     }
 
-    /// Returns the random outcomes that were not typical, each with its position among all choices.
+    /// Returns each random choice of the run that did not take its first option or nominal duration, with its
+    /// index in the sequence of the run's random choices.
     pub fn deviations(&self) -> &[(usize, Decision)] {
-        &self.deviations
+        &self.non_default_decisions
     }
 
     /// Returns the enumerator for the next combination of random outcomes; `None` after the last.
     pub fn next(&self) -> Option<Exhaustive> {
         let mut decisions = self.taken_options.clone();
         advance_combination(&mut decisions).then(|| Exhaustive {
-            prefix: decisions.iter().map(|taken| taken.index).collect(),
-            ..self.restart_with([])
+            forced_options: decisions.iter().map(|taken| taken.index).collect(),
+            ..self.restart_with_options([])
         })
     }
 
     fn take_option(&mut self, site: ChoicePoint, options: usize) -> usize {
         self.choice_count += 1;
-        let role = self.next_role.take();
+        let role = self.role_of_next_choice.take();
         if self.textbook
             || options <= 1
             || self.choice_point_filter.is_some_and(|is_enumerated| !is_enumerated(site))
@@ -144,16 +160,16 @@ impl Exhaustive {
             return 0;
         }
         let options = u32::try_from(options).expect("there are fewer nodes than that");
-        let given = self.prefix.get(self.taken_options.len()).copied();
-        let given = given.or_else(|| self.prefix_by_role.get_mut(&role)?.pop_front());
+        let given = self.forced_options.get(self.taken_options.len()).copied();
+        let given = given.or_else(|| self.forced_options_by_role.get_mut(&role)?.pop_front());
         let option = given.map_or(0, |given| given.min(options - 1));
         self.taken_options.push(TakenOption { role, index: option, option_count: options });
         option as usize
     }
 
-    fn record_deviation(&mut self, is_typical: bool, decision: Decision) {
+    fn record_if_non_default(&mut self, is_typical: bool, decision: Decision) {
         if !is_typical {
-            self.deviations.push((self.choice_count - 1, decision));
+            self.non_default_decisions.push((self.choice_count - 1, decision));
         }
     }
 }
@@ -163,7 +179,7 @@ impl Choices for Exhaustive {
         let possible: Vec<usize> = (0..weights.len()).filter(|option| weights[*option] > 0).collect();
         let taken = self.take_option(site, possible.len());
         let option = possible[taken];
-        self.record_deviation(option == 0, Decision::Picked(site, option));
+        self.record_if_non_default(option == 0, Decision::Picked(site, option));
         option
     }
 
@@ -171,12 +187,12 @@ impl Choices for Exhaustive {
         let durations = durations(site, nominal, &range);
         let taken = self.take_option(site, durations.len());
         let lasted = durations[taken];
-        self.record_deviation(lasted == nominal, Decision::Lasted(site, lasted));
+        self.record_if_non_default(lasted == nominal, Decision::Lasted(site, lasted));
         lasted
     }
 
     fn next_concerns(&mut self, role: GroupId) {
-        self.next_role = Some(role);
+        self.role_of_next_choice = Some(role);
     }
 }
 
@@ -227,7 +243,7 @@ mod tests {
 
     #[test]
     fn deviations_say_which_decision_they_were() {
-        let mut choices = Exhaustive::given(false, &[1, 0, 2]);
+        let mut choices = Exhaustive::with_prefix(false, &[1, 0, 2]);
         make_choices(&mut choices);
         let picked = Decision::Picked(ChoicePoint::Placement, 1);
         assert_eq!(
@@ -243,7 +259,7 @@ mod tests {
         let mut choices = Exhaustive::default();
         assert_eq!(choices.duration(ChoicePoint::HeartbeatPhase, Millis(5000), range), Millis(5000));
         assert!(choices.next().is_none());
-        let mut typical_only = Exhaustive::given(true, &[]);
+        let mut typical_only = Exhaustive::with_prefix(true, &[]);
         assert_eq!(make_choices(&mut typical_only), [0, 20]);
         assert!(typical_only.next().is_none());
     }

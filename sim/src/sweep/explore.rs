@@ -4,17 +4,19 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::exhaustive::Exhaustive;
-use super::fault_injection::keep_earliest_breach;
-use super::fault_injection::{InjectionPoint, JobResult, ReachedState, inject_fault, is_visited, visit_tag};
+use super::fault_injection::keep_earliest_violation;
+use super::fault_injection::{
+    InjectionPoint, JobResult, ReachedState, inject_fault, is_visited, visited_state_tag,
+};
 use super::limits::JobBudget;
-use super::outcome_cache::{HistoryFreeState, OutcomeCache};
+use super::outcome_cache::{HistoryFreeStateId, OutcomeCache};
 use super::path::{Path, Point, initial_states_up_to};
 use super::promise_checker::Breach;
 use super::replayer::PathReplayer;
 use super::sweep_run::SweepRun;
 use super::visited::Visited;
-use super::weak_points::keep_worst;
-use super::{BrokenPromise, Exploration, ResultScope, Sweep, interchangeable};
+use super::weak_points::keep_worst_weak_points;
+use super::{BrokenPromise, Exploration, RequestedResults, Sweep, interchangeable};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
@@ -23,7 +25,7 @@ use crate::world::World;
 const BATCH_SIZE: usize = 64;
 /// The number of jobs per batch in search levels that find new states. It is small because those states stay
 /// in memory until the batch is merged.
-const STATE_FINDING_BATCH_SIZE: usize = 8;
+const NON_FINAL_LEVEL_BATCH_SIZE: usize = 8;
 
 /// The maximum number of initial states of an estate.
 const MAX_INITIAL_STATES: usize = 10_000;
@@ -31,8 +33,8 @@ const MAX_INITIAL_STATES: usize = 10_000;
 const FAULTS_PER_JOB: usize = 32;
 
 /// A unit of work for one thread: some faults to try at one state.
-struct Job {
-    point_index: u32,
+struct FaultInjectionJob {
+    search_node_index: u32,
     faults: Vec<u16>,
 }
 
@@ -41,17 +43,17 @@ pub(super) fn run_search(sweep: &mut Sweep<'_>) -> Exploration {
     let mut search = SweepSearch::default();
     search.add_initial_states(sweep);
     let scenario = sweep.scenario;
-    let mut workers: Vec<Worker<'_>> = (0..sweep.settings.threads.clamp(1, BATCH_SIZE))
-        .map(|_| Worker::new(scenario, sweep.settings.textbook))
+    let mut workers: Vec<SweepWorker<'_>> = (0..sweep.settings.threads.clamp(1, BATCH_SIZE))
+        .map(|_| SweepWorker::new(scenario, sweep.settings.textbook))
         .collect();
-    let mut level = 0..search.points.len();
+    let mut level = 0..search.search_nodes.len();
     for faults in 0..sweep.settings.faults {
-        let next = search.points.len();
+        let next = search.search_nodes.len();
         search.search_level(sweep, &mut workers, level, faults);
         for broken in &search.result.broken {
             sweep.is_promise_unbroken[broken.breach.promise] = false;
         }
-        level = next..search.points.len();
+        level = next..search.search_nodes.len();
     }
     search.finish(sweep)
 }
@@ -59,14 +61,15 @@ pub(super) fn run_search(sweep: &mut Sweep<'_>) -> Exploration {
 #[derive(Default)]
 struct SweepSearch {
     /// The search tree: every state at which a fault may be injected.
-    points: Vec<Point>,
-    visited: Visited,
-    cache: OutcomeCache,
+    search_nodes: Vec<Point>,
+    visited_states: Visited,
+    outcome_cache: OutcomeCache,
     result: Exploration,
-    /// The work units that the search has used so far.
-    work_used: u64,
+    /// The computing effort that the search has used so far, in work units (about one per resource or event
+    /// looked at).
+    work_units_used: u64,
     /// The memory used by the search tree, in bytes.
-    points_memory: usize,
+    search_tree_bytes: usize,
 }
 
 impl SweepSearch {
@@ -76,43 +79,43 @@ impl SweepSearch {
             .settings
             .most_states
             .min(MAX_INITIAL_STATES)
-            .min(1 + sweep.limits.initial_states_bytes / World::unscripted(sweep.scenario).size());
+            .min(1 + sweep.limits.max_initial_states_bytes / World::unscripted(sweep.scenario).size());
         let (starts, unsettled, are_more) =
             initial_states_up_to(sweep.scenario, sweep.settings.textbook, max_starts);
         (sweep.initial_states, self.result.restless) = (starts, unsettled);
         self.result.unvisited += u64::from(are_more);
         let numbers =
             (0..sweep.initial_states.len()).map(|number| u16::try_from(number).expect("there are few"));
-        self.points = numbers.map(Point::start).collect();
-        self.points_memory = size_of_val(self.points.as_slice());
+        self.search_nodes = numbers.map(Point::start).collect();
+        self.search_tree_bytes = size_of_val(self.search_nodes.as_slice());
     }
 
     fn search_level<'a>(
         &mut self,
         sweep: &Sweep<'a>,
-        workers: &mut [Worker<'a>],
+        workers: &mut [SweepWorker<'a>],
         level: std::ops::Range<usize>,
         faults: usize,
     ) {
         let mut broken = Vec::new();
         let is_last = faults + 1 == sweep.settings.faults;
-        let batch_size = if is_last { BATCH_SIZE } else { STATE_FINDING_BATCH_SIZE };
+        let batch_size = if is_last { BATCH_SIZE } else { NON_FINAL_LEVEL_BATCH_SIZE };
         // A single worker merges after each job, so that the next job can use the cached outcomes.
         let jobs_per_merge = if is_last && workers.len() == 1 { 1 } else { batch_size };
         // Further faults get at least half of the work.
-        let max_work = self.work_used
-            + sweep.limits.max_work.saturating_sub(self.work_used) / if is_last { 1 } else { 2 };
+        let max_work = self.work_units_used
+            + sweep.limits.max_work_units.saturating_sub(self.work_units_used) / if is_last { 1 } else { 2 };
         let mut jobs_left = level.len() * sweep.scenario.script.len().div_ceil(FAULTS_PER_JOB);
         let mut faults_left = level.len() * sweep.scenario.script.len();
         let mut jobs = level.flat_map(|point| split_into_jobs(sweep, point));
-        while jobs_left > 0 && self.work_used < max_work && !sweep.is_stopped() {
-            if sweep.scope == ResultScope::CompleteOrNothing && !self.result.is_complete() {
+        while jobs_left > 0 && self.work_units_used < max_work && !sweep.is_stopped() {
+            if sweep.requested_results == RequestedResults::CompleteOrNothing && !self.result.is_complete() {
                 break;
             }
-            let batch: Vec<Job> = jobs.by_ref().take(batch_size).collect();
+            let batch: Vec<FaultInjectionJob> = jobs.by_ref().take(batch_size).collect();
             let mut budget =
-                JobBudget::for_batch(&sweep.limits, max_work - self.work_used, batch.len(), jobs_left);
-            if sweep.scope == ResultScope::PromisesOnly
+                JobBudget::for_batch(&sweep.limits, max_work - self.work_units_used, batch.len(), jobs_left);
+            if sweep.requested_results == RequestedResults::PromisesOnly
                 && self.is_state_limit_reached(sweep)
                 && !self.result.is_complete()
             {
@@ -121,8 +124,11 @@ impl SweepSearch {
             }
 
             for jobs in batch.chunks(jobs_per_merge) {
-                let known =
-                    SharedResults { points: &self.points, visited: &self.visited, cache: &self.cache };
+                let known = SearchProgressView {
+                    search_nodes: &self.search_nodes,
+                    visited_states: &self.visited_states,
+                    outcome_cache: &self.outcome_cache,
+                };
                 let found = parallel_map(workers, jobs, |worker, job| {
                     worker.run_job(sweep, known, job, faults, budget)
                 });
@@ -133,7 +139,7 @@ impl SweepSearch {
             }
             jobs_left -= batch.len();
             if faults == 0 {
-                keep_worst(&mut self.result.weak_points);
+                keep_worst_weak_points(&mut self.result.weak_points);
             }
         }
         self.result.unvisited += faults_left as u64;
@@ -146,45 +152,53 @@ impl SweepSearch {
     fn merge_job_result(
         &mut self,
         sweep: &Sweep<'_>,
-        job: &Job,
+        job: &FaultInjectionJob,
         found: JobResult,
         broken: &mut Vec<(Breach, Path)>,
     ) {
-        self.work_used += found.work_used;
+        self.work_units_used += found.work_units_used;
         let result = &mut self.result;
         result.sequences += found.faults_injected;
-        result.courses += found.runs;
-        result.restless += found.unsettled_runs;
-        result.cut += found.truncated_faults;
+        result.courses += found.run_count;
+        result.restless += found.unsettled_run_count;
+        result.cut += found.partly_simulated_faults;
         result.coupled.extend(found.coupled_roles);
         result.unvisited += found.skipped_at_limit;
-        result.folded += found.symmetric_faults;
-        result.merged += found.duplicate_states;
+        result.folded += found.faults_skipped_by_symmetry;
+        result.merged += found.duplicate_state_count;
         result.knobs.extend(found.assumptions);
         result.weak_points.extend(found.weak_points);
-        for (breach, link) in found.breaches {
-            let mut path = Path::to(&self.points, job.point_index);
+        for (breach, link) in found.promise_violations {
+            let mut path = Path::to(&self.search_nodes, job.search_node_index);
             path.links.push(link);
-            keep_earliest_breach(broken, breach, || path);
+            keep_earliest_violation(broken, breach, || path);
         }
         for (fault, outcome) in &found.cacheable_outcomes {
-            if self.cache.memory_bytes() < sweep.limits.cache_bytes {
-                self.cache.insert(&self.points[job.point_index as usize], *fault, *outcome);
+            if self.outcome_cache.memory_bytes() < sweep.limits.max_cache_bytes {
+                self.outcome_cache.insert(
+                    &self.search_nodes[job.search_node_index as usize],
+                    *fault,
+                    *outcome,
+                );
             }
         }
-        for ReachedState { link, only_node_losses: only_losses, state, history_free_state: present } in
-            found.new_states
+        for ReachedState {
+            step_from_parent: link,
+            are_all_faults_node_losses: only_losses,
+            state,
+            history_free_state: present,
+        } in found.new_states
         {
-            if sweep.settings.merge && is_visited(&self.visited, &state, link.stage, only_losses) {
+            if sweep.settings.merge && is_visited(&self.visited_states, &state, link.stage, only_losses) {
                 self.result.merged += 1;
             } else if self.is_state_limit_reached(sweep) {
                 self.result.unvisited += 1;
             } else {
-                self.points_memory += size_of::<Point>() + size_of_val(&*link.options);
-                self.visited.insert(&state, visit_tag(link.stage, only_losses));
-                let present = present.map(|present| HistoryFreeState(self.visited.intern(&present)));
-                self.points.push(Point {
-                    before: Some(job.point_index),
+                self.search_tree_bytes += size_of::<Point>() + size_of_val(&*link.options);
+                self.visited_states.insert(&state, visited_state_tag(link.stage, only_losses));
+                let present = present.map(|present| HistoryFreeStateId(self.visited_states.intern(&present)));
+                self.search_nodes.push(Point {
+                    before: Some(job.search_node_index),
                     link,
                     only_losses,
                     history_free_state: present,
@@ -194,13 +208,14 @@ impl SweepSearch {
     }
 
     fn is_state_limit_reached(&self, sweep: &Sweep<'_>) -> bool {
-        self.visited.len() >= sweep.settings.most_states
-            || self.visited.bytes() + self.points_memory > sweep.limits.visited_bytes
+        self.visited_states.len() >= sweep.settings.most_states
+            || self.visited_states.bytes() + self.search_tree_bytes > sweep.limits.max_visited_states_bytes
     }
 
     fn finish(mut self, sweep: &mut Sweep<'_>) -> Exploration {
-        self.result.states = self.points.len();
-        self.result.memory = self.visited.bytes() + self.cache.memory_bytes() + self.points_memory;
+        self.result.states = self.search_nodes.len();
+        self.result.memory =
+            self.visited_states.bytes() + self.outcome_cache.memory_bytes() + self.search_tree_bytes;
         self.result.interrupted |= sweep.is_stopped();
         self.result.rank_weak_points();
         self.result.starts = std::mem::take(&mut sweep.initial_states);
@@ -209,46 +224,47 @@ impl SweepSearch {
 }
 
 /// Splits the faults to try at one state into jobs.
-fn split_into_jobs(sweep: &Sweep<'_>, point: usize) -> impl Iterator<Item = Job> + use<> {
+fn split_into_jobs(sweep: &Sweep<'_>, point: usize) -> impl Iterator<Item = FaultInjectionJob> + use<> {
     let point = u32::try_from(point).expect("memory ends before 32 bits do");
     let faults = sweep.scenario.script.len();
     let pieces = (0..faults).step_by(FAULTS_PER_JOB);
     pieces.map(move |from| {
         let to = (from + FAULTS_PER_JOB).min(faults);
         let faults = (from..to).map(|fault| u16::try_from(fault).expect("a script has as many lines"));
-        Job { point_index: point, faults: faults.collect() }
+        FaultInjectionJob { search_node_index: point, faults: faults.collect() }
     })
 }
 
 /// The workspace of one sweep thread: its last replayed fault sequence, and a reusable run.
-struct Worker<'a> {
+struct SweepWorker<'a> {
     replayer: PathReplayer<'a>,
     run: SweepRun<'a>,
 }
 
-impl<'a> Worker<'a> {
-    fn new(scenario: &'a Scenario, typical_only: bool) -> Worker<'a> {
+impl<'a> SweepWorker<'a> {
+    fn new(scenario: &'a Scenario, typical_only: bool) -> SweepWorker<'a> {
         let run = SweepRun::new(scenario, World::unscripted(scenario), Exhaustive::default());
-        Worker { replayer: PathReplayer::new(scenario, typical_only), run }
+        SweepWorker { replayer: PathReplayer::new(scenario, typical_only), run }
     }
 
     fn run_job(
         &mut self,
         sweep: &Sweep<'a>,
-        known: SharedResults<'_>,
-        job: &Job,
+        known: SearchProgressView<'_>,
+        job: &FaultInjectionJob,
         faults: usize,
         budget: JobBudget,
     ) -> JobResult {
         let mut found = JobResult::default();
         // Charge for replaying the path to the point, even if this worker is already there.
-        found.work_used = 16 * sweep.scenario.estate.resources.len() as u64;
-        let point = &known.points[job.point_index as usize];
-        let outcome = |fault: &u16| known.cache.get(point, *fault);
-        if sweep.interchangeable.has_no_symmetry() && job.faults.iter().all(|fault| outcome(fault).is_some())
+        found.work_units_used = 16 * sweep.scenario.estate.resources.len() as u64;
+        let point = &known.search_nodes[job.search_node_index as usize];
+        let outcome = |fault: &u16| known.outcome_cache.get(point, *fault);
+        if sweep.interchangeable_parts.has_no_symmetry()
+            && job.faults.iter().all(|fault| outcome(fault).is_some())
         {
             for outcome in job.faults.iter().filter_map(outcome) {
-                if found.work_used > budget.max_work {
+                if found.work_units_used > budget.max_work_units {
                     found.skipped_at_limit += 1;
                 } else {
                     found.count_outcome(outcome);
@@ -260,14 +276,15 @@ impl<'a> Worker<'a> {
             found.skipped_at_limit += job.faults.len() as u64;
             return found;
         }
-        let (world, timing) = self.replayer.replay_to(known.points, &sweep.initial_states, job.point_index);
+        let (world, timing) =
+            self.replayer.replay_to(known.search_nodes, &sweep.initial_states, job.search_node_index);
         let classes =
-            interchangeable::Classes::of(&sweep.scenario.estate, &sweep.interchangeable, timing, world);
+            interchangeable::Classes::of(&sweep.scenario.estate, &sweep.interchangeable_parts, timing, world);
         for fault in &job.faults {
             let action = &sweep.scenario.script[usize::from(*fault)].action;
             if !classes.is_representative(action) {
-                found.symmetric_faults += 1;
-            } else if found.work_used > budget.max_work {
+                found.faults_skipped_by_symmetry += 1;
+            } else if found.work_units_used > budget.max_work_units {
                 found.skipped_at_limit += 1;
             } else if let Some(outcome) = outcome(fault) {
                 found.count_outcome(outcome);
@@ -275,13 +292,14 @@ impl<'a> Worker<'a> {
                 let (alike, only_losses) = (classes.represented_count(action), point.only_losses);
                 let place = InjectionPoint {
                     world,
-                    timing: timing,
-                    earlier_faults: faults,
-                    only_node_losses: only_losses,
-                    represented_faults: alike,
+                    fault_timing: timing,
+                    earlier_fault_count: faults,
+                    are_all_faults_node_losses: only_losses,
+                    equivalent_fault_count: alike,
                     budget,
                 };
-                let outcome = inject_fault(sweep, &place, *fault, known.visited, &mut self.run, &mut found);
+                let outcome =
+                    inject_fault(sweep, &place, *fault, known.visited_states, &mut self.run, &mut found);
                 found.cacheable_outcomes.extend(outcome.map(|outcome| (*fault, outcome)));
             }
         }
@@ -291,10 +309,10 @@ impl<'a> Worker<'a> {
 
 /// A read-only view of the states and cached outcomes that earlier batches of jobs have found.
 #[derive(Clone, Copy)]
-struct SharedResults<'a> {
-    points: &'a [Point],
-    visited: &'a Visited,
-    cache: &'a OutcomeCache,
+struct SearchProgressView<'a> {
+    search_nodes: &'a [Point],
+    visited_states: &'a Visited,
+    outcome_cache: &'a OutcomeCache,
 }
 
 /// Maps `each` over `work`, with one thread per worker. The results are in the order of `work`.

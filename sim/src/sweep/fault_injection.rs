@@ -3,14 +3,14 @@
 use super::encoding::Encoded;
 use super::enumeration::OutcomeEnumeration;
 use super::exhaustive::Exhaustive;
-use super::limits::{JobBudget, round_work};
+use super::limits::{JobBudget, round_down_work_units};
 use super::outcome_cache::FaultOutcome;
 use super::path::{Link, Stage};
 use super::promise_checker::{Breach, PromiseChecker};
 use super::sweep_run::{EarlyEnd, FaultTiming, SweepRun};
 use super::timing::Timeline;
 use super::visited::Visited;
-use super::weak_points::keep_worst;
+use super::weak_points::keep_worst_weak_points;
 use super::weak_points::{OutageWatch, WeakPoint};
 use super::{Mode, Sweep};
 use crate::model::assumptions::AssumptionSet;
@@ -20,13 +20,13 @@ use crate::model::scenario::Action;
 use crate::model::time::SimTime;
 use crate::world::World;
 
-/// The results of one job of a sweep.
+/// The results of one job of a sweep: a few faults that one thread tried at one state.
 #[derive(Debug, Clone, Default)]
 pub(super) struct JobResult {
     /// The new states at which another fault may be injected.
     pub new_states: Vec<ReachedState>,
     /// The broken promises, each with the fault and random choices that broke it.
-    pub breaches: Vec<(Breach, Link)>,
+    pub promise_violations: Vec<(Breach, Link)>,
     /// The outages that each fault caused.
     pub weak_points: Vec<WeakPoint>,
     /// The assumptions that affected any run of the job.
@@ -34,25 +34,25 @@ pub(super) struct JobResult {
     /// The number of faults that the job injected.
     pub faults_injected: u64,
     /// The number of runs that the job simulated.
-    pub runs: u64,
+    pub run_count: u64,
     /// The number of runs aborted because the cluster did not settle.
-    pub unsettled_runs: u64,
+    pub unsettled_run_count: u64,
     /// The number of faults for which not every random outcome was simulated.
-    pub truncated_faults: u64,
+    pub partly_simulated_faults: u64,
     /// The roles that affect each other, and had too many combinations of random outcomes to simulate all.
     pub coupled_roles: Vec<GroupId>,
     /// The number of states that had been visited before.
-    pub duplicate_states: u64,
+    pub duplicate_state_count: u64,
     /// The number of faults skipped because an interchangeable one represents them.
-    pub symmetric_faults: u64,
+    pub faults_skipped_by_symmetry: u64,
     /// The number of states and faults that were skipped at a work or memory limit.
     pub skipped_at_limit: u64,
-    /// The work units that the job has used.
-    pub work_used: u64,
+    /// The computing effort that the job has used, in work units (about one per resource or event looked at).
+    pub work_units_used: u64,
     /// The memory used by the job's newly found states, in bytes.
-    states_memory: usize,
+    new_states_bytes: usize,
     /// The number of times that any promise was broken, including repeats that are not kept.
-    breach_count: u64,
+    promise_violation_count: u64,
     /// The outcomes that may be cached, each with the index of its fault.
     pub(super) cacheable_outcomes: Vec<(u16, FaultOutcome)>,
 }
@@ -61,9 +61,9 @@ pub(super) struct JobResult {
 #[derive(Debug, Clone)]
 pub(super) struct ReachedState {
     /// The fault and random choices that led to the state.
-    pub link: Link,
+    pub step_from_parent: Link,
     /// Whether all faults that led to the state were losses of nodes.
-    pub only_node_losses: bool,
+    pub are_all_faults_node_losses: bool,
     /// The encoded state, for deduplication.
     pub state: Encoded,
     /// The encoded state without history, if the outcome cache needs it.
@@ -74,25 +74,26 @@ impl JobResult {
     /// Counts the outcome of a fault, whether it was simulated or cached.
     pub(super) fn count_outcome(&mut self, outcome: FaultOutcome) {
         self.assumptions.extend(outcome.assumptions);
-        self.work_used += outcome.work;
+        self.work_units_used += outcome.work_units;
         self.faults_injected += u64::from(!outcome.is_refused);
-        self.runs += u64::from(!outcome.is_refused);
-        self.unsettled_runs += u64::from(outcome.is_aborted);
+        self.run_count += u64::from(!outcome.is_refused);
+        self.unsettled_run_count += u64::from(outcome.is_aborted);
     }
 }
 
-/// The state and the limits for injecting faults at one point of the search.
+/// A state of the search at which faults are injected, with the faults that led to it and the budget for
+/// trying more.
 pub(super) struct InjectionPoint<'a> {
     /// The state before the fault.
     pub world: &'a World,
     /// The timing of the fault, relative to the recovery from the previous one.
-    pub timing: FaultTiming,
+    pub fault_timing: FaultTiming,
     /// The number of earlier faults in the sequence.
-    pub earlier_faults: usize,
+    pub earlier_fault_count: usize,
     /// Whether all earlier faults were losses of nodes.
-    pub only_node_losses: bool,
+    pub are_all_faults_node_losses: bool,
     /// The number of interchangeable faults that the injected fault represents, itself included.
-    pub represented_faults: usize,
+    pub equivalent_fault_count: usize,
     /// The job's budget of work and memory.
     pub budget: JobBudget,
 }
@@ -109,15 +110,15 @@ pub(super) fn inject_fault(
 ) -> Option<FaultOutcome> {
     let injection = FaultInjection {
         sweep,
-        point,
+        injection_point: point,
         fault,
-        visited,
-        only_node_losses: are_all_node_losses(sweep, point, fault),
+        visited_states: visited,
+        are_all_faults_node_losses: are_all_node_losses(sweep, point, fault),
     };
-    if injection.is_site_loss() && point.earlier_faults > 0 {
+    if injection.is_site_loss() && point.earlier_fault_count > 0 {
         return None;
     }
-    let is_last = injection.is_site_loss() || point.earlier_faults + 1 == sweep.settings.faults;
+    let is_last = injection.is_site_loss() || point.earlier_fault_count + 1 == sweep.settings.faults;
     // A further fault can meet any combination of outcomes, so only the last one is tried side by side.
     let side_by_side = sweep.settings.side_by_side;
     let mut runs = 0;
@@ -128,7 +129,7 @@ pub(super) fn inject_fault(
             return (!run.depends_on_history).then_some(outcome);
         }
         OutcomeCoverage::Partial(_)
-            if side_by_side && !is_last && point.earlier_faults == 0 && !sweep.is_stopped() =>
+            if side_by_side && !is_last && point.earlier_fault_count == 0 && !sweep.is_stopped() =>
         {
             // Some states are missing, but the outages of the single fault can still be determined.
             injection.try_outcomes(true, run, found, &mut runs);
@@ -137,11 +138,11 @@ pub(super) fn inject_fault(
         OutcomeCoverage::Partial(_) | OutcomeCoverage::Complete => {}
     }
     if let OutcomeCoverage::Partial(coupled) = tried {
-        found.truncated_faults += 1;
+        found.partly_simulated_faults += 1;
         found.coupled_roles.extend(coupled.into_iter().filter(|_| is_last));
     }
     found.faults_injected += u64::from(runs > 0);
-    found.runs += runs;
+    found.run_count += runs;
     None
 }
 
@@ -156,19 +157,19 @@ enum OutcomeCoverage {
 
 /// The number of resources for which encoding a state costs about as much as one run. A fault's states are
 /// merged only once its runs have cost as much as one encoding.
-const RESOURCES_PER_RUN: usize = 32;
+const RESOURCES_ENCODED_PER_RUN_COST: usize = 32;
 
 fn are_all_node_losses(sweep: &Sweep<'_>, point: &InjectionPoint<'_>, fault: u16) -> bool {
     let action = &sweep.scenario.script[usize::from(fault)].action;
-    point.only_node_losses && FaultClass::of(action) == Some(FaultClass::Nodes)
+    point.are_all_faults_node_losses && FaultClass::of(action) == Some(FaultClass::Nodes)
 }
 
 struct FaultInjection<'a> {
     sweep: &'a Sweep<'a>,
-    point: &'a InjectionPoint<'a>,
+    injection_point: &'a InjectionPoint<'a>,
     fault: u16,
-    visited: &'a Visited,
-    only_node_losses: bool,
+    visited_states: &'a Visited,
+    are_all_faults_node_losses: bool,
 }
 
 impl<'a> FaultInjection<'a> {
@@ -181,55 +182,56 @@ impl<'a> FaultInjection<'a> {
         found: &mut JobResult,
         total: &mut u64,
     ) -> OutcomeCoverage {
-        let (sweep, point) = (self.sweep, self.point);
+        let (sweep, point) = (self.sweep, self.injection_point);
         let action = &sweep.scenario.script[usize::from(self.fault)].action;
-        let coupling = side_by_side.then_some(&sweep.coupling);
+        let coupling = side_by_side.then_some(&sweep.role_coupling);
         let mut outcomes = OutcomeEnumeration::new(&sweep.scenario.estate, coupling, point.world, action);
-        let mut next = Some(Exhaustive::given(sweep.settings.textbook, &[]));
+        let mut next = Some(Exhaustive::with_prefix(sweep.settings.textbook, &[]));
         let mut runs = 0;
         // Leave budget for the random outcomes of the later faults.
-        let max_work = found.work_used + point.budget.max_outcome_work.saturating_sub(found.work_used) / 3;
+        let max_work = found.work_units_used
+            + point.budget.max_random_outcome_work.saturating_sub(found.work_units_used) / 3;
         // Independent roles need a run for each node. Every single fault gets those runs, however many
         // faults there are.
         let min_runs =
-            if side_by_side && point.earlier_faults == 0 { 2 * point.world.nodes.len() } else { 1 };
+            if side_by_side && point.earlier_fault_count == 0 { 2 * point.world.nodes.len() } else { 1 };
         let mut distinct_points = found.weak_points.len();
         while let Some(choices) = next.take() {
             if sweep.is_stopped() {
                 return OutcomeCoverage::Partial(Vec::new());
             }
             let is_over_budget = runs >= min_runs
-                && (found.work_used > max_work
-                    || outcomes.reached_states.bytes() > sweep.limits.outcome_states_bytes);
+                && (found.work_units_used > max_work
+                    || outcomes.reached_states.bytes() > sweep.limits.max_state_bytes_per_fault);
             if runs == sweep.settings.most_states || is_over_budget {
                 return OutcomeCoverage::Partial(outcomes.coupled_roles(&run.choices));
             }
             if found.weak_points.len() > 2 * distinct_points + sweep.watched_resources.len() {
-                keep_worst(&mut found.weak_points);
+                keep_worst_weak_points(&mut found.weak_points);
                 distinct_points = found.weak_points.len();
             }
             run.begin_again(point.world, choices);
-            run.timeline = outcomes.is_side_by_side().then(Timeline::default);
+            run.timeline = outcomes.varies_roles_concurrently().then(Timeline::default);
             let merges = sweep.settings.merge
-                && !outcomes.is_side_by_side()
-                && runs >= point.world.resources.len() / RESOURCES_PER_RUN;
-            let breaches = found.breach_count;
+                && !outcomes.varies_roles_concurrently()
+                && runs >= point.world.resources.len() / RESOURCES_ENCODED_PER_RUN_COST;
+            let breaches = found.promise_violation_count;
             let result = self.simulate_run(run, merges.then_some(&mut outcomes.reached_states), found);
             let is_only_outcome = runs == 0 && run.choices.branching_count() == 0;
             let is_refused = result == Err(EarlyEnd::Refused) && is_only_outcome;
             let is_aborted = result == Err(EarlyEnd::Restless);
-            if is_only_outcome && found.breach_count == breaches {
+            if is_only_outcome && found.promise_violation_count == breaches {
                 let assumptions = if is_refused { AssumptionSet::default() } else { run.knobs };
                 return OutcomeCoverage::SingleOutcome(FaultOutcome {
                     is_refused,
                     is_aborted,
                     assumptions,
-                    work: round_work(run.work_used),
+                    work_units: round_down_work_units(run.work_units_used),
                 });
             }
-            found.unsettled_runs += u64::from(is_aborted);
+            found.unsettled_run_count += u64::from(is_aborted);
             found.assumptions.extend(run.knobs);
-            found.work_used += run.work_used;
+            found.work_units_used += run.work_units_used;
             next = outcomes.next_choices(run);
             runs += 1;
             *total += 1;
@@ -245,18 +247,18 @@ impl<'a> FaultInjection<'a> {
         found: &mut JobResult,
     ) -> Result<(), EarlyEnd> {
         let estate = &self.sweep.scenario.estate;
-        let watch = (self.point.earlier_faults == 0)
+        let watch = (self.injection_point.earlier_fault_count == 0)
             .then(|| OutageWatch::new(estate, &self.sweep.watched_resources, &run.world));
-        let given = run.choices.given_count();
-        let at = run.inject(self.fault, self.point.timing)?;
+        let given = run.choices.prefix_len();
+        let at = run.inject(self.fault, self.injection_point.fault_timing)?;
         let promise_checker = PromiseChecker::after(estate, self.applicable_promises(), at);
         let last_limit = promise_checker.latest_deadline();
-        self.report_state(run, Stage::Struck, found);
+        self.offer_state_for_next_fault(run, Stage::Struck, found);
         let mut observed = RunObserver {
             promise_checker,
             outage_watch: watch,
-            shared_choices: given,
-            moments_observed: 0,
+            replayed_choice_count: given,
+            observed_instant_count: 0,
             settled_at: None,
         };
         run.finish_moment()?;
@@ -279,34 +281,34 @@ impl<'a> FaultInjection<'a> {
         found: &mut JobResult,
     ) -> bool {
         let estate = &self.sweep.scenario.estate;
-        (self.sweep.observer)(&run.world);
-        observed.moments_observed += 1;
-        let (at_rest, stage) = (run.is_at_rest(), Stage::Moments(observed.moments_observed));
+        (self.sweep.state_observer)(&run.world);
+        observed.observed_instant_count += 1;
+        let (at_rest, stage) = (run.is_at_rest(), Stage::Moments(observed.observed_instant_count));
         for breach in observed.promise_checker.observe(estate, run, at_rest) {
-            found.breach_count += 1;
-            keep_earliest_breach(&mut found.breaches, breach, || self.path_link(run, stage));
+            found.promise_violation_count += 1;
+            keep_earliest_violation(&mut found.promise_violations, breach, || {
+                self.fault_path_step(run, stage)
+            });
         }
         if let Some(watch) = observed.outage_watch.as_mut().filter(|_| observed.settled_at.is_none()) {
             watch.observe(estate, &run.world);
-            found.work_used += watch.observation_cost();
+            found.work_units_used += watch.observation_cost();
         }
-        if seen.is_some_and(|seen| self.is_duplicate_state(run, observed, seen, &mut found.work_used)) {
-            found.weak_points.extend(
-                observed
-                    .outage_watch
-                    .iter()
-                    .flat_map(|watch| watch.ended_outages(self.fault, self.point.represented_faults)),
-            );
+        if seen.is_some_and(|seen| self.is_duplicate_state(run, observed, seen, &mut found.work_units_used)) {
+            found.weak_points.extend(observed.outage_watch.iter().flat_map(|watch| {
+                watch.ended_outages(self.fault, self.injection_point.equivalent_fault_count)
+            }));
             return true;
         }
         match (at_rest, observed.settled_at.is_some()) {
             (_, true) => {}
-            (false, false) => self.report_state(run, stage, found),
+            (false, false) => self.offer_state_for_next_fault(run, stage, found),
             (true, false) => {
-                self.report_state(run, Stage::Rest, found);
+                self.offer_state_for_next_fault(run, Stage::Rest, found);
                 let watch = observed.outage_watch.as_ref();
-                let points =
-                    watch.map(|watch| watch.conclude(estate, self.fault, self.point.represented_faults, run));
+                let points = watch.map(|watch| {
+                    watch.weak_points(estate, self.fault, self.injection_point.equivalent_fault_count, run)
+                });
                 found.weak_points.extend(points.into_iter().flatten());
                 observed.settled_at = Some(run.world.now);
             }
@@ -321,7 +323,10 @@ impl<'a> FaultInjection<'a> {
             self.sweep.is_promise_unbroken[*promise]
                 && match self.is_site_loss() {
                     true => stated.after.is_site_loss,
-                    false => stated.after.covers(self.point.earlier_faults + 1, self.only_node_losses),
+                    false => stated.after.covers(
+                        self.injection_point.earlier_fault_count + 1,
+                        self.are_all_faults_node_losses,
+                    ),
                 }
         };
         (0..self.sweep.is_promise_unbroken.len()).filter(covers)
@@ -332,42 +337,48 @@ impl<'a> FaultInjection<'a> {
         matches!(self.sweep.scenario.script[usize::from(self.fault)].action, Action::SiteLoss(_))
     }
 
-    fn path_link(&self, run: &SweepRun<'_>, stage: Stage) -> Link {
+    fn fault_path_step(&self, run: &SweepRun<'_>, stage: Stage) -> Link {
         Link { fault: self.fault, options: run.choices.options().into(), stage }
     }
 
-    /// Reports the current state as a point for the next fault, if the settings allow one here.
-    fn report_state(&self, run: &SweepRun<'_>, stage: Stage, found: &mut JobResult) {
+    /// Adds the current simulation state to those at which the next fault is injected, if the sweep's
+    /// settings allow a fault at this stage of the recovery.
+    fn offer_state_for_next_fault(&self, run: &SweepRun<'_>, stage: Stage, found: &mut JobResult) {
         let wanted = match stage {
             Stage::Rest => self.sweep.settings.mode != Mode::Stormy,
             Stage::Struck | Stage::Moments(_) => self.sweep.settings.mode != Mode::Settled,
         };
-        if !wanted || self.is_site_loss() || self.point.earlier_faults + 1 >= self.sweep.settings.faults {
+        if !wanted
+            || self.is_site_loss()
+            || self.injection_point.earlier_fault_count + 1 >= self.sweep.settings.faults
+        {
             return;
         }
-        if found.states_memory > self.point.budget.max_bytes {
+        if found.new_states_bytes > self.injection_point.budget.max_bytes {
             found.skipped_at_limit += 1;
             return;
         }
-        let is_last =
-            self.point.earlier_faults + 2 == self.sweep.settings.faults && self.sweep.settings.remember;
+        let is_last = self.injection_point.earlier_fault_count + 2 == self.sweep.settings.faults
+            && self.sweep.settings.remember;
         let (state, present) = if is_last {
-            let (state, present) = self.sweep.encoding.encode_both(&run.world);
+            let (state, present) = self.sweep.state_encoder.encode_both(&run.world);
             (state, Some(present))
         } else {
-            (self.sweep.encoding.encode(&run.world), None)
+            (self.sweep.state_encoder.encode(&run.world), None)
         };
-        found.work_used += state.memory_bytes() as u64;
-        if self.sweep.settings.merge && is_visited(self.visited, &state, stage, self.only_node_losses) {
-            found.duplicate_states += 1;
+        found.work_units_used += state.memory_bytes() as u64;
+        if self.sweep.settings.merge
+            && is_visited(self.visited_states, &state, stage, self.are_all_faults_node_losses)
+        {
+            found.duplicate_state_count += 1;
             return;
         }
-        let (link, only_losses) = (self.path_link(run, stage), self.only_node_losses);
+        let (link, only_losses) = (self.fault_path_step(run, stage), self.are_all_faults_node_losses);
         // Charge the same with or without the history-free state, so that caching changes no result.
-        found.states_memory += 2 * state.memory_bytes();
+        found.new_states_bytes += 2 * state.memory_bytes();
         found.new_states.push(ReachedState {
-            link,
-            only_node_losses: only_losses,
+            step_from_parent: link,
+            are_all_faults_node_losses: only_losses,
             state,
             history_free_state: present,
         });
@@ -383,16 +394,16 @@ impl<'a> FaultInjection<'a> {
         work: &mut u64,
     ) -> bool {
         let branching_count = run.choices.branching_count();
-        if branching_count == 0 || branching_count < observed.shared_choices {
+        if branching_count == 0 || branching_count < observed.replayed_choice_count {
             return false;
         }
         let now = run.world.now;
-        let mut state = self.sweep.encoding.encode(&run.world);
+        let mut state = self.sweep.state_encoder.encode(&run.world);
         let watched = observed.outage_watch.as_ref().map(|watch| watch.ongoing_outages(now));
         state.add(&(observed.promise_checker.remaining(now), watched, observed.settled_at.is_some()));
         *work += state.memory_bytes() as u64;
         // A single run that never settles could fill the memory.
-        seen.bytes() <= self.sweep.limits.outcome_states_bytes && !seen.insert(&state, 0)
+        seen.bytes() <= self.sweep.limits.max_state_bytes_per_fault && !seen.insert(&state, 0)
     }
 }
 
@@ -400,26 +411,30 @@ impl<'a> FaultInjection<'a> {
 struct RunObserver<'a> {
     promise_checker: PromiseChecker,
     outage_watch: Option<OutageWatch<'a>>,
-    /// The number of random choices that this run shares with an earlier one.
-    shared_choices: usize,
-    moments_observed: u32,
+    /// The number of random choices at the start of this run that repeat those of an earlier run.
+    replayed_choice_count: usize,
+    observed_instant_count: u32,
     /// The time at which the cluster first settled.
     settled_at: Option<SimTime>,
 }
 
 /// Returns the tag to store with a visited state. It encodes when the next fault is injected, and which
 /// promises still apply.
-pub(super) fn visit_tag(stage: Stage, only_losses: bool) -> u32 {
+pub(super) fn visited_state_tag(stage: Stage, only_losses: bool) -> u32 {
     stage.fault_timing() as u32 * 2 + u32::from(only_losses)
 }
 
 /// Returns whether a state was already visited with at least the same promises applying.
 pub(super) fn is_visited(visited: &Visited, state: &Encoded, stage: Stage, only_losses: bool) -> bool {
-    visited.contains(state, &[visit_tag(stage, true), visit_tag(stage, only_losses)])
+    visited.contains(state, &[visited_state_tag(stage, true), visited_state_tag(stage, only_losses)])
 }
 
 /// Keeps the earliest breach of each promise, with how it came about. Ties go to the first found.
-pub(super) fn keep_earliest_breach<T>(kept: &mut Vec<(Breach, T)>, breach: Breach, how: impl FnOnce() -> T) {
+pub(super) fn keep_earliest_violation<T>(
+    kept: &mut Vec<(Breach, T)>,
+    breach: Breach,
+    how: impl FnOnce() -> T,
+) {
     match kept.iter_mut().find(|(known, _)| known.promise == breach.promise) {
         Some(known) if breach.at < known.0.at => *known = (breach, how()),
         Some(_) => {}

@@ -1,7 +1,7 @@
 //! Finds the disk paths that are unused unless another fault moves the disk. Large clusters have far more of
 //! them than of all other faults together.
 
-use super::coupling::Coupling;
+use super::coupling::RoleCoupling;
 use super::path::initial_states_up_to;
 use super::timing::role_of_event;
 use crate::model::estate::Estate;
@@ -15,29 +15,29 @@ const MAX_INITIAL_STATES: usize = 128;
 /// The disk paths of nodes that don't own the disk and don't get it without a fault. Losing one changes
 /// nothing by itself, so one path per disk represents the others.
 #[derive(Debug, Clone)]
-pub struct IdlePaths {
+pub struct UnusedDiskPaths {
     /// For each disk, the nodes whose path to it is unused, except the first, which represents them.
-    redundant_nodes: IdVec<ResourceId, NodeSet>,
+    skipped_nodes_by_disk: IdVec<ResourceId, NodeSet>,
 }
 
-impl IdlePaths {
+impl UnusedDiskPaths {
     /// Finds the disk paths of an estate that are unused unless a fault moves the disk.
-    pub fn from_estate(estate: &Estate) -> IdlePaths {
+    pub fn from_estate(estate: &Estate) -> UnusedDiskPaths {
         let hosts = fault_free_owners(estate);
         let redundant = estate
             .resources
             .iter()
             .map(|disk| disk.possible_owners.difference(hosts[disk.group]).iter().skip(1).collect());
-        IdlePaths { redundant_nodes: redundant.collect() }
+        UnusedDiskPaths { skipped_nodes_by_disk: redundant.collect() }
     }
 
     /// Returns whether a fault is the loss of an unused disk path that another such path represents.
-    pub fn is_redundant(&self, fault: &Action) -> bool {
+    pub fn is_redundant_path_loss(&self, fault: &Action) -> bool {
         match fault {
             Action::Fault(Fault::DiskPathLoss { disk, node: Some(node) }) => {
-                self.redundant_nodes[*disk].contains(*node)
+                self.skipped_nodes_by_disk[*disk].contains(*node)
             }
-            Action::Interruption { fault, .. } => self.is_redundant(fault),
+            Action::Interruption { fault, .. } => self.is_redundant_path_loss(fault),
             _ => false,
         }
     }
@@ -47,7 +47,7 @@ impl IdlePaths {
 fn fault_free_owners(estate: &Estate) -> IdVec<GroupId, NodeSet> {
     let scenario = Scenario { horizon: SimTime(u64::MAX), ..Scenario::without_script(estate.clone()) };
     let (starts, unsettled, are_more) = initial_states_up_to(&scenario, false, MAX_INITIAL_STATES);
-    let coupling = Coupling::from_estate(estate);
+    let coupling = RoleCoupling::from_estate(estate);
     // A retry or a failback may move a role, and with it those that are coupled with it.
     let mut may_move: Vec<Option<GroupId>> = starts
         .iter()

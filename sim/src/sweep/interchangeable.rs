@@ -23,17 +23,17 @@ mod nodes;
 #[derive(Debug, Clone, Default)]
 pub struct InterchangeableParts {
     /// For each node, the first node that is interchangeable with it; empty if symmetry reduction is off.
-    nodes: Vec<NodeId>,
+    node_representatives: Vec<NodeId>,
     /// For each group, the first group that is interchangeable with it.
-    groups: Vec<GroupId>,
+    group_representatives: Vec<GroupId>,
 }
 
 impl InterchangeableParts {
     /// Finds the interchangeable nodes and groups of an estate.
     pub fn of(estate: &Estate) -> InterchangeableParts {
         InterchangeableParts {
-            nodes: nodes::representatives(estate),
-            groups: groups::representatives(estate),
+            node_representatives: nodes::node_representatives(estate),
+            group_representatives: groups::group_representatives(estate),
         }
     }
 
@@ -43,15 +43,18 @@ impl InterchangeableParts {
         if scenario.script.iter().any(|step| matches!(step.action.target().0, Object::Resource(_))) {
             InterchangeableParts::of(&scenario.estate)
         } else {
-            InterchangeableParts { nodes: nodes::representatives(&scenario.estate), groups: Vec::new() }
+            InterchangeableParts {
+                node_representatives: nodes::node_representatives(&scenario.estate),
+                group_representatives: Vec::new(),
+            }
         }
     }
 
     /// Returns whether no two nodes or groups are interchangeable.
     pub fn has_no_symmetry(&self) -> bool {
         let own = |index: usize, first: usize| index == first;
-        self.nodes.iter().enumerate().all(|(index, first)| own(index, first.index()))
-            && self.groups.iter().enumerate().all(|(index, first)| own(index, first.index()))
+        self.node_representatives.iter().enumerate().all(|(index, first)| own(index, first.index()))
+            && self.group_representatives.iter().enumerate().all(|(index, first)| own(index, first.index()))
     }
 
     /// Former name of [`Self::has_no_symmetry`].
@@ -67,12 +70,13 @@ impl InterchangeableParts {
 #[derive(Debug, Clone)]
 pub struct Classes<'a> {
     estate: &'a Estate,
-    nodes: Vec<NodeId>,
-    groups: Vec<GroupId>,
+    node_representatives: Vec<NodeId>,
+    group_representatives: Vec<GroupId>,
 }
 
 impl<'a> Classes<'a> {
-    /// Computes the classes in a state. Unless the cluster has settled, every part is its own class.
+    /// Finds the nodes and groups that are interchangeable in one simulation state. Unless the cluster has
+    /// settled, none are.
     pub fn of(
         estate: &'a Estate,
         representatives: &InterchangeableParts,
@@ -80,19 +84,22 @@ impl<'a> Classes<'a> {
         world: &World,
     ) -> Self {
         if representatives.has_no_symmetry() || timing != FaultTiming::AtRest {
-            return Classes { estate, nodes: Vec::new(), groups: Vec::new() };
+            return Classes { estate, node_representatives: Vec::new(), group_representatives: Vec::new() };
         }
-        let nodes = nodes::representatives_in_state(&representatives.nodes, world);
-        let groups = groups::representatives_in_state(estate, &representatives.groups, world);
-        Classes { estate, nodes, groups }
+        let nodes = nodes::representatives_in_state(&representatives.node_representatives, world);
+        let groups = groups::representatives_in_state(estate, &representatives.group_representatives, world);
+        Classes { estate, node_representatives: nodes, group_representatives: groups }
     }
 
     /// Returns whether a fault's target represents its class of interchangeable nodes or groups, so that the
     /// fault must be simulated.
     pub fn is_representative(&self, action: &Action) -> bool {
         let (node, group) = self.fault_target(action);
-        let is_first_node = |node: NodeId| self.nodes.get(node.index()).is_none_or(|first| *first == node);
-        let is_first = |group: GroupId| self.groups.get(group.index()).is_none_or(|first| *first == group);
+        let is_first_node =
+            |node: NodeId| self.node_representatives.get(node.index()).is_none_or(|first| *first == node);
+        let is_first = |group: GroupId| {
+            self.group_representatives.get(group.index()).is_none_or(|first| *first == group)
+        };
         node.is_none_or(is_first_node) && group.is_none_or(is_first)
     }
 
@@ -106,8 +113,10 @@ impl<'a> Classes<'a> {
     /// Returns the number of equivalent faults that a fault represents, itself included.
     pub fn represented_count(&self, action: &Action) -> usize {
         let (node, group) = self.fault_target(action);
-        let nodes = node.map_or(1, |node| self.nodes.iter().filter(|first| **first == node).count());
-        let groups = group.map_or(1, |group| self.groups.iter().filter(|first| **first == group).count());
+        let nodes =
+            node.map_or(1, |node| self.node_representatives.iter().filter(|first| **first == node).count());
+        let groups = group
+            .map_or(1, |group| self.group_representatives.iter().filter(|first| **first == group).count());
         nodes.max(1) * groups.max(1)
     }
 

@@ -17,64 +17,71 @@ const WORK_FACTOR_PER_FAULT: u64 = 20;
 
 /// The memory limits, in bytes, and the work limit of one sweep.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Limits {
+pub(super) struct SweepLimits {
     /// The memory limit for the initial states of a sweep.
-    pub(super) initial_states_bytes: usize,
+    pub(super) max_initial_states_bytes: usize,
     /// The memory limit for the set of visited states.
-    pub(super) visited_bytes: usize,
+    pub(super) max_visited_states_bytes: usize,
     /// The memory limit for the cached outcomes of the last fault of each sequence.
-    pub(super) cache_bytes: usize,
+    pub(super) max_cache_bytes: usize,
     /// The memory limit for the states that one batch of jobs finds, until they are merged.
-    pub(super) batch_bytes: usize,
+    pub(super) max_batch_bytes: usize,
     /// The memory limit per thread for the states reached by the random outcomes of one fault.
-    pub(super) outcome_states_bytes: usize,
-    pub(super) max_work: u64,
+    pub(super) max_state_bytes_per_fault: usize,
+    pub(super) max_work_units: u64,
 }
 
-impl Limits {
-    pub(super) fn from_settings(settings: &Settings) -> Limits {
+impl SweepLimits {
+    pub(super) fn from_settings(settings: &Settings) -> SweepLimits {
         let scale = settings.most_states.div_ceil(DEFAULT_MAX_STATES).max(1);
         let mib = |count: usize| (count * MIB).saturating_mul(scale);
         let work = (2..settings.faults).fold(BASE_WORK_LIMIT.saturating_mul(scale as u64), |work, _| {
             work.saturating_mul(WORK_FACTOR_PER_FAULT)
         });
-        Limits {
-            initial_states_bytes: mib(32),
-            visited_bytes: mib(128),
-            cache_bytes: mib(48),
-            batch_bytes: mib(96),
-            outcome_states_bytes: mib(16),
-            max_work: work,
+        SweepLimits {
+            max_initial_states_bytes: mib(32),
+            max_visited_states_bytes: mib(128),
+            max_cache_bytes: mib(48),
+            max_batch_bytes: mib(96),
+            max_state_bytes_per_fault: mib(16),
+            max_work_units: work,
         }
     }
 }
 
-/// The work and memory budget of one job.
+/// The limits on computing effort and memory for one job of a sweep: a few faults that one thread tries at
+/// one state.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct JobBudget {
-    /// The work limit up to which untypical random outcomes are tried.
-    pub(super) max_outcome_work: u64,
+    /// The computing effort after which a job tries only the default outcome of each fault's random choices.
+    pub(super) max_random_outcome_work: u64,
     /// The work limit after which no further fault is tried.
-    pub(super) max_work: u64,
+    pub(super) max_work_units: u64,
     /// The memory limit for the states that the job finds, in bytes.
     pub(super) max_bytes: usize,
 }
 
 impl JobBudget {
     /// Computes the budget per job of a batch, from the work and the jobs left in the search level.
-    pub(super) fn for_batch(limits: &Limits, work_left: u64, batch: usize, jobs_left: usize) -> JobBudget {
-        /// The multiple of its even share of the work that one job may take. Most jobs need little.
-        const MAX_SHARE_FACTOR: usize = 16;
+    pub(super) fn for_batch(
+        limits: &SweepLimits,
+        work_left: u64,
+        batch: usize,
+        jobs_left: usize,
+    ) -> JobBudget {
+        /// The factor by which one job may exceed its even share of the remaining work budget. It can be
+        /// large, because most jobs need little.
+        const MAX_MULTIPLE_OF_EVEN_SHARE: usize = 16;
         JobBudget {
-            max_outcome_work: work_left / batch.max(jobs_left / MAX_SHARE_FACTOR) as u64,
-            max_work: (limits.max_work / batch as u64).max(work_left / 8),
-            max_bytes: limits.batch_bytes / batch,
+            max_random_outcome_work: work_left / batch.max(jobs_left / MAX_MULTIPLE_OF_EVEN_SHARE) as u64,
+            max_work_units: (limits.max_work_units / batch as u64).max(work_left / 8),
+            max_bytes: limits.max_batch_bytes / batch,
         }
     }
 }
 
 /// Rounds a work count down to its three leading bits, so that few cached outcomes differ only by it.
-pub(super) fn round_work(work: u64) -> u64 {
+pub(super) fn round_down_work_units(work: u64) -> u64 {
     let dropped = work.checked_ilog2().unwrap_or_default().saturating_sub(2);
     work >> dropped << dropped
 }

@@ -58,7 +58,8 @@ pub struct Settings {
     pub faults: usize,
     /// Whether later faults are injected during the recovery from an earlier one, after it, or both.
     pub mode: Mode,
-    /// Whether only the typical random outcome is tried.
+    /// Whether only the default outcome of each random choice is tried: its first option, or its nominal
+    /// duration.
     pub textbook: bool,
     /// The maximum number of visited states, and of runs after one fault at one state. Above the default, it
     /// raises the limits on memory and work too.
@@ -69,7 +70,8 @@ pub struct Settings {
     pub merge: bool,
     /// Whether a fault is tried on only one of several interchangeable nodes or groups.
     pub fold: bool,
-    /// Whether the outcomes of the last faults are cached for states that differ only in irrelevant history.
+    /// Whether the outcome of the last fault of a sequence is cached, and reused in states that differ only
+    /// in past events that do not affect it.
     pub remember: bool,
     /// Whether, after the last fault, the random outcomes of independent roles are varied in the same runs
     /// instead of in every combination.
@@ -92,9 +94,9 @@ impl Default for Settings {
     }
 }
 
-/// The part of a sweep's result that the caller needs.
+/// The results that the caller needs from a sweep, so that the sweep can skip the work for others.
 #[derive(Clone, Copy, PartialEq)]
-enum ResultScope {
+enum RequestedResults {
     Everything,
     PromisesOnly,
     CompleteOrNothing,
@@ -102,17 +104,17 @@ enum ResultScope {
 
 /// The inputs and precomputed data of one sweep.
 pub(crate) struct Sweep<'a> {
-    scope: ResultScope,
+    requested_results: RequestedResults,
     scenario: &'a Scenario,
     settings: &'a Settings,
-    limits: limits::Limits,
+    limits: limits::SweepLimits,
     stop_flag: &'a AtomicBool,
-    observer: &'a (dyn Fn(&World) + Sync),
+    state_observer: &'a (dyn Fn(&World) + Sync),
     initial_states: Vec<SweepInitialState>,
     watched_resources: Vec<ResourceId>,
-    interchangeable: interchangeable::InterchangeableParts,
-    coupling: coupling::Coupling,
-    encoding: Encoding<'a>,
+    interchangeable_parts: interchangeable::InterchangeableParts,
+    role_coupling: coupling::RoleCoupling,
+    state_encoder: Encoding<'a>,
     /// For each promise, whether it is still unbroken by shorter fault sequences.
     is_promise_unbroken: Vec<bool>,
 }
@@ -126,7 +128,7 @@ impl Sweep<'_> {
 /// A broken promise, with the fault sequence that breaks it.
 #[derive(Debug, Clone)]
 pub struct BrokenPromise {
-    /// The promise and the time of its violation.
+    /// The promise of the estate that is broken, and the time of its violation.
     pub breach: Breach,
     /// The fault sequence that leads to the violation.
     pub path: Path,
@@ -173,7 +175,7 @@ pub struct Exploration {
 }
 
 impl Exploration {
-    /// Returns whether the sweep covered every sequence and outcome.
+    /// Returns whether the sweep simulated every fault sequence and every random outcome to its end.
     pub fn is_complete(&self) -> bool {
         self.unvisited == 0 && self.cut == 0 && self.restless == 0 && !self.interrupted
     }
@@ -190,7 +192,7 @@ impl Exploration {
     }
 
     fn rank_weak_points(&mut self) {
-        weak_points::keep_worst(&mut self.weak_points);
+        weak_points::keep_worst_weak_points(&mut self.weak_points);
         self.weak_points.sort_by_key(WeakPoint::rank);
     }
 }
@@ -198,18 +200,18 @@ impl Exploration {
 /// Simulates every sequence of the faults in a scenario's script (see [`vocabulary::scenario`]), until done
 /// or until `stop` is set.
 pub fn explore(scenario: &Scenario, settings: &Settings, stop: &AtomicBool) -> Exploration {
-    run_sweep(scenario, settings, ResultScope::Everything, stop, &|_| {})
+    run_sweep(scenario, settings, RequestedResults::Everything, stop, &|_| {})
 }
 
 /// Runs a sweep that only checks promises, without the weak points or an exact count of what is skipped. In a
 /// large cluster those take half of the time.
 pub fn explore_promises(scenario: &Scenario, settings: &Settings) -> Exploration {
-    run_sweep(scenario, settings, ResultScope::PromisesOnly, &AtomicBool::new(false), &|_| {})
+    run_sweep(scenario, settings, RequestedResults::PromisesOnly, &AtomicBool::new(false), &|_| {})
 }
 
 /// Runs a sweep like [`explore()`], but returns `None` as soon as it would have to skip anything.
 pub fn explore_completely(scenario: &Scenario, settings: &Settings) -> Option<Exploration> {
-    Some(run_sweep(scenario, settings, ResultScope::CompleteOrNothing, &AtomicBool::new(false), &|_| {}))
+    Some(run_sweep(scenario, settings, RequestedResults::CompleteOrNothing, &AtomicBool::new(false), &|_| {}))
         .filter(Exploration::is_complete)
 }
 
@@ -222,7 +224,7 @@ pub fn explore_with_observer(
     observer: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
     let settings = Settings { remember: false, side_by_side: false, ..settings.clone() };
-    run_sweep(scenario, &settings, ResultScope::Everything, stop, observer)
+    run_sweep(scenario, &settings, RequestedResults::Everything, stop, observer)
 }
 
 /// Former name of [`explore_with_observer`].
@@ -233,31 +235,31 @@ pub use self::explore_with_observer as explore_and_look;
 fn run_sweep(
     scenario: &Scenario,
     settings: &Settings,
-    scope: ResultScope,
+    scope: RequestedResults,
     stop: &AtomicBool,
     observer: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
     let estate = &scenario.estate;
     let mut sweep = Sweep {
-        scope: scope,
+        requested_results: scope,
         scenario,
         settings,
         stop_flag: stop,
-        observer: observer,
+        state_observer: observer,
         initial_states: Vec::new(),
-        limits: limits::Limits::from_settings(settings),
-        watched_resources: if scope == ResultScope::PromisesOnly {
+        limits: limits::SweepLimits::from_settings(settings),
+        watched_resources: if scope == RequestedResults::PromisesOnly {
             Vec::new()
         } else {
-            weak_points::watched(estate)
+            weak_points::resources_to_watch(estate)
         },
-        interchangeable: if settings.fold {
+        interchangeable_parts: if settings.fold {
             interchangeable::InterchangeableParts::for_faults(scenario)
         } else {
             interchangeable::InterchangeableParts::default()
         },
-        coupling: coupling::Coupling::from_estate(estate),
-        encoding: Encoding::of(estate),
+        role_coupling: coupling::RoleCoupling::from_estate(estate),
+        state_encoder: Encoding::of(estate),
         is_promise_unbroken: vec![true; estate.promises.len()],
     };
     explore::run_search(&mut sweep)

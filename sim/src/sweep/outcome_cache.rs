@@ -7,16 +7,17 @@
 
 use std::collections::BTreeMap;
 
-use super::fault_injection::visit_tag;
+use super::fault_injection::visited_state_tag;
 use super::path::Point;
 use super::visited::PairInterner;
 use crate::model::assumptions::AssumptionSet;
 
 /// The interned id of a simulation state without its history of failovers and membership losses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct HistoryFreeState(pub(super) u32);
+pub(super) struct HistoryFreeStateId(pub(super) u32);
 
-/// The cacheable outcome of a fault.
+/// The result of simulating one fault, reduced to what a sweep needs in order to skip the same simulation
+/// later.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct FaultOutcome {
     /// Whether the fault was refused because it cannot happen in that state.
@@ -27,7 +28,7 @@ pub(super) struct FaultOutcome {
     pub(super) assumptions: AssumptionSet,
     /// The work units that the run cost. They are charged on every cache hit too, because hits depend on the
     /// number of threads.
-    pub(super) work: u64,
+    pub(super) work_units: u64,
 }
 
 /// A cache of fault outcomes, keyed by the fault and by the state without its history.
@@ -37,8 +38,9 @@ pub(super) struct OutcomeCache {
     /// For each cache entry, its index in `distinct_outcomes`. There are few distinct outcomes.
     outcome_indexes: Vec<u16>,
     distinct_outcomes: Vec<FaultOutcome>,
-    /// The indexes of the distinct outcomes, grouped by their work units for fast lookup.
-    indexes_by_work: BTreeMap<u64, Vec<usize>>,
+    /// The indexes of the distinct cached outcomes, grouped by the computing effort that each took, for fast
+    /// lookup.
+    outcome_indexes_by_cost: BTreeMap<u64, Vec<usize>>,
 }
 
 impl OutcomeCache {
@@ -52,7 +54,7 @@ impl OutcomeCache {
     /// Caches the outcome of a fault at a state of the search.
     pub(super) fn insert(&mut self, at: &Point, fault: u16, outcome: FaultOutcome) {
         let Some(present) = at.history_free_state else { return };
-        let alike = self.indexes_by_work.entry(outcome.work).or_default();
+        let alike = self.outcome_indexes_by_cost.entry(outcome.work_units).or_default();
         let known = alike.iter().copied().find(|known| self.distinct_outcomes[*known] == outcome);
         let which = known.unwrap_or(self.distinct_outcomes.len());
         let Ok(number) = u16::try_from(which) else { return };
@@ -74,5 +76,5 @@ impl OutcomeCache {
 /// Returns the cache key for a fault at a state of the search: the fault, its timing, and which promises
 /// apply after the earlier faults.
 fn cache_key(at: &Point, fault: u16) -> u32 {
-    u32::from(fault) << 3 | visit_tag(at.link.stage, at.only_losses)
+    u32::from(fault) << 3 | visited_state_tag(at.link.stage, at.only_losses)
 }

@@ -2,7 +2,7 @@
 //! replays them when needed.
 
 use super::exhaustive::Exhaustive;
-use super::outcome_cache::HistoryFreeState;
+use super::outcome_cache::HistoryFreeStateId;
 use super::sweep_run::{EarlyEnd, FaultTiming, SweepRun};
 use crate::model::decision::Chosen;
 use crate::model::scenario::{Scenario, ScriptStep};
@@ -14,7 +14,7 @@ use crate::world::World;
 pub enum Stage {
     /// The next fault follows immediately, before any recovery.
     Struck,
-    /// The recovery is simulated through this many points in time, including that of the fault.
+    /// The next fault follows after this many distinct event times of the recovery, counting the fault's own.
     Moments(u32),
     /// The recovery is simulated until the cluster has settled.
     Rest,
@@ -65,15 +65,16 @@ impl Link {
 /// A node of the search tree: a state at which the next fault may be injected.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Point {
-    /// The index of the parent point; `None` for an initial state, whose index is in `link.fault`.
+    /// The index of the parent node in the search tree; `None` for an initial state, whose index is in
+    /// `link.fault`.
     pub before: Option<u32>,
     /// The fault and random choices that lead from the parent state to this one.
     pub link: Link,
     /// Whether all faults that led to this state were losses of nodes.
     pub only_losses: bool,
-    /// The id of this state without its history; `None` unless the last fault of a sequence is injected here
-    /// and its outcome is cached.
-    pub(super) history_free_state: Option<HistoryFreeState>,
+    /// The interned id of this state without its past failovers and membership losses; `None` unless the last
+    /// fault of a sequence is injected here and its outcome is cached.
+    pub(super) history_free_state: Option<HistoryFreeStateId>,
 }
 
 impl Point {
@@ -93,7 +94,7 @@ pub struct SweepInitialState {
     /// The simulation state just before the first fault.
     pub world: World,
     choice_count: usize,
-    untypical_choices: Vec<Chosen>,
+    non_default_choices: Vec<Chosen>,
 }
 
 /// Computes up to `max_count` initial states, one for each random outcome, and counts the outcomes that do
@@ -103,8 +104,8 @@ pub fn starts(scenario: &Scenario, typical_only: bool, max_count: usize) -> (Vec
     (starts, unsettled)
 }
 
-/// Computes up to `max_count` initial states. Also returns the number of random outcomes that do not settle,
-/// and whether there are more states.
+/// Simulates the cluster's start once for each combination of random choices, and returns up to `max_count`
+/// of the resulting states. Also returns how many starts never became stable, and whether there are more.
 pub(super) fn initial_states_up_to(
     scenario: &Scenario,
     typical_only: bool,
@@ -113,7 +114,7 @@ pub(super) fn initial_states_up_to(
     let scenario =
         Scenario { horizon: scenario.horizon, ..Scenario::without_script(scenario.estate.clone()) };
     let (mut starts, mut unsettled) = (Vec::new(), 0);
-    let mut next = Some(Exhaustive::given(typical_only, &[]));
+    let mut next = Some(Exhaustive::with_prefix(typical_only, &[]));
     while let Some(choices) = next.take_if(|_| starts.len() < max_count) {
         let mut run = SweepRun::new(&scenario, World::new(&scenario), choices);
         let result = simulate_start(&mut run);
@@ -125,7 +126,7 @@ pub(super) fn initial_states_up_to(
         let chosen = run.choices.deviations().iter();
         let chosen = chosen.map(|(number, decision)| Chosen { number: *number, decision: *decision });
         starts.push(SweepInitialState {
-            untypical_choices: chosen.collect(),
+            non_default_choices: chosen.collect(),
             choice_count: run.choices.calls(),
             world: run.world,
         });
@@ -167,8 +168,8 @@ impl Path {
         Path { start: here.link.fault, links }
     }
 
-    /// Simulates the fault sequence, and returns its final state, the time of each fault, and the untypical
-    /// random outcomes.
+    /// Simulates the fault sequence, and returns its final state, the time of each fault, and the random
+    /// choices that did not take their default outcome.
     pub fn replay(
         &self,
         scenario: &Scenario,
@@ -177,14 +178,14 @@ impl Path {
     ) -> ReplayedPath {
         let start = &starts[usize::from(self.start)];
         let mut calls = start.choice_count;
-        let (world, chosen) = (start.world.clone(), start.untypical_choices.clone());
+        let (world, chosen) = (start.world.clone(), start.non_default_choices.clone());
         let mut replayed_path = ReplayedPath { world, strikes: Vec::new(), chosen };
         let mut timing = FaultTiming::AtRest;
         for link in &self.links {
-            let choices = Exhaustive::given(typical_only, &link.options);
+            let choices = Exhaustive::with_prefix(typical_only, &link.options);
             let mut run = SweepRun::new(scenario, replayed_path.world.clone(), choices);
             let at = run.inject(link.fault, timing).expect("it was simulated before");
-            continue_run(&mut run, Stage::Struck, link.stage).expect("it was simulated before");
+            continue_to_stage(&mut run, Stage::Struck, link.stage).expect("it was simulated before");
             replayed_path.strikes.push((at, link.fault));
             calls = replayed_path.record_choices(&run, calls);
             timing = link.stage.fault_timing();
@@ -202,7 +203,7 @@ impl Path {
 }
 
 /// Continues a run from one stage of the recovery to a later one.
-pub(super) fn continue_run(run: &mut SweepRun<'_>, from: Stage, to: Stage) -> Result<(), EarlyEnd> {
+pub(super) fn continue_to_stage(run: &mut SweepRun<'_>, from: Stage, to: Stage) -> Result<(), EarlyEnd> {
     match (from, to) {
         (_, Stage::Struck) => Ok(()),
         (_, Stage::Rest) => run.run_until_settled(),
@@ -216,14 +217,14 @@ pub(super) fn continue_run(run: &mut SweepRun<'_>, from: Stage, to: Stage) -> Re
     }
 }
 
-/// The result of replaying a [`Path`].
+/// The result of simulating a fault sequence ([`Path`]) again.
 #[derive(Debug, Clone)]
 pub struct ReplayedPath {
     /// The simulation state at the end of the fault sequence.
     pub world: World,
     /// The time and script index of each fault.
     pub strikes: Vec<(SimTime, u16)>,
-    /// The random outcomes that were not typical.
+    /// The random choices of the replay that did not take their first option or nominal duration.
     pub chosen: Vec<Chosen>,
 }
 
@@ -252,7 +253,7 @@ impl ReplayedPath {
 pub type Played = ReplayedPath;
 
 /// Former name of [`SweepInitialState`].
-#[deprecated(note = "renamed: `InitialState`")]
+#[deprecated(note = "renamed: `SweepInitialState`")]
 #[doc(hidden)]
 pub use self::SweepInitialState as Start;
 

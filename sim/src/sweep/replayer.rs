@@ -1,32 +1,37 @@
-//! Replays the path to a point of the search, keeping the world at each point on it. Consecutive points share
-//! most of their path, so only the rest is simulated.
+//! Replays the fault sequence that leads to a node of a sweep's search tree, keeping the simulation state
+//! after each fault. Consecutive nodes share most of their sequence, so only the rest is simulated.
 
 use super::exhaustive::Exhaustive;
-use super::path::{Link, Point, Stage, SweepInitialState, continue_run};
+use super::path::{Link, Point, Stage, SweepInitialState, continue_to_stage};
 use super::sweep_run::{FaultTiming, SweepRun};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
-/// The most recently replayed path, with the run at each of its points.
+/// A cache of the most recently replayed fault sequence, with the simulation run after each of its faults.
 pub(super) struct PathReplayer<'a> {
     scenario: &'a Scenario,
-    typical_only: bool,
-    root_point: Option<u32>,
+    uses_default_choices_only: bool,
+    root_node_index: Option<u32>,
     /// The runs at each step of the last replayed fault sequence. Entries left over from longer ones are
     /// reused.
-    replayed_points: Vec<ReplayedPoint<'a>>,
+    replayed_nodes: Vec<ReplayedSearchNode<'a>>,
 }
 
-struct ReplayedPoint<'a> {
+struct ReplayedSearchNode<'a> {
     /// The index of the search tree node, and the step that leads to it; `None` if the entry is stale.
-    point_and_link: Option<(u32, Link)>,
+    node_index_and_step: Option<(u32, Link)>,
     run: SweepRun<'a>,
 }
 
 impl<'a> PathReplayer<'a> {
     /// Creates an empty replay cache.
     pub(super) fn new(scenario: &'a Scenario, typical_only: bool) -> PathReplayer<'a> {
-        PathReplayer { scenario, typical_only: typical_only, root_point: None, replayed_points: Vec::new() }
+        PathReplayer {
+            scenario,
+            uses_default_choices_only: typical_only,
+            root_node_index: None,
+            replayed_nodes: Vec::new(),
+        }
     }
 
     /// Replays the fault sequence to a node of the search tree, and returns its state and the timing of the
@@ -38,60 +43,63 @@ impl<'a> PathReplayer<'a> {
         point: u32,
     ) -> (&'t World, FaultTiming) {
         let (start, path) = path_from_root(points, point);
-        if self.root_point.replace(start) != Some(start) {
-            self.replayed_points.iter_mut().for_each(|replayed| replayed.point_and_link = None);
+        if self.root_node_index.replace(start) != Some(start) {
+            self.replayed_nodes.iter_mut().for_each(|replayed| replayed.node_index_and_step = None);
         }
         let base = &starts[usize::from(points[start as usize].link.fault)].world;
         for (depth, next) in path.iter().enumerate() {
             if !self.is_replayed(depth, *next) {
-                self.replay_link(depth, base, *next, &points[*next as usize].link);
+                self.replay_path_step(depth, base, *next, &points[*next as usize].link);
             }
         }
-        self.replayed_points[path.len()..].iter_mut().for_each(|replayed| replayed.point_and_link = None);
+        self.replayed_nodes[path.len()..].iter_mut().for_each(|replayed| replayed.node_index_and_step = None);
         match path.last() {
             None => (base, FaultTiming::AtRest),
             Some(last) => {
                 let stage = points[*last as usize].link.stage;
-                (&self.replayed_points[path.len() - 1].run.world, stage.fault_timing())
+                (&self.replayed_nodes[path.len() - 1].run.world, stage.fault_timing())
             }
         }
     }
 
     fn is_replayed(&self, depth: usize, point: u32) -> bool {
-        let at = self.replayed_points.get(depth).and_then(|replayed| replayed.point_and_link.as_ref());
+        let at = self.replayed_nodes.get(depth).and_then(|replayed| replayed.node_index_and_step.as_ref());
         at.is_some_and(|(replayed, _)| *replayed == point)
     }
 
     /// Simulates one step of a fault sequence, from the parent state or from an earlier stage of the same
     /// step.
-    fn replay_link(&mut self, depth: usize, base: &World, point: u32, link: &Link) {
-        if self.replayed_points.len() == depth {
+    fn replay_path_step(&mut self, depth: usize, base: &World, point: u32, link: &Link) {
+        if self.replayed_nodes.len() == depth {
             let run = SweepRun::new(self.scenario, base.clone(), Exhaustive::default());
-            self.replayed_points.push(ReplayedPoint { point_and_link: None, run });
+            self.replayed_nodes.push(ReplayedSearchNode { node_index_and_step: None, run });
         }
-        let (before, from_here) = self.replayed_points.split_at_mut(depth);
+        let (before, from_here) = self.replayed_nodes.split_at_mut(depth);
         let [here, later @ ..] = from_here else { unreachable!("it was pushed") };
-        later.iter_mut().for_each(|replayed| replayed.point_and_link = None);
+        later.iter_mut().for_each(|replayed| replayed.node_index_and_step = None);
         let run = &mut here.run;
-        let result = match here.point_and_link.take() {
+        let result = match here.node_index_and_step.take() {
             Some((_, between)) if between.is_prefix_of(link) => {
                 run.choices.extend_prefix(&link.options);
-                continue_run(run, between.stage, link.stage)
+                continue_to_stage(run, between.stage, link.stage)
             }
             _ => {
                 let (world, timing) = match before.last() {
                     None => (base, FaultTiming::AtRest),
-                    Some(ReplayedPoint { point_and_link: at, run }) => {
+                    Some(ReplayedSearchNode { node_index_and_step: at, run }) => {
                         let (_, link) = at.as_ref().expect("the way is passed in order");
                         (&run.world, link.stage.fault_timing())
                     }
                 };
-                run.begin_again(world, Exhaustive::given(self.typical_only, &link.options));
-                run.inject(link.fault, timing).and_then(|_| continue_run(run, Stage::Struck, link.stage))
+                run.begin_again(
+                    world,
+                    Exhaustive::with_prefix(self.uses_default_choices_only, &link.options),
+                );
+                run.inject(link.fault, timing).and_then(|_| continue_to_stage(run, Stage::Struck, link.stage))
             }
         };
         result.expect("it was simulated before");
-        here.point_and_link = Some((point, link.clone()));
+        here.node_index_and_step = Some((point, link.clone()));
     }
 }
 

@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::coupling::Coupling;
+use super::coupling::RoleCoupling;
 use super::exhaustive::{Exhaustive, TakenOption, advance_combination};
 use crate::model::decision::ChoicePoint;
 use crate::model::ids::GroupId;
@@ -28,16 +28,16 @@ pub struct RunLimitReached {
 /// Every result that a role can have in any combination occurs in one of these runs. Its times may be those
 /// of a shorter wait for other roles; [`explore`](super::explore()) accounts for that too.
 pub fn for_each_outcome(
-    coupling: &Coupling,
+    coupling: &RoleCoupling,
     sites: fn(ChoicePoint) -> bool,
     max_runs: usize,
     mut run: impl FnMut(&mut Exhaustive),
 ) -> Result<(), RunLimitReached> {
-    let mut sets = SideBySide::new(coupling);
+    let mut sets = IndependentRolesEnumerator::new(coupling);
     let mut choices = Exhaustive::for_choice_points(sites);
     for runs in 1.. {
         run(&mut choices);
-        match sets.next_in_round(&choices).or_else(|| sets.next_round(&choices)) {
+        match sets.next_role_choices(&choices).or_else(|| sets.next_cluster_wide_choices(&choices)) {
             None => break,
             Some(_) if runs >= max_runs => {
                 return Err(RunLimitReached { coupled_roles: sets.coupled_roles(&choices) });
@@ -50,80 +50,85 @@ pub fn for_each_outcome(
 
 /// An enumeration of random outcomes that varies independent sets of roles in the same run. A set of roles
 /// that affect each other is identified by its first role.
-pub(super) struct SideBySide<'a> {
-    coupling: &'a Coupling,
+pub(super) struct IndependentRolesEnumerator<'a> {
+    role_coupling: &'a RoleCoupling,
     /// The sets of roles whose random choices count as the whole cluster's, because other sets depend on
     /// them.
-    cluster_wide_sets: BTreeSet<GroupId>,
+    cluster_wide_role_sets: BTreeSet<GroupId>,
     /// The sets of roles that have had each of their outcomes under the current cluster-wide choices.
-    finished_sets: BTreeSet<GroupId>,
+    exhausted_role_sets: BTreeSet<GroupId>,
 }
 
-impl<'a> SideBySide<'a> {
-    pub(super) fn new(coupling: &'a Coupling) -> Self {
-        SideBySide { coupling, cluster_wide_sets: BTreeSet::new(), finished_sets: BTreeSet::new() }
+impl<'a> IndependentRolesEnumerator<'a> {
+    pub(super) fn new(coupling: &'a RoleCoupling) -> Self {
+        IndependentRolesEnumerator {
+            role_coupling: coupling,
+            cluster_wide_role_sets: BTreeSet::new(),
+            exhausted_role_sets: BTreeSet::new(),
+        }
     }
 
-    /// Makes every role depend on this one. The enumeration must then restart.
-    pub(super) fn mark_cluster_wide(&mut self, role: GroupId) {
-        self.cluster_wide_sets.extend(self.coupling.set_leader(role));
-        self.finished_sets.clear();
+    /// Treats the random choices of a role as the whole cluster's, so that they are combined with those of
+    /// every other role. The enumeration must then restart.
+    pub(super) fn mark_role_cluster_wide(&mut self, role: GroupId) {
+        self.cluster_wide_role_sets.extend(self.role_coupling.first_coupled_role(role));
+        self.exhausted_role_sets.clear();
     }
 
-    /// Returns the first role of a role's set; `None` if the set's random choices count as the whole
-    /// cluster's.
-    pub(super) fn set_leader(&self, role: GroupId) -> Option<GroupId> {
-        self.coupling.set_leader(role).filter(|set| !self.cluster_wide_sets.contains(set))
+    /// Returns the first of the roles that can affect this role's outcome, itself included, which identifies
+    /// their set; `None` if the random choices of that set count as the whole cluster's.
+    pub(super) fn first_coupled_role(&self, role: GroupId) -> Option<GroupId> {
+        self.role_coupling.first_coupled_role(role).filter(|set| !self.cluster_wide_role_sets.contains(set))
     }
 
     /// Returns whether more than one independent set of roles has made a random choice in a run.
-    pub(super) fn has_several_sets(&self, run: &Exhaustive) -> bool {
-        let mut sets = run.taken_options().iter().filter_map(|taken| self.set_leader(taken.role?));
+    pub(super) fn involves_several_role_sets(&self, run: &Exhaustive) -> bool {
+        let mut sets = run.taken_options().iter().filter_map(|taken| self.first_coupled_role(taken.role?));
         sets.next().is_some_and(|first| sets.any(|set| set != first))
     }
 
     /// Returns the random choices for the next run with the same cluster-wide choices; `None` when every set
     /// of roles has had all its outcomes.
-    pub(super) fn next_in_round(&mut self, run: &Exhaustive) -> Option<Exhaustive> {
-        let mut by_set = self.choices_by_set(run);
+    pub(super) fn next_role_choices(&mut self, run: &Exhaustive) -> Option<Exhaustive> {
+        let mut by_set = self.choices_by_role_set(run);
         let of_the_cluster = by_set.remove(&None).unwrap_or_default();
         let mut next = Vec::new();
         for (set, mut decisions) in by_set.into_iter().filter_map(|(set, decisions)| Some((set?, decisions)))
         {
-            if !self.finished_sets.contains(&set) && advance_combination(&mut decisions) {
+            if !self.exhausted_role_sets.contains(&set) && advance_combination(&mut decisions) {
                 next.append(&mut decisions);
             } else {
-                self.finished_sets.insert(set);
+                self.exhausted_role_sets.insert(set);
             }
         }
-        (!next.is_empty()).then(|| run.restart_with(of_the_cluster.into_iter().chain(next)))
+        (!next.is_empty()).then(|| run.restart_with_options(of_the_cluster.into_iter().chain(next)))
     }
 
     /// Returns the random choices for the first run with the next combination of cluster-wide choices; `None`
     /// after the last.
-    pub(super) fn next_round(&mut self, run: &Exhaustive) -> Option<Exhaustive> {
-        self.finished_sets.clear();
-        let mut of_the_cluster = self.choices_by_set(run).remove(&None)?;
-        advance_combination(&mut of_the_cluster).then(|| run.restart_with(of_the_cluster))
+    pub(super) fn next_cluster_wide_choices(&mut self, run: &Exhaustive) -> Option<Exhaustive> {
+        self.exhausted_role_sets.clear();
+        let mut of_the_cluster = self.choices_by_role_set(run).remove(&None)?;
+        advance_combination(&mut of_the_cluster).then(|| run.restart_with_options(of_the_cluster))
     }
 
     /// Returns the roles that made a random choice in a run, and whose outcomes multiply with those of
     /// another role.
     pub(super) fn coupled_roles(&self, run: &Exhaustive) -> Vec<GroupId> {
         let mut coupled = BTreeSet::new();
-        for (set, decisions) in self.choices_by_set(run) {
+        for (set, decisions) in self.choices_by_role_set(run) {
             let roles: BTreeSet<GroupId> = decisions.iter().filter_map(|taken| taken.role).collect();
-            if roles.len() > 1 && set.is_none_or(|set| !self.finished_sets.contains(&set)) {
+            if roles.len() > 1 && set.is_none_or(|set| !self.exhausted_role_sets.contains(&set)) {
                 coupled.extend(roles);
             }
         }
         coupled.into_iter().collect()
     }
 
-    fn choices_by_set(&self, run: &Exhaustive) -> BTreeMap<Option<GroupId>, Vec<TakenOption>> {
+    fn choices_by_role_set(&self, run: &Exhaustive) -> BTreeMap<Option<GroupId>, Vec<TakenOption>> {
         let mut by_set: BTreeMap<_, Vec<TakenOption>> = BTreeMap::new();
         for taken in run.taken_options() {
-            by_set.entry(taken.role.and_then(|role| self.set_leader(role))).or_default().push(*taken);
+            by_set.entry(taken.role.and_then(|role| self.first_coupled_role(role))).or_default().push(*taken);
         }
         by_set
     }

@@ -4,7 +4,7 @@ use super::exhaustive::Exhaustive;
 use super::timing::Timeline;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{simulate_line_at, step_into};
-use crate::history::record::{Detail, RecordKind, StepOutput};
+use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
@@ -28,7 +28,7 @@ pub enum FaultTiming {
 const DELAY_AFTER_SETTLING: Millis = Millis(1);
 
 /// The fixed cost of an engine step in work units, besides the part that grows with the cluster.
-const STEP_COST: u64 = 100;
+const WORK_UNITS_PER_STEP: u64 = 100;
 
 /// The reason why a run of a sweep ended early.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,9 +57,9 @@ pub struct SweepRun<'a> {
     /// Whether the run depended on history: earlier failovers or losses, or the phase of a health check.
     pub(super) depends_on_history: bool,
     step_output: StepOutput,
-    steps: usize,
+    step_count: usize,
     /// The cost of the run so far, in the work units of `limits.rs`.
-    pub(super) work_used: u64,
+    pub(super) work_units_used: u64,
     /// The event times of the run so far; `None` unless they are recorded.
     pub(super) timeline: Option<Timeline>,
 }
@@ -67,7 +67,7 @@ pub struct SweepRun<'a> {
 impl<'a> SweepRun<'a> {
     /// Starts a run of a sweep from a simulation state.
     pub fn new(scenario: &'a Scenario, world: World, choices: Exhaustive) -> Self {
-        let output = StepOutput::with_detail(Detail::Nothing);
+        let output = StepOutput::with_detail(TraceDetailLevel::Nothing);
         SweepRun {
             scenario,
             world,
@@ -75,8 +75,8 @@ impl<'a> SweepRun<'a> {
             knobs: AssumptionSet::default(),
             depends_on_history: false,
             step_output: output,
-            steps: 0,
-            work_used: 0,
+            step_count: 0,
+            work_units_used: 0,
             timeline: None,
         }
     }
@@ -84,10 +84,10 @@ impl<'a> SweepRun<'a> {
     /// Restarts the run from another state, reusing its memory.
     pub fn begin_again(&mut self, world: &World, choices: Exhaustive) {
         self.world.clone_from(world);
-        (self.choices, self.knobs, self.steps) = (choices, AssumptionSet::default(), 0);
+        (self.choices, self.knobs, self.step_count) = (choices, AssumptionSet::default(), 0);
         self.depends_on_history = false;
         self.timeline = None;
-        self.work_used = 2 * STEP_COST + world.resources.len() as u64;
+        self.work_units_used = 2 * WORK_UNITS_PER_STEP + world.resources.len() as u64;
     }
 
     /// Injects the fault with this script index, and returns the time at which it happened.
@@ -98,13 +98,13 @@ impl<'a> SweepRun<'a> {
             FaultTiming::AtRest => self.world.now + DELAY_AFTER_SETTLING,
         };
         self.depends_on_history |= self.world.queue.has(|event| matches!(event, Event::HealthCheckDue(_)));
-        while self.has_health_check_by(at) {
+        while self.is_health_check_due_by(at) {
             self.step()?;
         }
-        let mut output = StepOutput::with_detail(Detail::Facts);
+        let mut output = StepOutput::with_detail(TraceDetailLevel::Facts);
         simulate_line_at(self.scenario, &mut self.world, (fault, at), &mut self.choices, &mut output);
         self.knobs.extend(output.assumptions);
-        self.depends_on_history |= output.found_history;
+        self.depends_on_history |= output.found_past_failures;
         let refused = output.records.iter().any(|record| matches!(record.what, RecordKind::Refused { .. }));
         if refused { Err(EarlyEnd::Refused) } else { Ok(at) }
     }
@@ -117,7 +117,7 @@ impl<'a> SweepRun<'a> {
     }
 
     /// Returns whether a health check is still scheduled at or before `at`.
-    fn has_health_check_by(&self, at: SimTime) -> bool {
+    fn is_health_check_due_by(&self, at: SimTime) -> bool {
         let is_check = |event| matches!(event, Event::HealthCheckDue(_));
         self.world.queue.next_due().is_some_and(|due| due <= at)
             && self.world.queue.find(is_check).first().is_some_and(|(due, _)| *due <= at)
@@ -160,15 +160,16 @@ impl<'a> SweepRun<'a> {
     }
 
     fn step(&mut self) -> Result<(), EarlyEnd> {
-        self.steps += 1;
-        self.work_used += STEP_COST + (self.world.queue.len() + 4 * self.world.nodes.len()) as u64;
-        if self.steps > step_limit(self.world.resources.len()) {
+        self.step_count += 1;
+        self.work_units_used +=
+            WORK_UNITS_PER_STEP + (self.world.queue.len() + 4 * self.world.nodes.len()) as u64;
+        if self.step_count > step_limit(self.world.resources.len()) {
             return Err(EarlyEnd::Restless);
         }
         let due = self.timeline.as_ref().and_then(|_| self.world.queue.peek());
         if step_into(self.scenario, &mut self.world, &mut self.choices, &mut self.step_output) {
             self.knobs.extend(self.step_output.assumptions);
-            self.depends_on_history |= self.step_output.found_history;
+            self.depends_on_history |= self.step_output.found_past_failures;
         }
         if let (Some(timeline), Some((_, event))) = (&mut self.timeline, due) {
             timeline.record(&self.scenario.estate, &self.world, event);

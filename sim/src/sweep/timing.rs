@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::side_by_side::SideBySide;
+use super::side_by_side::IndependentRolesEnumerator;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::model::estate::Estate;
 use crate::model::group::Priority;
@@ -22,7 +22,7 @@ struct TimelineEntry {
     event: Event,
     role: GroupId,
     /// The state of the event's resource afterwards, if it has one.
-    state: Option<ResourceState>,
+    resource_state: Option<ResourceState>,
 }
 
 /// The event times of one run.
@@ -31,31 +31,32 @@ pub(super) struct Timeline {
     entries: Vec<TimelineEntry>,
     /// The times of the timers that a run doesn't wait for, such as a retry. They fire only while something
     /// else keeps the run going.
-    timer_times: Vec<SimTime>,
+    background_timer_times: Vec<SimTime>,
     /// The time at which the cluster first settled.
     settled_at: SimTime,
     /// The latest time limit of a promise, and the time at which the run ended; `None` if no promise has a
     /// limit.
-    promise_window: Option<(SimTime, SimTime)>,
+    deadline_and_end_time: Option<(SimTime, SimTime)>,
 }
 
 impl Timeline {
     /// Records an event that was just simulated.
     pub(super) fn record(&mut self, estate: &Estate, world: &World, event: Event) {
         if is_background_timer(event) {
-            self.timer_times.push(world.now);
+            self.background_timer_times.push(world.now);
         }
         if let Some(role) = role_of_event(estate, event) {
             let state = event.timed_resource().map(|resource| world.resources[resource].state);
-            self.entries.push(TimelineEntry { at: world.now, event, role, state });
+            self.entries.push(TimelineEntry { at: world.now, event, role, resource_state: state });
         }
     }
 
     /// Records the end of the run.
     pub(super) fn finish(&mut self, world: &World, settled: SimTime, last_limit: Option<SimTime>) {
-        self.timer_times.extend(world.queue.find(is_background_timer).into_iter().map(|(due, _)| due));
+        self.background_timer_times
+            .extend(world.queue.find(is_background_timer).into_iter().map(|(due, _)| due));
         self.settled_at = settled;
-        self.promise_window = last_limit.map(|limit| (limit, world.now));
+        self.deadline_and_end_time = last_limit.map(|limit| (limit, world.now));
     }
 }
 
@@ -77,28 +78,29 @@ pub(super) fn role_of_event(estate: &Estate, event: Event) -> Option<GroupId> {
 
 /// Compares the event times of runs that share the same cluster-wide random choices.
 #[derive(Default)]
-pub(super) struct RoundTimes {
-    /// The events of each set of coupled roles in the first run.
+pub(super) struct RunTimingComparison {
+    /// The timed events of the first of the compared runs, for each set of roles that affect each other.
     first_run_events: Option<BTreeMap<GroupId, Vec<TimelineEntry>>>,
-    /// The roles whose set of coupled roles had other events or times in a later run than in the first.
-    varying_roles: BTreeSet<GroupId>,
+    /// The roles whose events, or those of roles that affect them, differ between the first compared run and
+    /// a later one.
+    roles_with_varying_times: BTreeSet<GroupId>,
     /// The lowest priority of a role that started or stopped a resource.
-    lowest_priority: Option<Priority>,
-    timer_times: BTreeSet<SimTime>,
-    last_settled: SimTime,
-    promise_window: Option<(SimTime, SimTime)>,
+    lowest_role_priority: Option<Priority>,
+    background_timer_times: BTreeSet<SimTime>,
+    latest_settling_time: SimTime,
+    deadline_and_end_time: Option<(SimTime, SimTime)>,
 }
 
-impl RoundTimes {
-    pub(super) fn add_run(&mut self, estate: &Estate, sets: &SideBySide<'_>, run: Timeline) {
+impl RunTimingComparison {
+    pub(super) fn add_run(&mut self, estate: &Estate, sets: &IndependentRolesEnumerator<'_>, run: Timeline) {
         let mut by_set: BTreeMap<GroupId, Vec<TimelineEntry>> = BTreeMap::new();
         for entry in run.entries {
             let role = &estate.groups[entry.role];
-            if entry.state.is_some() && !role.core {
-                self.lowest_priority =
-                    Some(self.lowest_priority.map_or(role.priority, |lowest| lowest.min(role.priority)));
+            if entry.resource_state.is_some() && !role.core {
+                self.lowest_role_priority =
+                    Some(self.lowest_role_priority.map_or(role.priority, |lowest| lowest.min(role.priority)));
             }
-            if let Some(set) = sets.set_leader(entry.role) {
+            if let Some(set) = sets.first_coupled_role(entry.role) {
                 by_set.entry(set).or_default().push(entry);
             }
         }
@@ -107,31 +109,37 @@ impl RoundTimes {
             Some(first) => {
                 for (one, other) in [(first, &by_set), (&by_set, first)] {
                     let differing = one.iter().filter(|(set, entries)| other.get(*set) != Some(*entries));
-                    self.varying_roles
+                    self.roles_with_varying_times
                         .extend(differing.flat_map(|(_, entries)| entries).map(|entry| entry.role));
                 }
             }
         }
-        self.timer_times.extend(run.timer_times);
-        self.last_settled = self.last_settled.max(run.settled_at);
-        self.promise_window = self.promise_window.max(run.promise_window);
+        self.background_timer_times.extend(run.background_timer_times);
+        self.latest_settling_time = self.latest_settling_time.max(run.settled_at);
+        self.deadline_and_end_time = self.deadline_and_end_time.max(run.deadline_and_end_time);
     }
 
     /// Returns the roles whose times vary although another role waits for them. Only those of the highest
     /// priority are returned, because they may be the reason why the others vary.
-    pub(super) fn awaited_varying_roles(&self, estate: &Estate, is_drained: bool) -> Vec<GroupId> {
+    pub(super) fn awaited_roles_with_varying_times(&self, estate: &Estate, is_drained: bool) -> Vec<GroupId> {
         let priority = |role: &GroupId| estate.groups[*role].priority;
-        let Some(highest) = self.varying_roles.iter().map(priority).max() else { return Vec::new() };
+        let Some(highest) = self.roles_with_varying_times.iter().map(priority).max() else {
+            return Vec::new();
+        };
         let is_awaited = is_drained
             || self.is_timer_firing_uncertain()
-            || self.lowest_priority.is_some_and(|lowest| lowest < highest);
-        self.varying_roles.iter().copied().filter(|role| is_awaited && priority(role) == highest).collect()
+            || self.lowest_role_priority.is_some_and(|lowest| lowest < highest);
+        self.roles_with_varying_times
+            .iter()
+            .copied()
+            .filter(|role| is_awaited && priority(role) == highest)
+            .collect()
     }
 
     /// Returns whether a timer may or may not fire, depending on how long the slowest role takes.
     fn is_timer_firing_uncertain(&self) -> bool {
         let is_judged =
-            |due: SimTime| self.promise_window.is_some_and(|(limit, end)| limit < due && due <= end);
-        self.timer_times.iter().any(|due| *due <= self.last_settled || is_judged(*due))
+            |due: SimTime| self.deadline_and_end_time.is_some_and(|(limit, end)| limit < due && due <= end);
+        self.background_timer_times.iter().any(|due| *due <= self.latest_settling_time || is_judged(*due))
     }
 }

@@ -6,16 +6,18 @@
 
 use super::encoding::Encoded;
 
-/// A set of encoded states, each with a small tag that says how it was reached.
+/// The set of simulation states that a sweep has visited, each with a small number (tag) that says how it was
+/// reached.
 #[derive(Debug, Clone, Default)]
 pub struct Visited {
-    parts: BytesInterner,
-    pairs: PairInterner,
+    chunk_interner: BytesInterner,
+    pair_interner: PairInterner,
     tagged_states: PairInterner,
 }
 
 impl Visited {
-    /// Adds a state with a tag. Returns whether the pair is new.
+    /// Adds a simulation state with a tag, a number that says how it was reached. Returns whether the pair is
+    /// new.
     pub fn insert(&mut self, state: &Encoded, tag: u32) -> bool {
         let number = self.intern(state);
         self.tagged_states.intern(number, tag).1
@@ -23,10 +25,10 @@ impl Visited {
 
     /// Interns an encoded state and returns its number, without adding it to the visited set.
     pub(super) fn intern(&mut self, state: &Encoded) -> u32 {
-        let mut numbers: Vec<u32> = state.parts().map(|part| self.parts.intern(part)).collect();
+        let mut numbers: Vec<u32> = state.parts().map(|part| self.chunk_interner.intern(part)).collect();
         while numbers.len() > 1 {
             let half = |pair: &[u32]| match *pair {
-                [one, other] => self.pairs.intern(one, other).0,
+                [one, other] => self.pair_interner.intern(one, other).0,
                 _ => pair[0],
             };
             numbers = numbers.chunks(2).map(half).collect();
@@ -34,7 +36,8 @@ impl Visited {
         numbers[0]
     }
 
-    /// Returns whether the set has a state with any of the given tags.
+    /// Returns whether a simulation state was visited with any of the given tags, which say how a state was
+    /// reached.
     pub fn contains(&self, state: &Encoded, tag: &[u32]) -> bool {
         let seen = |known| tag.iter().any(|tag| self.tagged_states.find(known, *tag).is_ok());
         self.find_id(state).is_some_and(seen)
@@ -42,10 +45,10 @@ impl Visited {
 
     fn find_id(&self, state: &Encoded) -> Option<u32> {
         let mut numbers: Vec<u32> =
-            state.parts().map(|part| self.parts.find_id(part)).collect::<Option<_>>()?;
+            state.parts().map(|part| self.chunk_interner.find_id(part)).collect::<Option<_>>()?;
         while numbers.len() > 1 {
             let half = |pair: &[u32]| match *pair {
-                [one, other] => self.pairs.find(one, other).ok(),
+                [one, other] => self.pair_interner.find(one, other).ok(),
                 _ => Some(pair[0]),
             };
             numbers = numbers.chunks(2).map(half).collect::<Option<_>>()?;
@@ -53,7 +56,8 @@ impl Visited {
         Some(numbers[0])
     }
 
-    /// Returns the number of states in the set, counting each tag separately.
+    /// Returns the number of visited states. A state that was reached in several ways counts once for each of
+    /// its tags.
     pub fn len(&self) -> usize {
         self.tagged_states.pairs.len()
     }
@@ -65,7 +69,9 @@ impl Visited {
 
     /// Returns the memory used by the set, in bytes.
     pub fn bytes(&self) -> usize {
-        self.parts.memory_bytes() + self.pairs.memory_bytes() + self.tagged_states.memory_bytes()
+        self.chunk_interner.memory_bytes()
+            + self.pair_interner.memory_bytes()
+            + self.tagged_states.memory_bytes()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-pub use super::idle_paths::IdlePaths;
+pub use super::idle_paths::UnusedDiskPaths;
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::fault_class::FaultClass;
@@ -42,8 +42,8 @@ pub fn with_interruptions(estate: &Estate, classes: &[FaultClass]) -> Result<Sce
 
 /// Lists the faults that `callboard sweep` tries in sequences of up to `faults`, and counts those it skips.
 ///
-/// They are those of [`with_interruptions`]. For single faults, one [idle path](IdlePaths) to each disk
-/// represents the others.
+/// They are those of [`with_interruptions`]. For single faults, one
+/// [unused path](UnusedDiskPaths) to each disk represents the others.
 pub fn scenario_for_sweep(
     estate: &Estate,
     classes: &[FaultClass],
@@ -52,8 +52,8 @@ pub fn scenario_for_sweep(
     let mut all = permanent_and_temporary_faults(estate, classes);
     let count = all.len();
     if faults == 1 && classes.contains(&FaultClass::Disks) {
-        let idle = IdlePaths::from_estate(estate);
-        all.retain(|fault| !idle.is_redundant(fault));
+        let idle = UnusedDiskPaths::from_estate(estate);
+        all.retain(|fault| !idle.is_redundant_path_loss(fault));
     }
     let left_out = count - all.len();
     Ok((scenario_from_faults(estate, all)?, left_out))
@@ -71,7 +71,7 @@ fn permanent_and_temporary_faults(estate: &Estate, classes: &[FaultClass]) -> Ve
     let freezes = nodes(FaultClass::Hangs).map(|node| Action::Fault(Fault::NodeHang(node)));
     let temporary = |fault: Action| {
         Some(Action::Interruption {
-            lasts: fault.temporary_duration(&estate.cluster)?,
+            lasts: fault.temporary_fault_duration(&estate.cluster)?,
             fault: Box::new(fault),
         })
     };
@@ -149,7 +149,7 @@ fn faults_of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
 fn secondary_instances(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
     let groups = estate.availability_groups.iter();
     let replicas =
-        groups.flat_map(|group| group.replicas.iter().filter(|replica| **replica != group.primary));
+        groups.flat_map(|group| group.replicas.iter().filter(|replica| **replica != group.initial_primary));
     let services: BTreeSet<ServiceId> = replicas
         .filter_map(|replica| match estate.replicas[*replica].instance {
             ReplicaInstance::StandAlone(service) => Some(service),

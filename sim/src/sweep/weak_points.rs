@@ -7,7 +7,7 @@ use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
-use crate::run::{ServingSnapshot, possibly_changed_resources};
+use crate::run::{AvailabilitySnapshot, possibly_changed_resources};
 use crate::world::World;
 
 /// The worst effect of one fault on one resource.
@@ -49,7 +49,7 @@ impl WeakPoint {
 }
 
 /// Reduces a list of fault effects to the worst entry for each fault and resource.
-pub(super) fn keep_worst(points: &mut Vec<WeakPoint>) {
+pub(super) fn keep_worst_weak_points(points: &mut Vec<WeakPoint>) {
     points.sort_by_key(|point| (point.fault, point.resource));
     points.dedup_by(|later, kept| {
         let is_same = (later.fault, later.resource) == (kept.fault, kept.resource);
@@ -62,7 +62,7 @@ pub(super) fn keep_worst(points: &mut Vec<WeakPoint>) {
 
 /// Returns the resources whose outages are measured: databases, file servers and other services. In a group
 /// without any, it is the resources that nothing depends on.
-pub fn watched(estate: &Estate) -> Vec<ResourceId> {
+pub fn resources_to_watch(estate: &Estate) -> Vec<ResourceId> {
     let serves = |resource: &ResourceId| {
         let kind = &estate.resources[*resource].kind;
         matches!(kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. })
@@ -84,7 +84,7 @@ pub struct OutageWatch<'a> {
     outages: Vec<ResourceOutages>,
     /// The last snapshot of working resources, and each resource's position among the watched ones; `None` if
     /// so few are watched that all are scanned.
-    change_tracking: Option<(ServingSnapshot, IdVec<ResourceId, Option<u16>>)>,
+    snapshot_and_positions: Option<(AvailabilitySnapshot, IdVec<ResourceId, Option<u16>>)>,
 }
 
 /// The number of watched resources up to which scanning all is cheaper than finding the changed ones.
@@ -116,7 +116,7 @@ impl<'a> OutageWatch<'a> {
     /// Starts tracking the outages of `resources`, from the state before the fault.
     pub fn new(estate: &Estate, resources: &'a [ResourceId], world: &World) -> Self {
         let state = |resource: &ResourceId| ResourceOutages {
-            had_intended_configuration: ssis::effective(estate, world, *resource)
+            had_intended_configuration: ssis::effective_config(estate, world, *resource)
                 .is_some_and(|found| !found.is_wrong()),
             was_ever_up: world.serving(estate, *resource),
             down_since: None,
@@ -125,14 +125,18 @@ impl<'a> OutageWatch<'a> {
         let changes = (resources.len() > MAX_RESOURCES_FOR_FULL_SCAN).then(|| {
             let mut positions = IdVec::from_vec(vec![None; estate.resources.len()]);
             (0..).zip(resources).for_each(|(position, resource)| positions[*resource] = Some(position));
-            (ServingSnapshot::new(world), positions)
+            (AvailabilitySnapshot::new(world), positions)
         });
-        OutageWatch { resources, outages: resources.iter().map(state).collect(), change_tracking: changes }
+        OutageWatch {
+            resources,
+            outages: resources.iter().map(state).collect(),
+            snapshot_and_positions: changes,
+        }
     }
 
     /// Updates the outages with the current state.
     pub fn observe(&mut self, estate: &Estate, world: &World) {
-        let Some((seen, positions)) = &mut self.change_tracking else {
+        let Some((seen, positions)) = &mut self.snapshot_and_positions else {
             for (resource, state) in self.resources.iter().zip(&mut self.outages) {
                 state.observe(world.now, world.serving(estate, *resource));
             }
@@ -153,9 +157,15 @@ impl<'a> OutageWatch<'a> {
     }
 
     /// Returns the effects of the fault on the watched resources, once the cluster has settled.
-    pub fn conclude(&self, estate: &Estate, fault: u16, alike: usize, run: &SweepRun<'_>) -> Vec<WeakPoint> {
+    pub fn weak_points(
+        &self,
+        estate: &Estate,
+        fault: u16,
+        alike: usize,
+        run: &SweepRun<'_>,
+    ) -> Vec<WeakPoint> {
         let all_points = self.resources.iter().zip(&self.outages).map(|(resource, state)| {
-            let effective = ssis::effective(estate, &run.world, *resource);
+            let effective = ssis::effective_config(estate, &run.world, *resource);
             let wrong =
                 effective.filter(|effective| state.had_intended_configuration && effective.is_wrong());
             let outage = if state.down_since.is_some() { None } else { Some(state.longest_outage) };
@@ -174,11 +184,18 @@ impl<'a> OutageWatch<'a> {
         points
     }
 
+    /// Former name of [`Self::weak_points`].
+    #[deprecated(note = "renamed: `weak_points`")]
+    #[doc(hidden)]
+    pub fn conclude(&self, estate: &Estate, fault: u16, alike: usize, run: &SweepRun<'_>) -> Vec<WeakPoint> {
+        self.weak_points(estate, fault, alike, run)
+    }
+
     /// Returns a copy of the outage tracker after all pending timers have fired, with typical random
     /// outcomes.
     fn after_pending_timers(&self, estate: &Estate, run: &SweepRun<'_>) -> Self {
         let (mut watch, mut run) = (self.clone(), run.clone());
-        (run.choices, run.timeline) = (Exhaustive::given(true, &[]), None);
+        (run.choices, run.timeline) = (Exhaustive::with_prefix(true, &[]), None);
         let last = run.world.queue.find(|_| true).last().map(|(due, _)| *due);
         while run.world.queue.next_due().is_some_and(|due| Some(due) <= last) || !run.is_at_rest() {
             if run.next_moment().is_err() {
@@ -189,8 +206,8 @@ impl<'a> OutageWatch<'a> {
         watch
     }
 
-    /// Returns the outages that have already ended. A run that merges into an earlier one shares its future,
-    /// but not these outages.
+    /// Returns the outages that have already ended. A run that is cut short at a state that an earlier run
+    /// reached has the same future as that run, but not the same past outages.
     pub(super) fn ended_outages(&self, fault: u16, alike: usize) -> impl Iterator<Item = WeakPoint> {
         let interrupted =
             self.resources.iter().zip(&self.outages).filter(|(_, state)| state.longest_outage > Millis::ZERO);
@@ -225,3 +242,8 @@ impl<'a> OutageWatch<'a> {
 #[deprecated(note = "renamed: `OutageWatch`")]
 #[doc(hidden)]
 pub type Watch<'a> = OutageWatch<'a>;
+
+/// Former name of [`resources_to_watch`].
+#[deprecated(note = "renamed: `resources_to_watch`")]
+#[doc(hidden)]
+pub use self::resources_to_watch as watched;

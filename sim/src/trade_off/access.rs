@@ -1,4 +1,5 @@
-//! Row 1 of the trade-off table: which clients can reach the packages in msdb.
+//! Measures which clients can reach the packages in msdb: row 1 of Microsoft's table that compares SSIS
+//! inside and outside SQL Server's role.
 
 use std::collections::BTreeMap;
 
@@ -43,9 +44,9 @@ impl ClientLocation {
 pub struct MsdbAccess {
     /// The location of the clients.
     pub seat: ClientLocation,
-    /// The clients that got this result.
+    /// The clients that got the same result when they listed the packages in msdb.
     pub clients: Vec<ClientId>,
-    /// The result that the first of these clients got.
+    /// The result of listing the packages in msdb, as the first client in `clients` got it.
     pub answer: Answer,
 }
 
@@ -70,7 +71,7 @@ pub fn measure_msdb_access(
                 (false, false) => ClientLocation::OtherNode,
             },
         };
-        let answer = clients::ask(estate, world, client, request);
+        let answer = clients::evaluate_client_request(estate, world, client, request);
         let same = (location, answer.connect.name(), answer.verdict.name(), answer.detail);
         let access = MsdbAccess { seat: location, clients: Vec::new(), answer };
         by_answer.entry(same).or_insert(access).clients.extend(clients_alike);

@@ -1,4 +1,5 @@
-//! Row 2 of the trade-off table: the load on each node, compared with its capacity.
+//! Measures the load on each node against its capacity: row 2 of Microsoft's table that compares SSIS inside
+//! and outside SQL Server's role.
 
 use super::measured_run::MeasuredRun;
 use super::subject::{MeasuredPair, Ssis};
@@ -7,14 +8,15 @@ use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::world::{ResourceState, World};
 
-/// The assumed capacity of a node in each unit, if the estate states no capacity and no load at all.
+/// The assumed CPU capacity and memory capacity of a node, if the estate states no capacity and no load at
+/// all.
 pub const ASSUMED_CAPACITY: u32 = 16;
 /// The assumed load of SQL Server, if the estate states no capacity and no load.
 pub const ASSUMED_SQL_LOAD: u32 = 12;
 /// The assumed load of SSIS, if the estate states no capacity and no load.
 pub const ASSUMED_SSIS_LOAD: u32 = 6;
 
-/// The load on one node in one unit, with the node's capacity.
+/// The CPU load or the memory load on one node, with the node's capacity.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeLoad {
     /// The node that carries the load.
@@ -56,7 +58,7 @@ pub struct Contention {
 impl Contention {
     /// Sums the load of the online resources at the end of a run.
     pub fn of(estate: &Estate, subject: &MeasuredPair, run: &MeasuredRun) -> Contention {
-        let model = LoadModel { estate, subject, uses_assumed_loads: is_assumed(estate) };
+        let model = LoadModel { estate, ssis_and_sql: subject, uses_assumed_loads: is_assumed(estate) };
         let world = &run.last;
         let of_node = |node| Units::NAMED.map(|unit| model.node_load(world, node, unit));
         let wanted = world.view.iter().flat_map(of_node).filter(|wanted| wanted.wanted > 0).collect();
@@ -69,7 +71,7 @@ impl Contention {
     }
 }
 
-/// Whether the estate states no capacity and no load, so that some are assumed.
+/// Whether the estate states no node capacity and no resource load, so that default values are assumed.
 pub fn is_assumed(estate: &Estate) -> bool {
     let nothing = Units::default();
     estate.cluster.nodes.iter().all(|node| node.capacity == nothing)
@@ -78,15 +80,15 @@ pub fn is_assumed(estate: &Estate) -> bool {
 
 struct LoadModel<'a> {
     estate: &'a Estate,
-    subject: &'a MeasuredPair,
+    ssis_and_sql: &'a MeasuredPair,
     uses_assumed_loads: bool,
 }
 
 impl LoadModel<'_> {
     fn resource_load(&self, resource: ResourceId, of: UnitOf) -> u32 {
         match self.uses_assumed_loads {
-            true if resource == self.subject.sql => ASSUMED_SQL_LOAD,
-            true if self.subject.ssis == Ssis::Clustered(resource) => ASSUMED_SSIS_LOAD,
+            true if resource == self.ssis_and_sql.sql => ASSUMED_SQL_LOAD,
+            true if self.ssis_and_sql.ssis == Ssis::Clustered(resource) => ASSUMED_SSIS_LOAD,
             true => 0,
             false => of(&self.estate.resources[resource].load).unwrap_or(0),
         }
@@ -96,9 +98,10 @@ impl LoadModel<'_> {
         let online = |resource: &ResourceId| world.resources[*resource].state == ResourceState::Online;
         let here = world.resources_on(self.estate, node).into_iter().filter(online);
         let who: Vec<ResourceId> = here.filter(|resource| self.resource_load(*resource, of) > 0).collect();
-        let alone = matches!(self.subject.ssis, Ssis::StandAlone(_));
-        let ssis_service =
-            self.uses_assumed_loads && alone && self.subject.ssis_nodes(self.estate, world).contains(node);
+        let alone = matches!(self.ssis_and_sql.ssis, Ssis::StandAlone(_));
+        let ssis_service = self.uses_assumed_loads
+            && alone
+            && self.ssis_and_sql.ssis_nodes(self.estate, world).contains(node);
         let resources: u64 = who.iter().map(|resource| u64::from(self.resource_load(*resource, of))).sum();
         let capacity = of(&self.estate.cluster.nodes[node].capacity);
         NodeLoad {

@@ -1,5 +1,5 @@
-//! The runs behind the first three rows of the trade-off table: one without faults, and one for the loss of
-//! each node.
+//! The runs in which msdb access, node load and package traffic are measured: one without faults, and one for
+//! the loss of each node.
 
 use std::collections::BTreeSet;
 

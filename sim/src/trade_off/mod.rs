@@ -1,5 +1,6 @@
-//! Measures the five rows of Microsoft's trade-off table for running SSIS in the same role as SQL Server or
-//! in another one. The column that applies is derived from the estate.
+//! Measures the five trade-offs that Microsoft lists for running SSIS in the same role as SQL Server or in
+//! another one: msdb access, load, traffic, failures and moves. The estate decides which of the two layouts
+//! is measured.
 
 pub mod access;
 pub mod contention;
@@ -25,9 +26,9 @@ use traffic::PackageTransfer;
 /// How long each run is simulated: the recovery from one fault ends much earlier.
 pub const RUN_LENGTH: Millis = Millis::hours(1);
 
-/// The trade-off measurements of one estate.
+/// The measured costs and benefits of one estate's choice to run SSIS inside or outside SQL Server's role.
 #[derive(Debug, Clone)]
-pub struct Measured {
+pub struct TradeOffMeasurements {
     /// The estate, with the clients that were added to test access.
     pub seats: ProbeClients,
     /// The SSIS service and the SQL Server instance that were measured.
@@ -50,9 +51,9 @@ pub struct Measured {
     pub moves: Option<Vec<Move>>,
 }
 
-impl Measured {
-    /// Runs the simulations for all five rows of Microsoft's trade-off table.
-    pub fn of(estate: &Estate) -> Result<Measured, MissingComponent> {
+impl TradeOffMeasurements {
+    /// Runs the simulations that measure msdb access, node load, package traffic, failures and moves.
+    pub fn of(estate: &Estate) -> Result<TradeOffMeasurements, MissingComponent> {
         let subject = MeasuredPair::of(estate)?;
         let probes = ProbeClients::of(estate, &subject);
         let estate = &probes.estate;
@@ -60,11 +61,11 @@ impl Measured {
         let (reverse, moves) = match &subject.ssis {
             Ssis::Clustered(resource) => (
                 Some(overlap::simulate_failure(&probes, &subject, *resource)),
-                Some(moving::simulate_all_moves(estate, &subject, *resource)),
+                Some(moving::simulate_ssis_moves(estate, &subject, *resource)),
             ),
             Ssis::StandAlone(_) => (None, None),
         };
-        Ok(Measured {
+        Ok(TradeOffMeasurements {
             access: runs.iter().map(|run| access::measure_msdb_access(&probes, &subject, run)).collect(),
             contention: runs.iter().map(|run| Contention::of(estate, &subject, run)).collect(),
             traffic: runs.iter().map(|run| traffic::measure_transfers(&probes, &subject, run)).collect(),
@@ -106,3 +107,8 @@ pub use self::measured_run as course;
 #[deprecated(note = "renamed: `probe_clients`")]
 #[doc(hidden)]
 pub use self::probe_clients as seats;
+
+/// Former name of [`TradeOffMeasurements`].
+#[deprecated(note = "renamed: `TradeOffMeasurements`")]
+#[doc(hidden)]
+pub use self::TradeOffMeasurements as Measured;

@@ -1,4 +1,5 @@
-//! Row 5 of the trade-off table: an administrator moves SSIS to another node.
+//! Measures an administrator's move of SSIS to another node: row 5 of Microsoft's table that compares SSIS
+//! inside and outside SQL Server's role.
 
 use std::collections::BTreeSet;
 
@@ -32,7 +33,7 @@ pub struct Move {
 }
 
 /// Simulates a move of SSIS to each other node that is up.
-pub fn simulate_all_moves(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId) -> Vec<Move> {
+pub fn simulate_ssis_moves(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId) -> Vec<Move> {
     let start = World::new(&single_action_scenario(estate, None));
     let owner = start.owner_of(estate, ssis);
     start
@@ -70,7 +71,7 @@ fn simulate_move(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId, to: 
     }
 }
 
-/// Former name of [`simulate_all_moves`].
-#[deprecated(note = "renamed: `simulate_all_moves`")]
+/// Former name of [`simulate_ssis_moves`].
+#[deprecated(note = "renamed: `simulate_ssis_moves`")]
 #[doc(hidden)]
-pub use self::simulate_all_moves as all;
+pub use self::simulate_ssis_moves as all;

@@ -1,4 +1,5 @@
-//! Row 4 of the trade-off table: SSIS or SQL Server fails once, and the other may keep running without it.
+//! Measures how long SSIS or SQL Server keeps running when the other fails once: row 4 of Microsoft's table
+//! that compares SSIS inside and outside SQL Server's role.
 
 use std::collections::BTreeSet;
 
@@ -47,11 +48,11 @@ pub fn simulate_failure(
     let estate = &probes.estate;
     let mut tracker = UptimeTracker {
         estate,
-        subject,
-        probes,
+        ssis_and_sql: subject,
+        probe_clients: probes,
         latest_state: None,
         initial_state: None,
-        totals: [Millis::ZERO; 4],
+        time_per_up_state: [Millis::ZERO; 4],
         answers_while_sql_down: None,
     };
     let scenario = single_action_scenario(estate, Some(Action::Fail(resource)));
@@ -59,7 +60,7 @@ pub fn simulate_failure(
     tracker.add_time_until(SimTime::START + RUN_LENGTH);
     let before = World::new(&scenario).owner_of(estate, subject.sql);
     let after = run.last.owner_of(estate, subject.sql);
-    let [_, ssis_alone, sql_alone, neither] = tracker.totals;
+    let [_, ssis_alone, sql_alone, neither] = tracker.time_per_up_state;
     FailureImpact {
         both_worked: tracker.initial_state == Some((true, true)),
         ssis_alone,
@@ -78,21 +79,21 @@ type SsisAndSqlUp = (bool, bool);
 
 struct UptimeTracker<'a> {
     estate: &'a Estate,
-    subject: &'a MeasuredPair,
-    probes: &'a ProbeClients,
+    ssis_and_sql: &'a MeasuredPair,
+    probe_clients: &'a ProbeClients,
     latest_state: Option<(SimTime, SsisAndSqlUp)>,
     initial_state: Option<SsisAndSqlUp>,
     /// The total times in which SSIS and SQL Server both worked, only SSIS did, only SQL Server did, and
     /// neither did.
-    totals: [Millis; 4],
+    time_per_up_state: [Millis; 4],
     answers_while_sql_down: Option<[Answer; 2]>,
 }
 
 impl UptimeTracker<'_> {
     fn observe(&mut self, world: &World) {
         self.add_time_until(world.now);
-        let ssis = self.subject.ssis_nodes(self.estate, world);
-        let working = (!ssis.is_empty(), self.subject.sql_node(self.estate, world).is_some());
+        let ssis = self.ssis_and_sql.ssis_nodes(self.estate, world);
+        let working = (!ssis.is_empty(), self.ssis_and_sql.sql_node(self.estate, world).is_some());
         self.initial_state.get_or_insert(working);
         self.latest_state = Some((world.now, working));
         if working == (true, false)
@@ -101,7 +102,7 @@ impl UptimeTracker<'_> {
         {
             self.answers_while_sql_down = Some([StoreName::Msdb, StoreName::FileSystem].map(|store| {
                 let request = Request { action: RequestAction::List, store, package: None };
-                clients::ask(self.estate, world, self.probes.local[node], request)
+                clients::evaluate_client_request(self.estate, world, self.probe_clients.local[node], request)
             }));
         }
     }
@@ -114,7 +115,7 @@ impl UptimeTracker<'_> {
             (false, true) => 2,
             (false, false) => 3,
         };
-        self.totals[total] = self.totals[total] + now.since(since);
+        self.time_per_up_state[total] = self.time_per_up_state[total] + now.since(since);
         self.latest_state = Some((now, working));
     }
 }

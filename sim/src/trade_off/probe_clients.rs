@@ -57,16 +57,22 @@ impl ProbeClients {
                 Ssis::StandAlone(_) => here,
             });
         }
-        ProbeClients { shown: group_by_access(&estate, shown), estate, local, third_is_assumed, assumed_name }
+        ProbeClients {
+            shown: group_by_msdb_access(&estate, shown),
+            estate,
+            local,
+            third_is_assumed,
+            assumed_name,
+        }
     }
 }
 
 /// The inputs that determine a client's answer about msdb: its computer, the target of its server name, and
 /// its DCOM access on each node.
-type AccessKey = (Option<NodeId>, Option<(u8, usize)>, Vec<u8>);
+type MsdbAccessInputs = (Option<NodeId>, Option<(u8, usize)>, Vec<u8>);
 
-fn group_by_access(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {
-    let mut clients_by_key: BTreeMap<AccessKey, Vec<ClientId>> = BTreeMap::new();
+fn group_by_msdb_access(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {
+    let mut clients_by_key: BTreeMap<MsdbAccessInputs, Vec<ClientId>> = BTreeMap::new();
     for client in clients {
         let facts = &estate.clients[client];
         let target = facts.connects_to.as_ref().map(|name| match name.target {

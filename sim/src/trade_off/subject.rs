@@ -8,7 +8,7 @@ use crate::model::scenario::Scenario;
 use crate::model::ssis::SqlTarget;
 use crate::world::{Machine, World};
 
-/// The component that an estate lacks, so that there is nothing to measure.
+/// The component, SSIS or SQL Server, that an estate lacks, so that their placement cannot be measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MissingComponent {
     /// No SSIS service exists, clustered or not.
@@ -35,12 +35,12 @@ pub struct MeasuredPair {
     pub ssis: Ssis,
     /// The `SQL Server` resource whose msdb holds the SSIS packages.
     pub sql: ResourceId,
-    /// Whether SSIS's actual or intended configuration names the measured SQL Server instance. Otherwise the
-    /// closest match was taken.
+    /// Whether SSIS's actual or intended configuration names the measured SQL Server instance. If not, the
+    /// instance in SSIS's role was chosen, or else the first one.
     pub is_served: bool,
-    /// Clustered SSIS services that are not measured.
+    /// The estate's other clustered SSIS services. Only one is measured.
     pub other_ssis: Vec<ResourceId>,
-    /// SQL Servers that are not measured.
+    /// The estate's other clustered SQL Server instances. Only one is measured.
     pub other_sql: Vec<ResourceId>,
 }
 
@@ -55,7 +55,7 @@ impl MeasuredPair {
         let clustered: Vec<ResourceId> = estate.intended.iter().map(|intended| intended.resource).collect();
         let ssis = match clustered.first() {
             Some(resource) => Some(Ssis::Clustered(*resource)),
-            None => Some(stand_alone_services(estate))
+            None => Some(stand_alone_ssis_services(estate))
                 .filter(|services| !services.is_empty())
                 .map(Ssis::StandAlone),
         };
@@ -65,7 +65,7 @@ impl MeasuredPair {
             (Some(_), None) => return Err(MissingComponent::SqlServer),
             (None, None) => return Err(MissingComponent::Both),
         };
-        let served = served_instance(estate, &ssis);
+        let served = sql_instance_used_by_ssis(estate, &ssis);
         let beside = || match &ssis {
             Ssis::Clustered(resource) => servers
                 .iter()
@@ -121,8 +121,8 @@ impl MeasuredPair {
     }
 }
 
-/// The SSIS services that no resource runs.
-fn stand_alone_services(estate: &Estate) -> Vec<ServiceId> {
+/// The SSIS services that run outside the cluster: no cluster resource controls them.
+fn stand_alone_ssis_services(estate: &Estate) -> Vec<ServiceId> {
     let mut clustered: IdVec<ServiceId, bool> = estate.services.iter().map(|_| false).collect();
     for resource in estate.resources.iter() {
         if let ResourceKind::GenericService { installed, .. } = &resource.kind {
@@ -133,7 +133,7 @@ fn stand_alone_services(estate: &Estate) -> Vec<ServiceId> {
 }
 
 /// The clustered instance that SSIS is meant to use, or that its initial configuration names.
-fn served_instance(estate: &Estate, ssis: &Ssis) -> Option<ResourceId> {
+fn sql_instance_used_by_ssis(estate: &Estate, ssis: &Ssis) -> Option<ResourceId> {
     let clustered = |target: SqlTarget| match target {
         SqlTarget::Clustered { resource, .. } => Some(resource),
         SqlTarget::Local { .. } | SqlTarget::Nothing => None,

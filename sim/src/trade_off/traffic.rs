@@ -1,4 +1,5 @@
-//! Row 3 of the trade-off table: the network traffic when a package is loaded from msdb or saved there.
+//! Measures the network traffic of loading a package from msdb or saving it there: row 3 of Microsoft's table
+//! that compares SSIS inside and outside SQL Server's role.
 
 use super::measured_run::MeasuredRun;
 use super::probe_clients::ProbeClients;
@@ -45,7 +46,7 @@ fn measure_transfer(
 ) -> PackageTransfer {
     let (estate, world) = (&probes.estate, &run.last);
     let request = Request { action, store: StoreName::Msdb, package: None };
-    let answer = clients::ask(estate, world, probes.local[ssis], request);
+    let answer = clients::evaluate_client_request(estate, world, probes.local[ssis], request);
     let reached = matches!(answer.verdict, RequestVerdict::Allowed | RequestVerdict::WrongStore);
     let sql = answer.store.filter(|_| reached).and_then(|store| match estate.stores[store].kind {
         StoreKind::ClusteredMsdb(resource) => Some(world.owner_of(estate, resource)),

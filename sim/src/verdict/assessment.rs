@@ -3,14 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Verdict;
-use super::availability::{SYNCHRONIZATION_STATE, unknown_facts};
-use super::effects::{CompletedRun, Effects, HarmedObject, MissingEvidence};
+use super::availability::{SYNCHRONIZATION_STATE_KEY, unknown_settings_with_replica_states};
+use super::effects::{CompletedRun, HarmedObject, MissingEvidence, RunEffects};
 use super::outcomes::{self, OutcomeEnumerator};
-use super::trial::{Trial, with_script};
-use super::unread::{self, SettingInfluence, UnreadSetting};
-use super::variants::{SettingVariant, list_variants};
-use crate::chain::{self, Chain, ChainOutcome, Ends, InitialState, Start, Turn};
-use crate::impact::{Aftermath, Overload, Risk};
+use super::trial::{EvaluatedOutcome, with_temporary_script};
+use super::unread::{self, SettingInfluence, UnknownSetting};
+use super::variants::{UnknownSettingVariant, list_setting_variants};
+use crate::chain::{
+    self, BatchStartTime, InitialState, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
+};
+use crate::impact::{Overload, Risk, RunConsequences};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
 use crate::model::decision::ChoicePoint;
 use crate::model::fault_class::FaultClass;
@@ -26,11 +28,11 @@ use crate::world::choices::{Choices, Nominal};
 
 /// The work budget for simulating the other random outcomes of a run, counted in trace records and resources
 /// of all runs together.
-const OUTCOME_WORK_BUDGET: usize = 1_000_000;
+const RANDOM_OUTCOMES_WORK_BUDGET: usize = 1_000_000;
 /// The work budget for simulating one more failure after each random outcome, counted in trace records and
 /// resources of all runs together.
-const RISK_WORK_BUDGET: usize = 200_000;
-const MAX_OUTCOMES: usize = 1_024;
+const FURTHER_FAILURES_WORK_BUDGET: usize = 200_000;
+const MAX_RANDOM_OUTCOMES: usize = 1_024;
 /// The most nodes whose unknown settings are varied one by one. In a larger cluster, only the nodes that a
 /// run touches are varied.
 const MAX_NODES_VARIED: usize = 8;
@@ -39,9 +41,9 @@ const MAX_NODES_VARIED: usize = 8;
 #[derive(Debug, Clone, Copy, Default)]
 pub struct AssessmentOptions<'a> {
     /// The roles that may not work on another node, although the simulation shows them Online there.
-    pub suspect_roles: &'a [GroupId],
+    pub roles_with_doubtful_failover: &'a [GroupId],
     /// Whether the search for further failures that would cause harm is skipped. The verdict is then never
-    /// [`Verdict::YesIf`].
+    /// [`Verdict::YesUnlessAnotherFailure`].
     pub skips_further_failures: bool,
 }
 
@@ -50,64 +52,75 @@ pub struct AssessmentOptions<'a> {
 pub struct Assessment {
     /// The verdict on all random outcomes and all values of unknown settings together.
     pub verdict: Verdict,
-    /// The effects of the reported run, with the risks from further failures in all its outcomes.
-    pub effects: Effects,
+    /// The effects of the run that is shown to the user, with the further failures that would cause harm in
+    /// any of its random outcomes.
+    pub effects: RunEffects,
     /// The random choice that decides how the run ends; `None` if chance does not matter.
-    pub deciding_choice: Option<DecidingChoice>,
+    pub deciding_random_choice: Option<DecidingRandomChoice>,
     /// The settings that were not imported and affect the result, the strongest influence first.
-    pub unread_settings: Vec<UnreadSetting>,
+    pub unknown_settings: Vec<UnknownSetting>,
     /// Whether the run's harm depends on unknown settings, so that it may not happen on the real cluster.
     pub is_harm_uncertain: bool,
-    /// The indexes of the estate's promises that the reported run keeps, but another random outcome breaks.
+    /// The indexes of the estate's promises that the run shown to the user keeps, but another random outcome
+    /// breaks.
     pub promises_at_risk: BTreeSet<usize>,
-    /// The node overloads that occur only in other random outcomes than the reported one.
+    /// The node overloads that occur in some random outcome, but not in the run that is shown to the user.
     pub possible_overloads: Vec<Overload>,
-    /// The assumptions that affected the run, plus the assumed behaviors (not durations) that affected the
-    /// other runs.
+    /// The assumptions that affected the run shown to the user, plus the assumed behaviors (not durations)
+    /// that affected the runs it was compared with.
     pub assumptions: BTreeSet<Assumption>,
 }
 
 /// A random choice of the cluster that decides whether a run ends well.
 #[derive(Debug, Clone)]
-pub struct DecidingChoice {
+pub struct DecidingRandomChoice {
     /// The kind of random choice that decides: [`ChoicePoint::TieBreakerVote`] or [`ChoicePoint::Placement`].
     pub choice_point: ChoicePoint,
     /// The roles that are harmed in some outcomes and not in others.
-    pub roles: BTreeSet<GroupId>,
-    /// The effects of a random outcome that ends badly; `None` if the reported run ends badly itself.
-    pub worse_effects: Option<Box<Effects>>,
+    pub affected_roles: BTreeSet<GroupId>,
+    /// The effects of a random outcome that ends in harm; `None` if the run shown to the user ends in harm
+    /// itself.
+    pub harmful_outcome_effects: Option<Box<RunEffects>>,
 }
 
 /// The conditions in a verdict that can make a CI pipeline fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct FailureConditions {
+pub struct CiFailureConditions {
     /// Whether clients can't use something at the end of the run, or a command was not carried out.
-    pub is_offline: bool,
+    pub is_anything_offline: bool,
     /// Whether an SSIS service comes online with a wrong configuration.
     pub has_wrong_configuration: bool,
     /// Whether a failover has happened that can have lost committed data.
     pub may_lose_data: bool,
     /// Whether something is offline, wrongly configured or loses data, or would after one more failure or in
     /// another random outcome.
-    pub is_at_risk: bool,
+    pub is_anything_at_risk: bool,
     /// Whether the result depends on missing information or a random choice.
-    pub is_unknown: bool,
+    pub is_result_uncertain: bool,
 }
 
 impl Assessment {
-    /// Assesses a what-if, given choices equal to those that it was simulated with. The chain is modified
-    /// temporarily and restored.
-    pub fn from_chain(
-        chain: &mut Chain,
-        simulated: &ChainOutcome,
+    /// Computes the verdict of a simulated chain of steps (a what-if). `choices` must repeat the random
+    /// choices of that simulation. The chain is modified temporarily and restored.
+    pub fn from_step_chain(
+        chain: &mut WhatIfSequence,
+        simulated: &WhatIfSequenceOutcome,
         choices: &mut impl Choices,
         options: AssessmentOptions<'_>,
     ) -> Assessment {
         let initial = InitialState::new(&chain.scenario);
-        let reported = Trial::from_run(&initial, chain, simulated, choices, options.suspect_roles, true);
+        let reported = EvaluatedOutcome::from_run(
+            &initial,
+            chain,
+            simulated,
+            choices,
+            options.roles_with_doubtful_failover,
+            true,
+        );
         let mut comparison = RunComparison::new(&reported, simulated, options);
-        if comparison.should_search_risks() {
-            let search = reported.add_risks(&mut comparison.risks, &mut chain.scenario);
+        if comparison.should_try_further_failures() {
+            let search = reported
+                .add_further_failure_risks(&mut comparison.further_failure_risks, &mut chain.scenario);
             comparison.assumptions.extend(search.assumptions);
         }
         if !simulated.run.given_up {
@@ -116,15 +129,20 @@ impl Assessment {
             comparison.try_witness_in_lost_site(chain);
         }
         let script = chain.script(&simulated.starts);
-        let listed = with_script(&mut chain.scenario, script, |scenario| {
-            unread::find_unvaried_settings(&CompletedRun { scenario, simulated }, &reported.effects)
+        let listed = with_temporary_script(&mut chain.scenario, script, |scenario| {
+            unread::find_unsimulated_unknown_settings(
+                &CompletedRun { scenario, simulation_result: simulated },
+                &reported.effects,
+            )
         });
-        listed.into_iter().for_each(|one| comparison.record_influence([one.fact], one.influence));
+        listed
+            .into_iter()
+            .for_each(|one| comparison.record_setting_influence([one.object_and_key], one.influence));
         comparison.into_assessment(&chain.scenario)
     }
 
-    /// Assesses the run of a scenario, given choices equal to those that it was simulated with. No further
-    /// failures are tried, because a scenario scripts its own.
+    /// Computes the verdict of a scenario's run. `choices` must repeat the random choices of that run. No
+    /// further failures are tried, because a scenario scripts its own.
     pub fn from_run(
         scenario: &Scenario,
         run: &Run,
@@ -132,29 +150,29 @@ impl Assessment {
         suspects: &[GroupId],
     ) -> Assessment {
         let lines = (0..=u16::MAX).take(scenario.script.len()).collect();
-        let turns = vec![Turn { start: Start::At(SimTime::START), lines }];
-        let mut chain = Chain { scenario: scenario.clone(), turns, ends: Ends::AtHorizon };
-        let simulated = ChainOutcome {
+        let turns = vec![ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines }];
+        let mut chain = WhatIfSequence { scenario: scenario.clone(), turns, ends: StopCondition::AtHorizon };
+        let simulated = WhatIfSequenceOutcome {
             before: World::new(scenario),
             starts: vec![SimTime::START],
             rest: crate::decisions::quiescence::of(&run.last),
             run: run.clone(),
         };
-        Assessment::from_chain(
+        Assessment::from_step_chain(
             &mut chain,
             &simulated,
             choices,
-            AssessmentOptions { suspect_roles: suspects, skips_further_failures: true },
+            AssessmentOptions { roles_with_doubtful_failover: suspects, skips_further_failures: true },
         )
     }
 
     /// Simulates the steps of a what-if with typical random choices, and computes its verdict.
     pub fn simulate(
-        chain: &mut Chain,
+        chain: &mut WhatIfSequence,
         options: AssessmentOptions<'_>,
-    ) -> Result<(ChainOutcome, Assessment), chain::Overtaken> {
+    ) -> Result<(WhatIfSequenceOutcome, Assessment), chain::MissedStartError> {
         let simulated = chain::simulate(chain, &mut Nominal)?;
-        let assessment = Assessment::from_chain(chain, &simulated, &mut Nominal, options);
+        let assessment = Assessment::from_step_chain(chain, &simulated, &mut Nominal, options);
         Ok((simulated, assessment))
     }
 
@@ -166,188 +184,206 @@ impl Assessment {
     }
 
     /// Returns the unknown settings that decide whether the run ends well.
-    pub fn deciding_facts(&self) -> impl Iterator<Item = UnknownFact> {
-        self.unread_settings
+    pub fn decisive_unknown_settings(&self) -> impl Iterator<Item = UnknownFact> {
+        self.unknown_settings
             .iter()
-            .filter(|one| one.influence == SettingInfluence::Verdict)
-            .map(|one| one.fact)
+            .filter(|one| one.influence == SettingInfluence::DecidesVerdict)
+            .map(|one| one.object_and_key)
     }
 
     /// Evaluates the conditions that can make a CI pipeline fail.
-    pub fn failure_conditions(&self) -> FailureConditions {
-        let (offline, wrong) = (self.effects.is_offline(), self.effects.has_wrong_configuration());
+    pub fn ci_failure_conditions(&self) -> CiFailureConditions {
+        let (offline, wrong) = (self.effects.is_anything_offline(), self.effects.has_wrong_configuration());
         let missing = &self.effects.missing_evidence;
-        FailureConditions {
-            is_offline: offline,
+        CiFailureConditions {
+            is_anything_offline: offline,
             has_wrong_configuration: wrong,
             may_lose_data: self.effects.loses_data(),
-            is_at_risk: offline
+            is_anything_at_risk: offline
                 || wrong
                 || self.effects.loses_data()
-                || self.deciding_choice.is_some()
+                || self.deciding_random_choice.is_some()
                 || !self.effects.aftermath.risks.is_empty()
                 || missing.iter().any(|one| {
                     matches!(
                         one,
-                        MissingEvidence::Suspect(..)
-                            | MissingEvidence::NewError
-                            | MissingEvidence::Replicas(_)
+                        MissingEvidence::RoleMayFailOnNode(..)
+                            | MissingEvidence::NewValidationError
+                            | MissingEvidence::UnknownReplicaNodes(_)
                     )
                 }),
-            is_unknown: self.verdict == Verdict::Unknown || !missing.is_empty(),
+            is_result_uncertain: self.verdict == Verdict::Unknown || !missing.is_empty(),
         }
     }
 }
 
-impl Aftermath {
+impl RunConsequences {
     /// Computes the wrong configurations, overloads, broken promises and risks that a what-if leaves behind;
-    /// see [`Assessment::from_chain`].
-    pub fn of_chain(chain: &mut Chain, simulated: &ChainOutcome, choices: &mut impl Choices) -> Aftermath {
-        Assessment::from_chain(chain, simulated, choices, AssessmentOptions::default()).effects.aftermath
+    /// see [`Assessment::from_step_chain`].
+    pub fn of_chain(
+        chain: &mut WhatIfSequence,
+        simulated: &WhatIfSequenceOutcome,
+        choices: &mut impl Choices,
+    ) -> RunConsequences {
+        Assessment::from_step_chain(chain, simulated, choices, AssessmentOptions::default()).effects.aftermath
     }
 
     /// Computes the wrong configurations, overloads, broken promises and risks that the run of a scenario
     /// leaves behind; see [`Assessment::from_run`].
-    pub fn of_run(scenario: &Scenario, run: &Run, choices: &mut impl Choices) -> Aftermath {
+    pub fn of_run(scenario: &Scenario, run: &Run, choices: &mut impl Choices) -> RunConsequences {
         Assessment::from_run(scenario, run, choices, &[]).effects.aftermath
     }
 }
 
-/// Accumulates the differences between the reported run and the alternative runs.
+/// Accumulates how the run shown to the user differs from runs with other random outcomes or other values of
+/// unknown settings.
 struct RunComparison<'a> {
-    reported: &'a Trial,
-    simulated: &'a ChainOutcome,
+    reported_outcome: &'a EvaluatedOutcome,
+    reported_run: &'a WhatIfSequenceOutcome,
     options: AssessmentOptions<'a>,
     /// The cost of one run, counted in trace records and resources.
     cost_per_run: usize,
-    risk_budget: usize,
-    risks: Vec<Risk>,
-    /// The assumptions that affected the alternative runs.
+    further_failures_budget: usize,
+    further_failure_risks: Vec<Risk>,
+    /// The assumptions that affected the runs with other random outcomes, other settings or further failures.
     assumptions: AssumptionSet,
-    /// The harms of the reported run that another random outcome avoids without adding others.
-    avoided_by_chance: BTreeSet<HarmedObject>,
-    /// The harms of the reported run that another value of an unknown setting avoids without adding others.
-    avoided_by_facts: BTreeSet<HarmedObject>,
-    harm_avoiding_facts: Vec<UnknownFact>,
+    /// The objects that the run shown to the user harms, and that another random outcome spares without
+    /// harming others.
+    harms_avoided_by_chance: BTreeSet<HarmedObject>,
+    /// The objects that the run shown to the user harms, and that another value of an unknown setting spares
+    /// without harming others.
+    harms_avoided_by_settings: BTreeSet<HarmedObject>,
+    harm_avoiding_settings: Vec<UnknownFact>,
     /// Whether some random outcome, or some value of an unknown setting, ends without harm.
-    can_end_well: bool,
-    deciding_choice: Option<DecidingChoice>,
-    unread_settings: BTreeMap<UnknownFact, SettingInfluence>,
+    can_end_without_harm: bool,
+    deciding_random_choice: Option<DecidingRandomChoice>,
+    unknown_settings: BTreeMap<UnknownFact, SettingInfluence>,
     missing_evidence: Vec<MissingEvidence>,
     promises_at_risk: BTreeSet<usize>,
     possible_overloads: Vec<Overload>,
 }
 
 impl<'a> RunComparison<'a> {
-    fn new(reported: &'a Trial, simulated: &'a ChainOutcome, options: AssessmentOptions<'a>) -> Self {
+    fn new(
+        reported: &'a EvaluatedOutcome,
+        simulated: &'a WhatIfSequenceOutcome,
+        options: AssessmentOptions<'a>,
+    ) -> Self {
         RunComparison {
-            reported,
-            simulated,
+            reported_outcome: reported,
+            reported_run: simulated,
             options,
             cost_per_run: simulated.run.trace.len() + simulated.run.last.resources.len() + 1,
-            risk_budget: RISK_WORK_BUDGET,
-            risks: Vec::new(),
+            further_failures_budget: FURTHER_FAILURES_WORK_BUDGET,
+            further_failure_risks: Vec::new(),
             assumptions: AssumptionSet::default(),
-            avoided_by_chance: BTreeSet::new(),
-            avoided_by_facts: BTreeSet::new(),
-            harm_avoiding_facts: Vec::new(),
-            can_end_well: reported.ends_well(),
-            deciding_choice: None,
-            unread_settings: BTreeMap::new(),
+            harms_avoided_by_chance: BTreeSet::new(),
+            harms_avoided_by_settings: BTreeSet::new(),
+            harm_avoiding_settings: Vec::new(),
+            can_end_without_harm: reported.ends_without_harm(),
+            deciding_random_choice: None,
+            unknown_settings: BTreeMap::new(),
             missing_evidence: reported.effects.missing_evidence.clone(),
             promises_at_risk: BTreeSet::new(),
             possible_overloads: Vec::new(),
         }
     }
 
-    fn should_search_risks(&self) -> bool {
-        !self.options.skips_further_failures && !self.simulated.run.given_up
+    fn should_try_further_failures(&self) -> bool {
+        !self.options.skips_further_failures && !self.reported_run.run.given_up
     }
 
-    fn simulate_trial(
+    fn simulate_other_outcome(
         &self,
         initial: &InitialState,
-        chain: &mut Chain,
+        chain: &mut WhatIfSequence,
         choices: &mut outcomes::OutcomeChoices,
-    ) -> Option<Trial> {
-        Trial::simulate(
+    ) -> Option<EvaluatedOutcome> {
+        EvaluatedOutcome::simulate(
             initial,
             chain,
             choices,
-            self.options.suspect_roles,
-            !self.simulated.before.working_members().is_empty(),
+            self.options.roles_with_doubtful_failover,
+            !self.reported_run.before.working_members().is_empty(),
         )
     }
 
-    fn add_risks(&mut self, trial: &Trial, scenario: &mut Scenario) {
-        if self.should_search_risks() && trial.ends_well() && self.risk_budget > 0 {
-            let search = trial.add_risks(&mut self.risks, scenario);
-            self.risk_budget = self.risk_budget.saturating_sub(search.runs * self.cost_per_run);
+    fn add_further_failure_risks(&mut self, trial: &EvaluatedOutcome, scenario: &mut Scenario) {
+        if self.should_try_further_failures() && trial.ends_without_harm() && self.further_failures_budget > 0
+        {
+            let search = trial.add_further_failure_risks(&mut self.further_failure_risks, scenario);
+            self.further_failures_budget =
+                self.further_failures_budget.saturating_sub(search.run_count * self.cost_per_run);
             self.assumptions.extend(search.assumptions);
         }
     }
 
     fn max_runs(&self) -> usize {
-        (OUTCOME_WORK_BUDGET / self.cost_per_run).clamp(self.simulated.before.nodes.len(), MAX_OUTCOMES)
+        (RANDOM_OUTCOMES_WORK_BUDGET / self.cost_per_run)
+            .clamp(self.reported_run.before.nodes.len(), MAX_RANDOM_OUTCOMES)
     }
 
-    fn try_random_outcomes(&mut self, initial: &InitialState, chain: &mut Chain) {
+    fn try_random_outcomes(&mut self, initial: &InitialState, chain: &mut WhatIfSequence) {
         let varies_tie_break =
-            outcomes::has_random_pick(&self.reported.decisions, ChoicePoint::TieBreakerVote)
-                && outcomes::can_tie_break_decide(self.simulated);
-        if !varies_tie_break && !outcomes::has_random_pick(&self.reported.decisions, ChoicePoint::Placement) {
+            outcomes::has_random_pick(&self.reported_outcome.random_decisions, ChoicePoint::TieBreakerVote)
+                && outcomes::can_quorum_tie_break_matter(self.reported_run);
+        if !varies_tie_break
+            && !outcomes::has_random_pick(&self.reported_outcome.random_decisions, ChoicePoint::Placement)
+        {
             return;
         }
         let nodes_differ = outcomes::can_placement_matter(&chain.scenario.estate);
         let is_complete =
             OutcomeEnumerator::new(&chain.scenario, varies_tie_break).for_each(self.max_runs(), |choices| {
-                let Some(other) = self.simulate_trial(initial, chain, choices) else { return };
-                if other.decisions != self.reported.decisions && (varies_tie_break || nodes_differ) {
-                    self.add_risks(&other, &mut chain.scenario);
+                let Some(other) = self.simulate_other_outcome(initial, chain, choices) else { return };
+                if other.random_decisions != self.reported_outcome.random_decisions
+                    && (varies_tie_break || nodes_differ)
+                {
+                    self.add_further_failure_risks(&other, &mut chain.scenario);
                 }
                 self.compare_outcome(other);
             });
         let faults =
             chain.scenario.script.iter().filter(|step| FaultClass::of(&step.action).is_some()).count();
-        if !is_complete && self.deciding_choice.is_none() && (nodes_differ || faults > 1) {
-            self.missing_evidence.push(MissingEvidence::TooManyOutcomes);
+        if !is_complete && self.deciding_random_choice.is_none() && (nodes_differ || faults > 1) {
+            self.missing_evidence.push(MissingEvidence::TooManyRandomOutcomes);
         }
     }
 
-    fn compare_outcome(&mut self, other: Trial) {
-        let reported = self.reported;
+    fn compare_outcome(&mut self, other: EvaluatedOutcome) {
+        let reported = self.reported_outcome;
         self.add_side_effects(&other.effects);
         self.assumptions.extend(other.assumptions);
-        self.can_end_well |= other.ends_well();
+        self.can_end_without_harm |= other.ends_without_harm();
         if other.harmed_objects.is_subset(&reported.harmed_objects) {
-            self.avoided_by_chance.extend(reported.harmed_objects.difference(&other.harmed_objects));
+            self.harms_avoided_by_chance.extend(reported.harmed_objects.difference(&other.harmed_objects));
         }
         let is_tie_break = other.stops_cluster() != reported.stops_cluster();
         if other.harmed_objects == reported.harmed_objects && !is_tie_break {
             return;
         }
         let is_placement =
-            !is_tie_break && outcomes::has_random_pick(&reported.decisions, ChoicePoint::Placement);
+            !is_tie_break && outcomes::has_random_pick(&reported.random_decisions, ChoicePoint::Placement);
         let site = if is_placement { ChoicePoint::Placement } else { ChoicePoint::TieBreakerVote };
-        let chance = self.deciding_choice.get_or_insert(DecidingChoice {
+        let chance = self.deciding_random_choice.get_or_insert(DecidingRandomChoice {
             choice_point: site,
-            roles: BTreeSet::new(),
-            worse_effects: None,
+            affected_roles: BTreeSet::new(),
+            harmful_outcome_effects: None,
         });
         chance.choice_point = chance.choice_point.min(site);
-        chance.roles.extend(differing_roles(reported, &other));
-        if reported.ends_well()
-            && chance.worse_effects.is_none()
-            && (other.stops_cluster() || !other.ends_well())
+        chance.affected_roles.extend(roles_harmed_in_only_one(reported, &other));
+        if reported.ends_without_harm()
+            && chance.harmful_outcome_effects.is_none()
+            && (other.stops_cluster() || !other.ends_without_harm())
         {
-            chance.worse_effects = Some(Box::new(other.effects));
+            chance.harmful_outcome_effects = Some(Box::new(other.effects));
         }
     }
 
     /// Collects another outcome's broken promises, overloads and missing evidence, which do not decide the
     /// verdict by themselves.
-    fn add_side_effects(&mut self, other: &Effects) {
-        let reported = &self.reported.effects.aftermath;
+    fn add_side_effects(&mut self, other: &RunEffects) {
+        let reported = &self.reported_outcome.effects.aftermath;
         self.promises_at_risk.extend(other.aftermath.broken.difference(&reported.broken));
         for (_, overload) in &other.aftermath.overloads {
             let mut known = reported.overloads.iter().map(|(_, known)| known).chain(&self.possible_overloads);
@@ -364,9 +400,9 @@ impl<'a> RunComparison<'a> {
         }
     }
 
-    fn try_unknown_settings(&mut self, chain: &Chain) {
+    fn try_unknown_settings(&mut self, chain: &WhatIfSequence) {
         let estate = &chain.scenario.estate;
-        if unknown_facts(estate).is_empty() {
+        if unknown_settings_with_replica_states(estate).is_empty() {
             return;
         }
         let targets = chain.scenario.script.iter().filter_map(|step| match step.action.target().0 {
@@ -377,29 +413,30 @@ impl<'a> RunComparison<'a> {
         let varied_nodes = match estate.cluster.nodes.len() {
             ..=MAX_NODES_VARIED => estate.cluster.all_nodes(),
             _ => {
-                let used = self.reported.effects.aftermath.owners.values().flat_map(|nodes| nodes.iter());
+                let used =
+                    self.reported_outcome.effects.aftermath.owners.values().flat_map(|nodes| nodes.iter());
                 targets.iter().chain(used).take(MAX_NODES_VARIED).collect()
             }
         };
         let waits = self
-            .reported
+            .reported_outcome
             .effects
-            .availability
-            .upgrade
+            .availability_group_effects
+            .rolling_upgrade
             .as_ref()
             .is_some_and(|one| one.waits_for_synchronization);
-        for variant in list_variants(estate, varied_nodes, targets) {
-            if waits && variant.facts[0].key == SYNCHRONIZATION_STATE {
+        for variant in list_setting_variants(estate, varied_nodes, targets) {
+            if waits && variant.varied_settings[0].key == SYNCHRONIZATION_STATE_KEY {
                 continue;
             }
             // A variant of several nodes adds nothing if one of those nodes already decides the verdict.
-            let is_of_nodes = matches!(variant.facts[0].of, Object::Node(_));
+            let is_of_nodes = matches!(variant.varied_settings[0].of, Object::Node(_));
             if is_of_nodes
-                && variant.facts.len() > 1
+                && variant.varied_settings.len() > 1
                 && variant
-                    .facts
+                    .varied_settings
                     .iter()
-                    .any(|fact| self.unread_settings.get(fact) == Some(&SettingInfluence::Verdict))
+                    .any(|fact| self.unknown_settings.get(fact) == Some(&SettingInfluence::DecidesVerdict))
             {
                 continue;
             }
@@ -408,12 +445,12 @@ impl<'a> RunComparison<'a> {
             std::iter::once(&mut scenario.estate)
                 .chain(&mut scenario.later)
                 .for_each(|one| variant.apply(one));
-            self.try_variant(&variant, varied);
+            self.try_setting_variant(&variant, varied);
         }
     }
 
     /// Simulates the loss of a site again, assuming that a witness share of unknown location is in it.
-    fn try_witness_in_lost_site(&mut self, chain: &Chain) {
+    fn try_witness_in_lost_site(&mut self, chain: &WhatIfSequence) {
         let sites = &chain.scenario.estate.cluster.sites;
         let may_have_share = |action: &Action| matches!(action, Action::SiteLoss(site) if sites[*site].hosts_witness_share.is_none());
         if !chain.scenario.script.iter().any(|step| may_have_share(&step.action)) {
@@ -423,29 +460,32 @@ impl<'a> RunComparison<'a> {
         for estate in std::iter::once(&mut varied.scenario.estate).chain(&mut varied.scenario.later) {
             estate.cluster.sites.iter_mut().for_each(|site| site.hosts_witness_share = Some(true));
         }
-        let (reported, mut is_worse) = (self.reported, false);
+        let (reported, mut is_worse) = (self.reported_outcome, false);
         let initial = InitialState::new(&varied.scenario);
         OutcomeEnumerator::new(&varied.scenario, true).for_each(self.max_runs(), |choices| {
             is_worse |= self
-                .simulate_trial(&initial, &mut varied, choices)
+                .simulate_other_outcome(&initial, &mut varied, choices)
                 .is_some_and(|other| !other.harmed_objects.is_subset(&reported.harmed_objects));
         });
-        self.missing_evidence.extend(is_worse.then_some(MissingEvidence::WitnessShareSite));
+        self.missing_evidence.extend(is_worse.then_some(MissingEvidence::UnknownWitnessShareSite));
     }
 
-    fn try_variant(&mut self, variant: &SettingVariant, mut chain: Chain) {
+    fn try_setting_variant(&mut self, variant: &UnknownSettingVariant, mut chain: WhatIfSequence) {
         let mut trials = Vec::new();
         // The random choices of the varied estate count too, but the budget allows only one run per node.
         let max_runs = chain.scenario.estate.cluster.nodes.len().min(MAX_NODES_VARIED);
         let initial = InitialState::new(&chain.scenario);
-        OutcomeEnumerator::new(&chain.scenario, true)
-            .for_each(max_runs, |choices| trials.extend(self.simulate_trial(&initial, &mut chain, choices)));
-        let reported = self.reported;
+        OutcomeEnumerator::new(&chain.scenario, true).for_each(max_runs, |choices| {
+            trials.extend(self.simulate_other_outcome(&initial, &mut chain, choices));
+        });
+        let reported = self.reported_outcome;
         for (number, other) in trials.iter().enumerate() {
-            let is_possible_anyway =
-                |role: &GroupId| self.deciding_choice.as_ref().is_some_and(|one| one.roles.contains(role));
-            let mut roles: BTreeSet<GroupId> = differing_roles(reported, other).collect();
-            let is_new = roles.iter().any(|role| !is_possible_anyway(role)) || self.deciding_choice.is_none();
+            let is_possible_anyway = |role: &GroupId| {
+                self.deciding_random_choice.as_ref().is_some_and(|one| one.affected_roles.contains(role))
+            };
+            let mut roles: BTreeSet<GroupId> = roles_harmed_in_only_one(reported, other).collect();
+            let is_new =
+                roles.iter().any(|role| !is_possible_anyway(role)) || self.deciding_random_choice.is_none();
             let mut is_worse = is_new
                 && (!other.harmed_objects.is_subset(&reported.harmed_objects)
                     || other.stops_cluster() && !reported.stops_cluster());
@@ -454,16 +494,16 @@ impl<'a> RunComparison<'a> {
                 is_worse |= !more.is_empty();
                 roles.extend(more.iter().map(|one| chain.scenario.estate.resources[*one].group));
             }
-            let facts = variant.facts_for_roles(&chain.scenario.estate, &roles);
+            let facts = variant.settings_of_roles(&chain.scenario.estate, &roles);
             let avoided = &reported.harmed_objects - &other.harmed_objects;
-            self.can_end_well |= other.ends_well();
-            if is_worse && reported.ends_well() {
-                self.record_influence(facts, SettingInfluence::Verdict);
+            self.can_end_without_harm |= other.ends_without_harm();
+            if is_worse && reported.ends_without_harm() {
+                self.record_setting_influence(facts, SettingInfluence::DecidesVerdict);
             } else if other.harmed_objects.is_subset(&reported.harmed_objects)
-                && !avoided.is_subset(&self.avoided_by_chance)
+                && !avoided.is_subset(&self.harms_avoided_by_chance)
             {
-                self.avoided_by_facts.extend(avoided);
-                self.harm_avoiding_facts.extend(facts);
+                self.harms_avoided_by_settings.extend(avoided);
+                self.harm_avoiding_settings.extend(facts);
             } else if number == 0
                 && (other.harmed_objects != reported.harmed_objects
                     || other.final_owners != reported.final_owners)
@@ -471,36 +511,41 @@ impl<'a> RunComparison<'a> {
                 let moved = reported.effects.interrupted_roles.iter().map(|hit| hit.role);
                 roles.extend(moved.filter(|role| other.final_owners[*role] != reported.final_owners[*role]));
                 if !roles.is_empty() {
-                    self.record_influence(
-                        variant.facts_for_roles(&chain.scenario.estate, &roles),
-                        SettingInfluence::Detail,
+                    self.record_setting_influence(
+                        variant.settings_of_roles(&chain.scenario.estate, &roles),
+                        SettingInfluence::AffectsOnlyDetails,
                     );
                 }
             }
         }
-        let may_be_yes = reported.ends_well() && self.deciding_choice.is_none() && self.risks.is_empty();
+        let may_be_yes = reported.ends_without_harm()
+            && self.deciding_random_choice.is_none()
+            && self.further_failure_risks.is_empty();
         if may_be_yes
-            && !self.unread_settings.values().any(|influence| *influence == SettingInfluence::Verdict)
+            && !self.unknown_settings.values().any(|influence| *influence == SettingInfluence::DecidesVerdict)
         {
-            trials.iter().for_each(|other| self.add_risks(other, &mut chain.scenario));
-            let roles =
-                self.risks.iter().flat_map(|risk| risk.offline.union(&risk.data_loss).copied()).collect();
-            if !self.risks.is_empty() {
-                self.record_influence(
-                    variant.facts_for_roles(&chain.scenario.estate, &roles),
-                    SettingInfluence::Risk,
+            trials.iter().for_each(|other| self.add_further_failure_risks(other, &mut chain.scenario));
+            let roles = self
+                .further_failure_risks
+                .iter()
+                .flat_map(|risk| risk.offline.union(&risk.roles_losing_data).copied())
+                .collect();
+            if !self.further_failure_risks.is_empty() {
+                self.record_setting_influence(
+                    variant.settings_of_roles(&chain.scenario.estate, &roles),
+                    SettingInfluence::DecidesFurtherFailureRisk,
                 );
             }
         }
     }
 
-    fn record_influence(
+    fn record_setting_influence(
         &mut self,
         facts: impl IntoIterator<Item = UnknownFact>,
         influence: SettingInfluence,
     ) {
         for fact in facts {
-            self.unread_settings
+            self.unknown_settings
                 .entry(fact)
                 .and_modify(|known| *known = influence.min(*known))
                 .or_insert(influence);
@@ -508,81 +553,88 @@ impl<'a> RunComparison<'a> {
     }
 
     fn into_assessment(mut self, scenario: &Scenario) -> Assessment {
-        let reported = self.reported;
+        let reported = self.reported_outcome;
         let is_avoidable = |harm: &HarmedObject| {
-            self.avoided_by_chance.contains(harm) || self.avoided_by_facts.contains(harm)
+            self.harms_avoided_by_chance.contains(harm) || self.harms_avoided_by_settings.contains(harm)
         };
-        let lacks_nodes =
-            !reported.ends_well() && unread::may_prevent_harm(&scenario.estate, &reported.effects);
+        let lacks_nodes = !reported.ends_without_harm()
+            && unread::may_unknown_members_prevent_harm(&scenario.estate, &reported.effects);
         let is_certain =
-            !self.can_end_well && !lacks_nodes && !reported.harmed_objects.iter().all(is_avoidable);
-        let mut harm_is_uncertain =
-            !is_certain && (lacks_nodes || !self.avoided_by_facts.is_subset(&self.avoided_by_chance));
+            !self.can_end_without_harm && !lacks_nodes && !reported.harmed_objects.iter().all(is_avoidable);
+        let mut harm_is_uncertain = !is_certain
+            && (lacks_nodes || !self.harms_avoided_by_settings.is_subset(&self.harms_avoided_by_chance));
         let votes: Vec<UnknownFact> =
             scenario.estate.unknown.iter().copied().filter(UnknownFact::is_about_votes).collect();
         // The random tie break may not exist on the real cluster, which can have a witness or other votes.
         if !votes.is_empty()
             && self
-                .deciding_choice
+                .deciding_random_choice
                 .take_if(|chance| chance.choice_point == ChoicePoint::TieBreakerVote)
                 .is_some()
         {
-            harm_is_uncertain = !is_certain && !reported.ends_well();
-            self.record_influence(votes, SettingInfluence::Verdict);
-        } else if self.risks.iter().any(|risk| risk.stops_cluster) {
-            self.record_influence(votes, SettingInfluence::Risk);
+            harm_is_uncertain = !is_certain && !reported.ends_without_harm();
+            self.record_setting_influence(votes, SettingInfluence::DecidesVerdict);
+        } else if self.further_failure_risks.iter().any(|risk| risk.stops_cluster) {
+            self.record_setting_influence(votes, SettingInfluence::DecidesFurtherFailureRisk);
         }
-        let helpful = std::mem::take(&mut self.harm_avoiding_facts);
-        self.record_influence(
+        let helpful = std::mem::take(&mut self.harm_avoiding_settings);
+        self.record_setting_influence(
             helpful,
-            if is_certain { SettingInfluence::Detail } else { SettingInfluence::Verdict },
+            if is_certain { SettingInfluence::AffectsOnlyDetails } else { SettingInfluence::DecidesVerdict },
         );
         if is_certain {
             // Every outcome is bad, so nothing decides the verdict.
-            self.deciding_choice = None;
-            self.unread_settings.values_mut().for_each(|influence| *influence = SettingInfluence::Detail);
+            self.deciding_random_choice = None;
+            self.unknown_settings
+                .values_mut()
+                .for_each(|influence| *influence = SettingInfluence::AffectsOnlyDetails);
         }
-        let mut unread: Vec<UnreadSetting> = self
-            .unread_settings
+        let mut unread: Vec<UnknownSetting> = self
+            .unknown_settings
             .into_iter()
-            .map(|(fact, influence)| UnreadSetting { fact, influence })
+            .map(|(fact, influence)| UnknownSetting { object_and_key: fact, influence })
             .collect();
         unread.sort_by_key(|one| one.influence);
-        let is_uncertain = !reported.ends_well()
-            || self.deciding_choice.is_some()
+        let is_uncertain = !reported.ends_without_harm()
+            || self.deciding_random_choice.is_some()
             || !self.missing_evidence.is_empty()
-            || unread.first().is_some_and(|one| one.influence == SettingInfluence::Verdict);
-        let verdict = match (is_certain, is_uncertain, self.risks.is_empty()) {
+            || unread.first().is_some_and(|one| one.influence == SettingInfluence::DecidesVerdict);
+        let verdict = match (is_certain, is_uncertain, self.further_failure_risks.is_empty()) {
             (true, ..) => Verdict::No,
             (_, true, _) => Verdict::Unknown,
-            (.., false) => Verdict::YesIf,
+            (.., false) => Verdict::YesUnlessAnotherFailure,
             (.., true) => Verdict::Yes,
         };
         let mut effects = reported.effects.clone();
         effects.missing_evidence = self.missing_evidence;
-        effects.aftermath.risks = self.risks;
-        effects.aftermath.by_coin_toss =
-            self.deciding_choice.as_ref().is_some_and(|one| one.choice_point == ChoicePoint::TieBreakerVote);
+        effects.aftermath.risks = self.further_failure_risks;
+        effects.aftermath.by_coin_toss = self
+            .deciding_random_choice
+            .as_ref()
+            .is_some_and(|one| one.choice_point == ChoicePoint::TieBreakerVote);
         Assessment {
             verdict,
             effects,
-            deciding_choice: self.deciding_choice,
-            unread_settings: unread,
+            deciding_random_choice: self.deciding_random_choice,
+            unknown_settings: unread,
             is_harm_uncertain: harm_is_uncertain,
             promises_at_risk: self.promises_at_risk,
             possible_overloads: self.possible_overloads,
             assumptions: (self.assumptions.iter())
                 .filter(|one| matches!(one.info().domain, AllowedValues::Words(_)))
-                .chain(self.simulated.run.assumptions.iter().copied())
+                .chain(self.reported_run.run.assumptions.iter().copied())
                 .collect(),
         }
     }
 }
 
 /// Returns the roles that are harmed in only one of two runs.
-fn differing_roles<'a>(one: &'a Trial, other: &'a Trial) -> impl Iterator<Item = GroupId> + 'a {
+fn roles_harmed_in_only_one<'a>(
+    one: &'a EvaluatedOutcome,
+    other: &'a EvaluatedOutcome,
+) -> impl Iterator<Item = GroupId> + 'a {
     one.harmed_objects.symmetric_difference(&other.harmed_objects).filter_map(|harm| match harm {
-        HarmedObject::Role(role) | HarmedObject::Data(role) => Some(*role),
+        HarmedObject::Role(role) | HarmedObject::CommittedData(role) => Some(*role),
         _ => None,
     })
 }

@@ -1,6 +1,6 @@
 //! The reason why a role is offline at the end of a run.
 
-use super::availability::GroupOutage;
+use super::availability::AvailabilityGroupOutage;
 use super::effects::CompletedRun;
 use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, StateReason};
@@ -11,7 +11,7 @@ use crate::model::expectation::Subject;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
-use crate::model::verb::{Action, Settable};
+use crate::model::verb::{Action, SettingTarget};
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, ResourceState, World};
 
@@ -36,15 +36,15 @@ pub enum OfflineCause {
     /// None of the role's possible owners, listed here, is a member of the cluster.
     NoPossibleOwner(NodeSet),
     /// Only these nodes could take the role, and they are paused.
-    CandidatesPaused(NodeSet),
+    CandidateNodesPaused(NodeSet),
     /// Enforced anti-affinity rules out every node that is left.
-    AntiAffinity,
+    BlockedByAntiAffinity,
     /// A resource hangs, and no health check notices.
-    Hung(ResourceId),
+    ResourceHung(ResourceId),
     /// The role has no address in the subnet of the node that is left.
     NoAddressInSubnet(NodeId),
     /// The role could run again, but it has reached its failover threshold.
-    FailoverThreshold {
+    FailoverThresholdReached {
         /// The resource failure after which the failover was refused.
         failure: ResourceFailure,
         /// The role's `FailoverThreshold`: the maximum failovers per period.
@@ -53,40 +53,43 @@ pub enum OfflineCause {
         period: Millis,
     },
     /// Resources of the role are in the state Failed.
-    Failed {
+    ResourcesFailed {
         /// The latest failure of a resource of the role.
         failure: ResourceFailure,
         /// The resources that are Failed at the end.
         resources: Vec<ResourceId>,
     },
     /// Setting the named property has stopped this resource.
-    StoppedBySetting(ResourceId, String),
+    StoppedByPropertyChange(ResourceId, String),
     /// The state of the replicas keeps the role's availability group down.
-    AvailabilityGroup(GroupOutage),
-    /// The role is offline for another reason, derived from the final state; `None` if that shows none.
-    State(Option<StateReason>),
+    AvailabilityGroupDown(AvailabilityGroupOutage),
+    /// The role is offline for a reason that no other variant covers, derived from the cluster's final state;
+    /// `None` if that state shows no reason.
+    DerivedFromFinalState(Option<StateReason>),
 }
 
 pub(super) fn find_offline_cause(run: &CompletedRun<'_>, impact: &RoleImpact) -> OfflineCause {
     let (estate, world, role) = (run.estate(), run.final_world(), impact.role);
-    if let Some(outage) = GroupOutage::for_role(run, role) {
-        return OfflineCause::AvailabilityGroup(outage);
+    if let Some(outage) = AvailabilityGroupOutage::for_role(run, role) {
+        return OfflineCause::AvailabilityGroupDown(outage);
     }
     if world.working_members().is_empty() {
         return OfflineCause::NoQuorum;
     }
     let hung = || {
         let members = &estate.groups[role].resources;
-        members.iter().copied().find(|one| world.is_hung(estate, *one)).map(OfflineCause::Hung)
+        members.iter().copied().find(|one| world.is_hung(estate, *one)).map(OfflineCause::ResourceHung)
     };
     let state = || {
         let subjects = [Subject::Resource(impact.resources[0]), Subject::Group(role)];
-        OfflineCause::State(subjects.into_iter().flat_map(|subject| why::of(estate, world, subject)).next())
+        OfflineCause::DerivedFromFinalState(
+            subjects.into_iter().flat_map(|subject| why::of(estate, world, subject)).next(),
+        )
     };
     no_eligible_node_cause(run, role)
         .or_else(hung)
         .or_else(|| failed_resources_cause(run, role))
-        .or_else(|| setting_cause(run, impact))
+        .or_else(|| property_change_cause(run, impact))
         .unwrap_or_else(state)
 }
 
@@ -95,7 +98,7 @@ pub(super) fn paused_nodes(world: &World, among: NodeSet) -> NodeSet {
 }
 
 /// Returns the latest failure of a resource of the role, before the time `before` if that is given.
-pub(super) fn last_failure(
+pub(super) fn last_resource_failure(
     run: &CompletedRun<'_>,
     role: GroupId,
     before: Option<SimTime>,
@@ -133,11 +136,11 @@ fn no_eligible_node_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<Offli
     let was_displaced =
         run.lost_nodes().contains(run.initial_world().groups[role].owner) || !left.contains(owner);
     if was_displaced && paused_nodes(world, left) == left {
-        return Some(OfflineCause::CandidatesPaused(left));
+        return Some(OfflineCause::CandidateNodesPaused(left));
     }
-    let is_kept_apart = placement::forbidden(estate, world, role, owner)
+    let is_kept_apart = placement::is_forbidden_by_anti_affinity(estate, world, role, owner)
         || !left.contains(owner) && placement::choose(estate, world, role, MoveCause::NodeDown).blocked;
-    is_kept_apart.then_some(OfflineCause::AntiAffinity)
+    is_kept_apart.then_some(OfflineCause::BlockedByAntiAffinity)
 }
 
 fn failed_resources_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
@@ -145,7 +148,7 @@ fn failed_resources_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<Offli
     let members = estate.groups[role].resources.iter().copied();
     let resources: Vec<ResourceId> =
         members.filter(|one| world.resources[*one].state == ResourceState::Failed).collect();
-    let failure = last_failure(run, role, None).filter(|_| !resources.is_empty())?;
+    let failure = last_resource_failure(run, role, None).filter(|_| !resources.is_empty())?;
     let owner = world.groups[role].owner;
     let is_of_another_subnet = |one: &ResourceId| match estate.resources[*one].kind {
         ResourceKind::IpAddress { network: Some(network) } => {
@@ -158,10 +161,12 @@ fn failed_resources_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<Offli
     }
     // A resource that can't start reaches the threshold too, but a higher one would not help it.
     Some(match exceeded_failover_threshold(run, role).filter(|_| !failure.is_start_failure) {
-        Some(limit) => {
-            OfflineCause::FailoverThreshold { failure, limit, period: estate.groups[role].failover_period }
-        }
-        None => OfflineCause::Failed { failure, resources },
+        Some(limit) => OfflineCause::FailoverThresholdReached {
+            failure,
+            limit,
+            period: estate.groups[role].failover_period,
+        },
+        None => OfflineCause::ResourcesFailed { failure, resources },
     })
 }
 
@@ -175,17 +180,17 @@ pub(super) fn exceeded_failover_threshold(run: &CompletedRun<'_>, role: GroupId)
     })?
 }
 
-fn setting_cause(run: &CompletedRun<'_>, impact: &RoleImpact) -> Option<OfflineCause> {
+fn property_change_cause(run: &CompletedRun<'_>, impact: &RoleImpact) -> Option<OfflineCause> {
     run.steps().iter().rev().find_map(|step| {
         let Action::Set(setting) = &step.action else { return None };
-        let Settable::Resource(resource) = setting.of else { return None };
-        let stops = setting.side_effects.effect == SettingEffect::StopsResource
+        let SettingTarget::Resource(resource) = setting.of else { return None };
+        let stops = setting.side_effects.when_applied == SettingEffect::StopsResource
             && impact.resources.contains(&resource)
             && run
                 .outages()
                 .iter()
                 .any(|outage| outage.resource == resource && outage.to.is_none() && outage.from >= step.at)
             && run.steps().iter().all(|later| later.at <= step.at || matches!(later.action, Action::Set(_)));
-        stops.then(|| OfflineCause::StoppedBySetting(resource, setting.property.clone()))
+        stops.then(|| OfflineCause::StoppedByPropertyChange(resource, setting.property.clone()))
     })
 }

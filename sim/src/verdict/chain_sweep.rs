@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::outcomes::OutcomeEnumerator;
 use crate::call_chain::{ChainRegression, regressions_after_failover, regressions_on_other_owners};
-use crate::chain::{self, Chain, Ends, Start, Turn};
+use crate::chain::{self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
 use crate::model::object::Object;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
@@ -14,7 +14,7 @@ use crate::sweep::Settings;
 /// The work budget of the search for broken call chains, in runs times resources.
 const WORK_BUDGET: usize = 500_000;
 /// The most random outcomes that are tried for one fault.
-const MAX_OUTCOMES: usize = 16;
+const MAX_OUTCOMES_PER_FAULT: usize = 16;
 /// The simulated time that the cluster gets to become stable after a fault.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
@@ -22,7 +22,7 @@ const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 #[derive(Debug, Clone, Default)]
 pub struct CallChainSweep {
     /// The distinct ways in which a call chain stops working; those that a single fault causes come first.
-    pub breaks: Vec<CallChainBreak>,
+    pub broken_chains: Vec<CallChainBreak>,
     /// Whether the lists of faults may be incomplete, because the budget ran out or the search was stopped.
     pub has_untried_faults: bool,
     /// Whether some call chain has too many placements of its roles to try all, so that only the breaks that
@@ -34,10 +34,10 @@ pub struct CallChainSweep {
 #[derive(Debug, Clone)]
 pub struct CallChainBreak {
     /// The call chain, the nodes that its roles have moved to, and the result of its calls there.
-    pub change: ChainRegression,
-    /// The single faults that can break the call chain in this way. If there is none, it takes a move or
-    /// several faults.
-    pub faults: Vec<Action>,
+    pub regression: ChainRegression,
+    /// The single faults that can cause this break of a chain of service calls. If there is none, it takes a
+    /// move or several faults.
+    pub causing_faults: Vec<Action>,
 }
 
 impl CallChainSweep {
@@ -46,20 +46,25 @@ impl CallChainSweep {
     pub fn run(fault_list: &Scenario, settings: &Settings, stop: &AtomicBool) -> CallChainSweep {
         let estate = &fault_list.estate;
         let (changes, is_complete) = regressions_on_other_owners(estate);
-        let breaks =
-            changes.into_iter().map(|change| CallChainBreak { change, faults: Vec::new() }).collect();
-        let mut sweep =
-            CallChainSweep { breaks, has_untried_faults: false, has_untried_placements: !is_complete };
-        if sweep.breaks.is_empty() && is_complete {
+        let breaks = changes
+            .into_iter()
+            .map(|change| CallChainBreak { regression: change, causing_faults: Vec::new() })
+            .collect();
+        let mut sweep = CallChainSweep {
+            broken_chains: breaks,
+            has_untried_faults: false,
+            has_untried_placements: !is_complete,
+        };
+        if sweep.broken_chains.is_empty() && is_complete {
             return sweep;
         }
         let scenario =
             Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate.clone()) };
-        let turns = vec![Turn { start: Start::At(SimTime::START), lines: vec![0] }];
-        let mut chain = Chain { scenario, turns, ends: Ends::AtRest };
-        let max_outcomes = if settings.textbook { 1 } else { MAX_OUTCOMES };
+        let turns = vec![ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines: vec![0] }];
+        let mut chain = WhatIfSequence { scenario, turns, ends: StopCondition::AtRest };
+        let max_outcomes = if settings.textbook { 1 } else { MAX_OUTCOMES_PER_FAULT };
         let mut runs_left = WORK_BUDGET / estate.resources.len().max(1);
-        for fault in relevant_faults(fault_list) {
+        for fault in faults_affecting_call_chains(fault_list) {
             if runs_left == 0 || stop.load(Ordering::Relaxed) {
                 sweep.has_untried_faults = true;
                 break;
@@ -69,32 +74,36 @@ impl CallChainSweep {
                 runs_left = runs_left.saturating_sub(1);
                 let simulated = chain::simulate(&chain, choices).expect("a single turn cannot be overtaken");
                 for change in regressions_after_failover(estate, &simulated.before, &simulated.run.last) {
-                    sweep.record_break(change, fault);
+                    sweep.record_broken_chain(change, fault);
                 }
             });
         }
-        sweep.breaks.sort_by_key(|one| (one.faults.is_empty(), !one.change.outcome.verdict.is_broken()));
+        sweep
+            .broken_chains
+            .sort_by_key(|one| (one.causing_faults.is_empty(), !one.regression.outcome.verdict.is_broken()));
         sweep
     }
 
-    fn record_break(&mut self, change: ChainRegression, fault: &Action) {
-        match self.breaks.iter_mut().find(|known| known.change.is_same_regression(&change)) {
-            Some(known) if known.faults.last() == Some(fault) => {}
+    fn record_broken_chain(&mut self, change: ChainRegression, fault: &Action) {
+        match self.broken_chains.iter_mut().find(|known| known.regression.is_same_regression(&change)) {
+            Some(known) if known.causing_faults.last() == Some(fault) => {}
             Some(known) => {
                 // The placement that is shown must be one that the first fault leads to.
-                if known.faults.is_empty() {
-                    known.change = change;
+                if known.causing_faults.is_empty() {
+                    known.regression = change;
                 }
-                known.faults.push(fault.clone());
+                known.causing_faults.push(fault.clone());
             }
-            None => self.breaks.push(CallChainBreak { change, faults: vec![fault.clone()] }),
+            None => self
+                .broken_chains
+                .push(CallChainBreak { regression: change, causing_faults: vec![fault.clone()] }),
         }
     }
 }
 
 /// Returns the faults of nodes, sites and networks, and those of resources in the roles of a call chain. Node
 /// losses come first.
-fn relevant_faults(fault_list: &Scenario) -> Vec<&Action> {
+fn faults_affecting_call_chains(fault_list: &Scenario) -> Vec<&Action> {
     let estate = &fault_list.estate;
     let is_relevant = |fault: &&Action| match fault.target().0 {
         Object::Resource(resource) => {

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use super::availability::AvailabilityEffects;
+use super::availability::AvailabilityGroupEffects;
 use super::causes::{self, OfflineCause, ResourceFailure};
 use super::orders::{self, CommandFailure, FailedCommand};
 use crate::call_chain::{ChainRegression, regressions_after_change};
-use crate::chain::ChainOutcome;
+use crate::chain::WhatIfSequenceOutcome;
 use crate::decisions::clients::{self, Answer};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::decisions::ssis::{self, MissingInformation};
-use crate::engine::due::{self, Due};
+use crate::engine::due::{self, UpcomingEvent};
 use crate::history::record::{Record, RecordKind};
-use crate::impact::{self, Aftermath, RoleImpact};
+use crate::impact::{self, RoleImpact, RunConsequences};
 use crate::model::effect::SettingEffect;
 use crate::model::estate::Estate;
 use crate::model::ids::{ClientId, GroupId, NodeId, NodeSet, ResourceId};
@@ -29,7 +29,7 @@ use crate::world::event::Event;
 pub(super) struct CompletedRun<'a> {
     /// The scenario, with the actual time of each step in its script.
     pub(super) scenario: &'a Scenario,
-    pub(super) simulated: &'a ChainOutcome,
+    pub(super) simulation_result: &'a WhatIfSequenceOutcome,
 }
 
 impl CompletedRun<'_> {
@@ -42,19 +42,19 @@ impl CompletedRun<'_> {
     }
 
     pub(super) fn initial_world(&self) -> &World {
-        &self.simulated.before
+        &self.simulation_result.before
     }
 
     pub(super) fn final_world(&self) -> &World {
-        &self.simulated.run.last
+        &self.simulation_result.run.last
     }
 
     pub(super) fn trace(&self) -> &[Record] {
-        &self.simulated.run.trace
+        &self.simulation_result.run.trace
     }
 
     pub(super) fn outages(&self) -> &[Outage] {
-        &self.simulated.run.outages
+        &self.simulation_result.run.outages
     }
 
     /// Returns the nodes that are cluster members before the run, and not after it.
@@ -63,17 +63,17 @@ impl CompletedRun<'_> {
     }
 
     pub(super) fn is_unfinished(&self) -> bool {
-        self.simulated.run.given_up || quiescence::of(self.final_world()) == Quiescence::UnderWay
+        self.simulation_result.run.given_up || quiescence::of(self.final_world()) == Quiescence::UnderWay
     }
 }
 
 /// The effects of one simulated run on roles, clients and the cluster itself.
 #[derive(Debug, Clone, Default)]
-pub struct Effects {
+pub struct RunEffects {
     /// The roles that are interrupted, the worst first.
     pub interrupted_roles: Vec<RoleImpact>,
     /// The roles that are offline at the end.
-    pub lost_roles: Vec<LostRole>,
+    pub roles_left_offline: Vec<OfflineRole>,
     /// The stop of the whole cluster, even if it starts again; `None` if it keeps running.
     pub cluster_stop: Option<ClusterStop>,
     /// The resource of the cluster's own name, if the cluster runs at the end but can no longer be reached by
@@ -84,27 +84,27 @@ pub struct Effects {
     /// Failed starts of roles that then come online on another node.
     pub failed_starts: Vec<ResourceFailure>,
     /// The refusals that clients get at the end, and did not get before, although their roles are online.
-    pub lost_access: Vec<Answer>,
+    pub new_client_refusals: Vec<Answer>,
     /// The last answer to each client request of the script, refusals first.
-    pub requests: Vec<Answer>,
+    pub client_request_answers: Vec<Answer>,
     /// The network names that end with an address in another subnet.
-    pub readdressed_names: BTreeSet<ResourceId>,
+    pub names_with_new_address: BTreeSet<ResourceId>,
     /// The roles that wait for their failback window.
     pub pending_failbacks: Vec<GroupId>,
     /// Data loss and the other effects on availability groups.
-    pub availability: AvailabilityEffects,
-    /// The parts of the result that the simulation can't show.
+    pub availability_group_effects: AvailabilityGroupEffects,
+    /// The reasons why the simulation cannot tell whether some parts of the cluster work after the run.
     pub missing_evidence: Vec<MissingEvidence>,
     /// The wrong configurations, overloads, broken promises and risks that the run leaves behind.
-    pub aftermath: Aftermath,
+    pub aftermath: RunConsequences,
     /// The chains of service calls that worked before the run and are broken or unknown at its end, the
     /// broken ones first.
-    pub changed_call_chains: Vec<ChainRegression>,
+    pub regressed_call_chains: Vec<ChainRegression>,
 }
 
 /// A role that is offline at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct LostRole {
+pub struct OfflineRole {
     /// The role, and its resources that clients can't use.
     pub impact: RoleImpact,
     /// The time at which the cluster itself brings the role back online; `None` if a person must act.
@@ -117,68 +117,70 @@ pub struct LostRole {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClusterStop {
     /// The cluster is still down at the end of the run.
-    Lasting,
+    StillDownAtEnd,
     /// The cluster is down until this time, when it forms again for the last time.
-    Until(SimTime),
+    DownUntil(SimTime),
 }
 
-/// A part of the result that the simulation can't show.
+/// The reason why the simulation cannot tell whether some part of the cluster works after a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MissingEvidence {
     /// The cluster is still changing when the simulation stops.
-    Unfinished,
+    RunUnfinished,
     /// The random choices have more outcomes than were tried.
-    TooManyOutcomes,
+    TooManyRandomOutcomes,
     /// The estate does not say in which site the witness share is, and the run ends worse if it is in the
     /// lost site.
-    WitnessShareSite,
+    UnknownWitnessShareSite,
     /// The estate does not show which configuration an SSIS service reads.
-    Configuration(ResourceId, MissingInformation),
+    UnknownSsisConfiguration(ResourceId, MissingInformation),
     /// The estate does not show whether this client's request succeeds.
-    Request(ClientId),
+    UnknownRequestResult(ClientId),
     /// The estate does not show who has DCOM access on this node.
-    DcomAccess(NodeId),
+    UnknownDcomAccess(NodeId),
     /// This role must start again, and its resources were not imported.
-    Resources(GroupId),
+    RoleResourcesNotImported(GroupId),
     /// The new address of this network name was not registered in DNS.
-    Registration(ResourceId),
+    AddressNotRegisteredInDns(ResourceId),
     /// The role comes online on this node, and a validation rule says that it may not work there.
-    Suspect(GroupId, NodeId),
+    RoleMayFailOnNode(GroupId, NodeId),
     /// A setting of this object changes, and any interruption that the change causes is not simulated.
-    SettingNotSimulated(Object),
+    SettingChangeNotSimulated(Object),
     /// A changed setting leaves the cluster with an error that a validation rule finds, whether or not this
     /// run shows its harm.
-    NewError,
-    /// This availability group changes its node, and the estate does not show where it may go.
-    Replicas(ResourceId),
+    NewValidationError,
+    /// This availability group moves to another node, and the estate lists neither its replicas nor its
+    /// possible owners.
+    UnknownReplicaNodes(ResourceId),
     /// It is unknown whether a chain of calls through this role works on its new node.
-    Chain(GroupId),
+    UnknownCallChainResult(GroupId),
 }
 
-/// An object that a run harms. Runs are compared by their sets of harms.
+/// Something that a run leaves broken, such as a role, a client's access or committed data. Runs are compared
+/// by the sets of these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum HarmedObject {
     Cluster,
     Role(GroupId),
     /// The committed data of the availability group in a role.
-    Data(GroupId),
+    CommittedData(GroupId),
     Client(ClientId),
     /// A failed command that concerns no single role.
-    Command,
+    FailedCommand,
 }
 
-impl Effects {
+impl RunEffects {
     /// Derives the effects of a run. `states` are the states before the steps. `suspects` are the roles that
     /// may not work on another node, whatever the simulation shows.
     pub(super) fn from_run(
         run: &CompletedRun<'_>,
-        aftermath: Aftermath,
+        aftermath: RunConsequences,
         states: &[World],
         suspects: &[GroupId],
-    ) -> Effects {
-        let mut roles = impact::roles(run.estate(), &run.simulated.run);
+    ) -> RunEffects {
+        let mut roles = impact::roles(run.estate(), &run.simulation_result.run);
         roles.retain(|impact| impact.offline.is_none() || !are_services_offline_throughout(run, impact));
-        let lost = |impact: &RoleImpact| LostRole {
+        let lost = |impact: &RoleImpact| OfflineRole {
             impact: impact.clone(),
             recovers_at: impact
                 .resources
@@ -186,49 +188,49 @@ impl Effects {
                 .try_fold(SimTime::START, |latest, one| Some(latest.max(*aftermath.back_later.get(one)?))),
             cause: (!run.is_unfinished()).then(|| causes::find_offline_cause(run, impact)),
         };
-        let mut effects = Effects {
-            lost_roles: roles.iter().filter(|impact| impact.offline.is_none()).map(lost).collect(),
+        let mut effects = RunEffects {
+            roles_left_offline: roles.iter().filter(|impact| impact.offline.is_none()).map(lost).collect(),
             cluster_stop: cluster_stop(run),
             offline_cluster_name: offline_cluster_name(run),
             failed_commands: orders::find_failed_commands(run, states),
             failed_starts: find_failed_starts(run, &roles),
-            lost_access: Vec::new(),
-            changed_call_chains: regressions_after_change(
+            new_client_refusals: Vec::new(),
+            regressed_call_chains: regressions_after_change(
                 (run.scenario.estate_version(run.initial_world().estate), run.initial_world()),
                 (run.estate(), run.final_world()),
             ),
-            requests: last_client_answers(run),
-            readdressed_names: run
+            client_request_answers: last_client_answers(run),
+            names_with_new_address: run
                 .outages()
                 .iter()
                 .map(|one| one.resource)
                 .filter(|one| has_new_address(run, *one))
                 .collect(),
             pending_failbacks: pending_failbacks(run),
-            availability: AvailabilityEffects::from_run(run),
+            availability_group_effects: AvailabilityGroupEffects::from_run(run),
             missing_evidence: Vec::new(),
             interrupted_roles: roles,
             aftermath,
         };
-        effects.changed_call_chains.sort_by_key(|change| !change.outcome.verdict.is_broken());
-        effects.lost_access = effects.find_lost_access(run);
+        effects.regressed_call_chains.sort_by_key(|change| !change.outcome.verdict.is_broken());
+        effects.new_client_refusals = effects.find_new_client_refusals(run);
         effects.missing_evidence = effects.find_missing_evidence(run, suspects);
         effects
     }
 
     /// Returns whether clients can't use something at the end, or a command was not carried out.
-    pub fn is_offline(&self) -> bool {
-        !self.lost_roles.is_empty()
-            || self.cluster_stop == Some(ClusterStop::Lasting)
+    pub fn is_anything_offline(&self) -> bool {
+        !self.roles_left_offline.is_empty()
+            || self.cluster_stop == Some(ClusterStop::StillDownAtEnd)
             || !self.failed_commands.is_empty()
-            || !self.lost_access.is_empty()
-            || self.broken_chains().next().is_some()
-            || self.requests.iter().any(|answer| answer.verdict.is_refusal())
+            || !self.new_client_refusals.is_empty()
+            || self.broken_call_chains().next().is_some()
+            || self.client_request_answers.iter().any(|answer| answer.verdict.is_refusal())
     }
 
     /// Returns the chains of service calls that worked before the run and are certain to fail at its end.
-    pub fn broken_chains(&self) -> impl Iterator<Item = &ChainRegression> {
-        self.changed_call_chains.iter().filter(|change| change.outcome.verdict.is_broken())
+    pub fn broken_call_chains(&self) -> impl Iterator<Item = &ChainRegression> {
+        self.regressed_call_chains.iter().filter(|change| change.outcome.verdict.is_broken())
     }
 
     /// Returns whether an SSIS service comes online with a wrong configuration at any time.
@@ -238,34 +240,35 @@ impl Effects {
 
     /// Returns whether a failover has happened that can have lost committed data.
     pub fn loses_data(&self) -> bool {
-        self.availability.failovers_with_data_loss().next().is_some()
+        self.availability_group_effects.failovers_with_data_loss().next().is_some()
     }
 
     /// Returns the subset of a run's effects that harms one role.
-    pub fn for_role(&self, estate: &Estate, role: GroupId) -> Effects {
+    pub fn for_role(&self, estate: &Estate, role: GroupId) -> RunEffects {
         let is_own = |resource: ResourceId| estate.resources[resource].group == role;
-        let mut own = Effects { cluster_stop: self.cluster_stop, ..Effects::default() };
-        own.lost_roles.extend(self.lost_roles.iter().filter(|lost| lost.impact.role == role).cloned());
+        let mut own = RunEffects { cluster_stop: self.cluster_stop, ..RunEffects::default() };
+        own.roles_left_offline
+            .extend(self.roles_left_offline.iter().filter(|lost| lost.impact.role == role).cloned());
         own.failed_commands.extend(
             self.failed_commands
                 .iter()
                 .filter(|one| object_harmed_by(estate, one) == HarmedObject::Role(role))
                 .cloned(),
         );
-        own.changed_call_chains.extend(
-            self.changed_call_chains.iter().filter(|change| change.moved_roles.contains(&role)).cloned(),
+        own.regressed_call_chains.extend(
+            self.regressed_call_chains.iter().filter(|change| change.moved_roles.contains(&role)).cloned(),
         );
         own.failed_starts.extend(self.failed_starts.iter().filter(|one| is_own(one.resource)));
         own.aftermath
             .wrong_starts
             .extend(self.aftermath.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
         own.missing_evidence.extend(self.missing_evidence.iter().filter(|one| match **one {
-            MissingEvidence::Resources(of) | MissingEvidence::Suspect(of, _) | MissingEvidence::Chain(of) => {
-                of == role
-            }
-            MissingEvidence::Configuration(of, _)
-            | MissingEvidence::Registration(of)
-            | MissingEvidence::Replicas(of) => is_own(of),
+            MissingEvidence::RoleResourcesNotImported(of)
+            | MissingEvidence::RoleMayFailOnNode(of, _)
+            | MissingEvidence::UnknownCallChainResult(of) => of == role,
+            MissingEvidence::UnknownSsisConfiguration(of, _)
+            | MissingEvidence::AddressNotRegisteredInDns(of)
+            | MissingEvidence::UnknownReplicaNodes(of) => is_own(of),
             _ => false,
         }));
         own
@@ -274,16 +277,24 @@ impl Effects {
     /// Returns the objects that the run harms. The set is empty exactly if the run ends well.
     pub(super) fn harmed_objects(&self, estate: &Estate) -> BTreeSet<HarmedObject> {
         let of_resource = |resource: ResourceId| HarmedObject::Role(estate.resources[resource].group);
-        let refusals = self.lost_access.iter().chain(&self.requests).filter(|one| one.verdict.is_refusal());
+        let refusals = self
+            .new_client_refusals
+            .iter()
+            .chain(&self.client_request_answers)
+            .filter(|one| one.verdict.is_refusal());
         let mut harms: BTreeSet<HarmedObject> =
-            self.lost_roles.iter().map(|lost| HarmedObject::Role(lost.impact.role)).collect();
-        harms.extend((self.cluster_stop == Some(ClusterStop::Lasting)).then_some(HarmedObject::Cluster));
+            self.roles_left_offline.iter().map(|lost| HarmedObject::Role(lost.impact.role)).collect();
+        harms.extend(
+            (self.cluster_stop == Some(ClusterStop::StillDownAtEnd)).then_some(HarmedObject::Cluster),
+        );
         harms.extend(self.aftermath.wrong_starts.keys().copied().map(of_resource));
         harms.extend(self.failed_commands.iter().map(|order| object_harmed_by(estate, order)));
-        let losses = self.availability.failovers_with_data_loss();
-        harms.extend(losses.map(|one| HarmedObject::Data(estate.resources[one.availability_group].group)));
+        let losses = self.availability_group_effects.failovers_with_data_loss();
         harms.extend(
-            self.broken_chains().flat_map(|change| &change.moved_roles).copied().map(HarmedObject::Role),
+            losses.map(|one| HarmedObject::CommittedData(estate.resources[one.availability_group].group)),
+        );
+        harms.extend(
+            self.broken_call_chains().flat_map(|change| &change.moved_roles).copied().map(HarmedObject::Role),
         );
         harms.extend(refusals.map(|answer| HarmedObject::Client(answer.client)));
         harms
@@ -295,11 +306,14 @@ impl Effects {
         owners.difference(NodeSet::of(before.groups[role].owner))
     }
 
-    fn find_lost_access(&self, run: &CompletedRun<'_>) -> Vec<Answer> {
+    fn find_new_client_refusals(&self, run: &CompletedRun<'_>) -> Vec<Answer> {
         let first = run.scenario.estate_version(run.initial_world().estate);
         let mut lost = impact::lost_access((first, run.initial_world()), (run.estate(), run.final_world()));
         // These two refusals only repeat an outage or a wrong configuration.
-        if !self.lost_roles.is_empty() || !self.failed_commands.is_empty() || self.has_wrong_configuration() {
+        if !self.roles_left_offline.is_empty()
+            || !self.failed_commands.is_empty()
+            || self.has_wrong_configuration()
+        {
             lost.retain(|answer| {
                 !matches!(
                     answer.verdict,
@@ -314,41 +328,55 @@ impl Effects {
         let estate = run.estate();
         let starts = self.aftermath.unknown_starts.iter();
         let mut all: Vec<_> =
-            starts.map(|(service, gap)| MissingEvidence::Configuration(*service, *gap)).collect();
-        for answer in self.requests.iter().filter(|answer| !answer.verdict.is_refusal()) {
+            starts.map(|(service, gap)| MissingEvidence::UnknownSsisConfiguration(*service, *gap)).collect();
+        for answer in self.client_request_answers.iter().filter(|answer| !answer.verdict.is_refusal()) {
             if answer.verdict == clients::RequestVerdict::Unknown {
-                all.push(MissingEvidence::Request(answer.client));
+                all.push(MissingEvidence::UnknownRequestResult(answer.client));
                 all.extend(estate.intended.iter().filter_map(|one| {
-                    Some(MissingEvidence::Configuration(
+                    Some(MissingEvidence::UnknownSsisConfiguration(
                         one.resource,
                         ssis::missing_information(estate, run.final_world(), one.resource)?,
                     ))
                 }));
             } else if answer.dcom_not_stated {
-                all.extend(answer.node.map(MissingEvidence::DcomAccess));
+                all.extend(answer.node.map(MissingEvidence::UnknownDcomAccess));
             }
         }
         all.extend(suspects.iter().filter_map(|role| {
-            Some(MissingEvidence::Suspect(*role, self.new_owners(run.initial_world(), *role).iter().next()?))
+            Some(MissingEvidence::RoleMayFailOnNode(
+                *role,
+                self.new_owners(run.initial_world(), *role).iter().next()?,
+            ))
         }));
         let empty = super::roles_without_resources(estate);
-        all.extend(empty.filter(|role| is_displaced(run, *role)).map(MissingEvidence::Resources));
+        all.extend(
+            empty.filter(|role| leaves_owner_node(run, *role)).map(MissingEvidence::RoleResourcesNotImported),
+        );
         all.extend(run.trace().iter().filter_map(|record| match record.what {
-            RecordKind::NameNotRegistered { resource } if self.readdressed_names.contains(&resource) => {
-                Some(MissingEvidence::Registration(resource))
+            RecordKind::NameNotRegistered { resource } if self.names_with_new_address.contains(&resource) => {
+                Some(MissingEvidence::AddressNotRegisteredInDns(resource))
             }
             _ => None,
         }));
         all.extend(run.steps().iter().filter_map(|step| match &step.action {
-            Action::Set(setting) if setting.side_effects.effect == SettingEffect::NotSimulated => {
-                Some(MissingEvidence::SettingNotSimulated(setting.of.object()))
+            Action::Set(setting)
+                if setting.side_effects.when_applied == SettingEffect::InterruptionNotSimulated =>
+            {
+                Some(MissingEvidence::SettingChangeNotSimulated(setting.of.object()))
             }
             _ => None,
         }));
-        let uncertain = self.changed_call_chains.iter().filter(|change| !change.outcome.verdict.is_broken());
-        all.extend(uncertain.map(|change| MissingEvidence::Chain(change.moved_roles[0])));
-        all.extend(self.availability.moved_without_replicas.iter().copied().map(MissingEvidence::Replicas));
-        all.extend(run.is_unfinished().then_some(MissingEvidence::Unfinished));
+        let uncertain =
+            self.regressed_call_chains.iter().filter(|change| !change.outcome.verdict.is_broken());
+        all.extend(uncertain.map(|change| MissingEvidence::UnknownCallChainResult(change.moved_roles[0])));
+        all.extend(
+            self.availability_group_effects
+                .groups_moved_without_known_replicas
+                .iter()
+                .copied()
+                .map(MissingEvidence::UnknownReplicaNodes),
+        );
+        all.extend(run.is_unfinished().then_some(MissingEvidence::RunUnfinished));
         let mut distinct = Vec::new();
         for one in all {
             if !distinct.contains(&one) {
@@ -362,19 +390,19 @@ impl Effects {
 fn object_harmed_by(estate: &Estate, order: &FailedCommand) -> HarmedObject {
     match order.failure {
         CommandFailure::DrainFailed(role)
-        | CommandFailure::NotOnlineOn(role, _)
-        | CommandFailure::DoesNotStay(role, _)
+        | CommandFailure::NotOnlineOnTarget(role, _)
+        | CommandFailure::RoleLeavesTarget(role, _)
         | CommandFailure::RoleNotOnline(role)
         | CommandFailure::Refused(_, Object::Group(role)) => HarmedObject::Role(role),
         CommandFailure::ResourceNotOnline(one) | CommandFailure::Refused(_, Object::Resource(one)) => {
             HarmedObject::Role(estate.resources[one].group)
         }
-        CommandFailure::Refused(..) | CommandFailure::DoesNotJoin(_) => HarmedObject::Command,
+        CommandFailure::Refused(..) | CommandFailure::NodeDoesNotJoin(_) => HarmedObject::FailedCommand,
     }
 }
 
 /// Returns whether a role leaves its owner node, or loses it.
-pub(super) fn is_displaced(run: &CompletedRun<'_>, role: GroupId) -> bool {
+pub(super) fn leaves_owner_node(run: &CompletedRun<'_>, role: GroupId) -> bool {
     let owner = run.initial_world().groups[role].owner;
     let moves =
         |record: &Record| matches!(record.what, RecordKind::GroupMoved { group, .. } if group == role);
@@ -397,8 +425,8 @@ fn cluster_stop(run: &CompletedRun<'_>) -> Option<ClusterStop> {
         formed.next()?;
     }
     match run.final_world().working_members().is_empty() {
-        true => Some(ClusterStop::Lasting),
-        false => formed.next_back().map(|record| ClusterStop::Until(record.at)),
+        true => Some(ClusterStop::StillDownAtEnd),
+        false => formed.next_back().map(|record| ClusterStop::DownUntil(record.at)),
     }
 }
 
@@ -455,7 +483,7 @@ fn has_new_address(run: &CompletedRun<'_>, name: ResourceId) -> bool {
 
 fn pending_failbacks(run: &CompletedRun<'_>) -> Vec<GroupId> {
     let (estate, world) = (run.estate(), run.final_world());
-    let waiting = |due: &Due| match due.event {
+    let waiting = |due: &UpcomingEvent| match due.event {
         Event::FailbackWindowOpened(role) => {
             estate.groups[role].preferred_owners.iter().any(|node| world.is_alive(*node)).then_some(role)
         }

@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::availability::unknown_facts;
-use super::unread::{SettingInfluence, UnreadSetting};
-use super::variants::{SettingVariant, is_unread, is_varied, list_variants};
+use super::availability::unknown_settings_with_replica_states;
+use super::unread::{SettingInfluence, UnknownSetting};
+use super::variants::{
+    UnknownSettingVariant, has_alternative_values, is_setting_unknown, list_setting_variants,
+};
 use crate::impact::is_used;
-use crate::judge::promise::rests_on_unknown;
+use crate::judge::promise::depends_on_unknown_config;
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
 use crate::model::ids::{GroupId, NodeSet};
@@ -29,8 +31,9 @@ const MAX_NODES_VARIED: usize = 4;
 pub struct SweepUncertainty {
     /// The unknown settings, the strongest influence first. A setting is decisive if another value changes
     /// which faults leave a role offline or breaks a promise, or if there was no budget left to try that.
-    pub unread_settings: Vec<UnreadSetting>,
-    /// The indexes of the estate's promises that can't be called kept, although no fault broke them.
+    pub unknown_settings: Vec<UnknownSetting>,
+    /// The indexes of the estate's promises that no fault broke, but that unknown settings or doubtful roles
+    /// could still break.
     pub uncertain_promises: BTreeSet<usize>,
 }
 
@@ -46,11 +49,11 @@ impl SweepUncertainty {
     ) -> SweepUncertainty {
         let estate = &fault_list.estate;
         let lacks_objects =
-            ["node", "resource"].into_iter().any(|key| is_unread(estate, Object::Cluster, key));
+            ["node", "resource"].into_iter().any(|key| is_setting_unknown(estate, Object::Cluster, key));
         let is_uncertain = |promise: &Promise| {
             lacks_objects
-                || is_about_roles(estate, promise, suspects)
-                || found.starts.iter().any(|start| rests_on_unknown(estate, &start.world, promise))
+                || promise_concerns_roles(estate, promise, suspects)
+                || found.starts.iter().any(|start| depends_on_unknown_config(estate, &start.world, promise))
         };
         let promises = || (0..estate.promises.len()).filter(|promise| found.breach_of(*promise).is_none());
         let mut open_promises: BTreeSet<usize> =
@@ -63,13 +66,15 @@ impl SweepUncertainty {
         let losses = count_permanent_outages(estate, found);
         let mut sweeps_left = WORK_BUDGET / (found.courses * estate.resources.len() as u64).max(1);
         let varied_nodes: NodeSet = estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect();
-        for variant in list_variants(estate, varied_nodes, NodeSet::EMPTY) {
+        for variant in list_setting_variants(estate, varied_nodes, NodeSet::EMPTY) {
             let has_key = |fact: &UnknownFact| deciding.contains(fact);
-            if variant.facts.iter().any(has_key) && promises().all(|one| open_promises.contains(&one)) {
+            if variant.varied_settings.iter().any(has_key)
+                && promises().all(|one| open_promises.contains(&one))
+            {
                 continue;
             }
             if sweeps_left == 0 || stop.load(Ordering::Relaxed) {
-                deciding.extend(variant.facts);
+                deciding.extend(variant.varied_settings);
                 open_promises.extend(promises());
                 continue;
             }
@@ -81,33 +86,38 @@ impl SweepUncertainty {
                 continue;
             }
             let broken: Vec<usize> = promises().filter(|one| other.breach_of(*one).is_some()).collect();
-            let roles = changed_roles(&variant, &losses, &count_permanent_outages(&varied.estate, &other));
+            let roles = roles_affected_by_variant(
+                &variant,
+                &losses,
+                &count_permanent_outages(&varied.estate, &other),
+            );
             if !broken.is_empty() || !roles.is_empty() {
-                deciding.extend(variant.facts_for_roles(estate, &roles));
+                deciding.extend(variant.settings_of_roles(estate, &roles));
             }
             open_promises.extend(broken);
         }
-        let listed = unknown_facts(estate).into_iter().filter(UnknownFact::concerns_clustering);
-        let mut unread: Vec<UnreadSetting> = listed
-            .map(|fact| UnreadSetting {
-                fact,
+        let listed =
+            unknown_settings_with_replica_states(estate).into_iter().filter(UnknownFact::concerns_clustering);
+        let mut unread: Vec<UnknownSetting> = listed
+            .map(|fact| UnknownSetting {
+                object_and_key: fact,
                 influence: if deciding.contains(&fact) {
-                    SettingInfluence::Verdict
+                    SettingInfluence::DecidesVerdict
                 } else {
-                    SettingInfluence::Detail
+                    SettingInfluence::AffectsOnlyDetails
                 },
             })
             .collect();
         unread.sort_by_key(|one| one.influence);
-        SweepUncertainty { unread_settings: unread, uncertain_promises: open_promises }
+        SweepUncertainty { unknown_settings: unread, uncertain_promises: open_promises }
     }
 
     /// Returns the unknown settings that can change the result of the sweep.
-    pub fn deciding_facts(&self) -> impl Iterator<Item = UnknownFact> {
-        self.unread_settings
+    pub fn decisive_unknown_settings(&self) -> impl Iterator<Item = UnknownFact> {
+        self.unknown_settings
             .iter()
-            .filter(|one| one.influence == SettingInfluence::Verdict)
-            .map(|one| one.fact)
+            .filter(|one| one.influence == SettingInfluence::DecidesVerdict)
+            .map(|one| one.object_and_key)
     }
 }
 
@@ -120,23 +130,24 @@ pub fn lacks_quorum(estate: &Estate) -> bool {
 
 /// Lists the unknown settings of an estate without simulating other values. Those that can decide a verdict
 /// come first.
-pub fn unread_facts(estate: &Estate) -> Vec<UnreadSetting> {
+pub fn list_unknown_settings(estate: &Estate) -> Vec<UnknownSetting> {
     let influence = |fact: &UnknownFact| {
         let is_list = fact.of == Object::Cluster && ["group", "resource"].contains(&fact.key);
-        if is_list || fact.is_about_votes() || is_varied(estate, fact) {
-            SettingInfluence::Verdict
+        if is_list || fact.is_about_votes() || has_alternative_values(estate, fact) {
+            SettingInfluence::DecidesVerdict
         } else {
-            SettingInfluence::Detail
+            SettingInfluence::AffectsOnlyDetails
         }
     };
-    let facts = unknown_facts(estate).into_iter().filter(UnknownFact::concerns_clustering);
-    let mut all: Vec<UnreadSetting> =
-        facts.map(|fact| UnreadSetting { fact, influence: influence(&fact) }).collect();
+    let facts =
+        unknown_settings_with_replica_states(estate).into_iter().filter(UnknownFact::concerns_clustering);
+    let mut all: Vec<UnknownSetting> =
+        facts.map(|fact| UnknownSetting { object_and_key: fact, influence: influence(&fact) }).collect();
     all.sort_by_key(|one| one.influence);
     all
 }
 
-fn is_about_roles(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool {
+fn promise_concerns_roles(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool {
     promise.conditions.iter().any(|condition| match condition {
         Condition::Is(expected) => match expected.subject {
             Subject::Group(role) => roles.contains(&role),
@@ -159,17 +170,17 @@ fn count_permanent_outages(estate: &Estate, found: &Exploration) -> BTreeMap<Gro
     by_role
 }
 
-/// Returns the roles that another value of an unknown setting makes worse. Fewer outages count as a change
-/// only for settings of votes. For others, they come from faults that the value makes impossible, such as the
-/// loss of a node that is down.
-fn changed_roles(
-    variant: &SettingVariant,
+/// Returns the roles that have more permanent outages under another value of an unknown setting. Fewer
+/// outages count too, but only for settings of quorum votes. For other settings, they come from faults that
+/// the value makes impossible, such as the loss of a node that is down.
+fn roles_affected_by_variant(
+    variant: &UnknownSettingVariant,
     stated: &BTreeMap<GroupId, usize>,
     varied: &BTreeMap<GroupId, usize>,
 ) -> BTreeSet<GroupId> {
     let differs = |role: &GroupId| match varied.get(role).cmp(&stated.get(role)) {
         std::cmp::Ordering::Greater => true,
-        std::cmp::Ordering::Less => variant.facts.iter().any(|fact| fact.is_about_votes()),
+        std::cmp::Ordering::Less => variant.varied_settings.iter().any(|fact| fact.is_about_votes()),
         std::cmp::Ordering::Equal => false,
     };
     stated.keys().chain(varied.keys()).copied().filter(differs).collect()

@@ -1,8 +1,8 @@
 //! The verdict on a simulated run, with its reasons as data.
 //!
-//! [`Effects`] describes one run. [`Assessment`] repeats the run for the other outcomes of its random choices
-//! and for other values of the settings that were not imported ("unread"), and says `yes` only if all of them
-//! end well. Nothing here formats text.
+//! [`RunEffects`] describes one run. [`Assessment`] repeats the run for the other outcomes of its random
+//! choices and for other values of the settings that were not imported ("unread"), and says `yes` only if all
+//! of them end well. Nothing here formats text.
 
 mod assessment;
 pub mod availability;
@@ -18,14 +18,14 @@ mod trial;
 mod unread;
 mod variants;
 
-pub use assessment::{Assessment, AssessmentOptions, DecidingChoice, FailureConditions};
+pub use assessment::{Assessment, AssessmentOptions, CiFailureConditions, DecidingRandomChoice};
 pub use causes::{OfflineCause, ResourceFailure};
 pub use chain_sweep::{CallChainBreak, CallChainSweep};
-pub use effects::{ClusterStop, Effects, LostRole, MissingEvidence};
-pub use evidence::{SweepUncertainty, lacks_quorum, unread_facts};
+pub use effects::{ClusterStop, MissingEvidence, OfflineRole, RunEffects};
+pub use evidence::{SweepUncertainty, lacks_quorum, list_unknown_settings};
 pub use orders::{CommandFailure, CommandFailureCause, FailedCommand};
-pub use takeover::Takeover;
-pub use unread::{SettingInfluence, UnreadSetting, roles_without_resources, unread_settings_for_state};
+pub use takeover::RoleTakeover;
+pub use unread::{SettingInfluence, UnknownSetting, roles_without_resources, unknown_settings_for_state};
 
 /// Whether the cluster survives a what-if, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,7 +34,7 @@ pub enum Verdict {
     Yes,
     /// Everything works afterwards, provided that nothing in
     /// [`Aftermath::risks`](crate::impact::Aftermath::risks) fails too.
-    YesIf,
+    YesUnlessAnotherFailure,
     /// The result depends on a random choice or missing information, or something that matters is not
     /// simulated.
     Unknown,

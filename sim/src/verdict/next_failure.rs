@@ -6,7 +6,7 @@ use super::availability::groups_with_data_at_risk;
 use super::outcomes::{self, OutcomeEnumerator};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{simulate_line_at, step_into};
-use crate::history::record::{Detail, RecordKind, StepOutput};
+use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
 use crate::impact::{Risk, is_used, wrong_configurations};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::estate::Estate;
@@ -21,12 +21,12 @@ use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 
 /// The most random outcomes that are tried for one further failure.
-const MAX_OUTCOMES: usize = 16;
+const MAX_OUTCOMES_PER_FAILURE: usize = 16;
 
 /// The number of runs and the assumptions that a search for harmful further failures has used.
 #[derive(Default)]
 pub(super) struct RiskSearchStats {
-    pub(super) runs: usize,
+    pub(super) run_count: usize,
     /// The assumptions that affected the runs of the search.
     pub(super) assumptions: AssumptionSet,
 }
@@ -36,10 +36,10 @@ pub(super) struct RiskSearchStats {
 #[derive(Default)]
 struct FailureDamage {
     outcome_count: usize,
-    offline: BTreeMap<ResourceId, usize>,
-    wrongly_configured: BTreeMap<ResourceId, usize>,
+    offline_resources: BTreeMap<ResourceId, usize>,
+    misconfigured_resources: BTreeMap<ResourceId, usize>,
     /// The availability groups that could continue only with a loss of data.
-    data_at_risk: BTreeMap<ResourceId, usize>,
+    groups_with_data_at_risk: BTreeMap<ResourceId, usize>,
     stops_cluster: bool,
     assumptions: AssumptionSet,
 }
@@ -60,9 +60,14 @@ impl FailureDamage {
     }
 }
 
-/// Tries each further failure in each state, and adds the new risks. The first state is the one before the
-/// run, and the last is its end. It overwrites the scenario's script and time limit.
-pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: &[World]) -> RiskSearchStats {
+/// Simulates one more failure in each of `states`, and adds to `risks` those failures that would cause harm
+/// that they would not have caused before the run. The first state is the one before the run, and the last is
+/// its end. It overwrites the scenario's script and time limit.
+pub(super) fn add_further_failure_risks(
+    risks: &mut Vec<Risk>,
+    scenario: &mut Scenario,
+    states: &[World],
+) -> RiskSearchStats {
     let mut search = RiskSearchStats::default();
     let Some((before, states)) = states.split_first() else { return search };
     scenario.horizon = SimTime(u64::MAX);
@@ -76,17 +81,17 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
         for fault in further_failures(scenario.estate_version(state.estate), &state) {
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
             let now = simulate_damage(scenario, &state, picks.as_ref(), &mut search);
-            if now.offline.is_empty() && now.wrongly_configured.is_empty() {
+            if now.offline_resources.is_empty() && now.misconfigured_resources.is_empty() {
                 continue;
             }
             let earlier = simulate_damage(scenario, &before, picks.as_ref(), &mut search);
             // A resource that was already offline before the run is not a new risk.
             let lost = now
-                .losses_worse_than(&earlier, |cost| &cost.offline)
+                .losses_worse_than(&earlier, |cost| &cost.offline_resources)
                 .filter(|one| before.serving(&scenario.estate, *one));
             let offline: BTreeSet<GroupId> = lost.map(|one| scenario.estate.resources[one].group).collect();
-            let wrong = now.losses_worse_than(&earlier, |cost| &cost.wrongly_configured).collect();
-            let at_risk = now.losses_worse_than(&earlier, |cost| &cost.data_at_risk);
+            let wrong = now.losses_worse_than(&earlier, |cost| &cost.misconfigured_resources).collect();
+            let at_risk = now.losses_worse_than(&earlier, |cost| &cost.groups_with_data_at_risk);
             let data_loss = at_risk.map(|one| scenario.estate.resources[one].group).collect();
             merge_risk(
                 risks,
@@ -95,7 +100,7 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
                     away,
                     offline,
                     wrong,
-                    data_loss,
+                    roles_losing_data: data_loss,
                     stops_cluster: now.stops_cluster,
                     lasts: from_end == 0,
                 },
@@ -105,15 +110,16 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
     search
 }
 
-/// Adds a risk unless it is harmless, or merges it with the one for the same failure.
+/// Adds a further failure and its harm to `risks`, or merges it with the entry for the same failure. A
+/// failure without harm is dropped.
 fn merge_risk(risks: &mut Vec<Risk>, risk: Risk) {
     match risks.iter_mut().find(|known| known.fault == risk.fault && known.away == risk.away) {
         Some(known) => {
             known.offline.extend(risk.offline);
             known.wrong.extend(risk.wrong);
-            known.data_loss.extend(risk.data_loss);
+            known.roles_losing_data.extend(risk.roles_losing_data);
         }
-        None if risk.offline.is_empty() && risk.wrong.is_empty() && risk.data_loss.is_empty() => {}
+        None if risk.offline.is_empty() && risk.wrong.is_empty() && risk.roles_losing_data.is_empty() => {}
         None => risks.push(risk),
     }
 }
@@ -148,7 +154,8 @@ fn settled_state(scenario: &Scenario, world: &World) -> World {
 
 /// Simulates until the cluster settles or the step limit is reached. Returns the assumptions that were used.
 fn run_until_settled(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) -> AssumptionSet {
-    let (mut step, mut assumptions) = (StepOutput::with_detail(Detail::Nothing), AssumptionSet::default());
+    let (mut step, mut assumptions) =
+        (StepOutput::with_detail(TraceDetailLevel::Nothing), AssumptionSet::default());
     for _ in 0..step_limit(world.resources.len()) {
         let is_stable =
             world.queue.next_due() != Some(world.now) && quiescence::of(world) < Quiescence::UnderWay;
@@ -169,20 +176,25 @@ fn simulate_damage(
 ) -> FailureDamage {
     let mut damage = FailureDamage::default();
     if let Some(picks) = picks {
-        picks.for_each(MAX_OUTCOMES, |choices| {
-            add_outcome(&mut damage, scenario, state, choices);
+        picks.for_each(MAX_OUTCOMES_PER_FAILURE, |choices| {
+            add_outcome_damage(&mut damage, scenario, state, choices);
         });
     } else {
-        add_outcome(&mut damage, scenario, state, &mut Nominal);
+        add_outcome_damage(&mut damage, scenario, state, &mut Nominal);
     }
-    search.runs += damage.outcome_count;
+    search.run_count += damage.outcome_count;
     search.assumptions.extend(damage.assumptions);
     damage
 }
 
-fn add_outcome(damage: &mut FailureDamage, scenario: &Scenario, state: &World, choices: &mut impl Choices) {
+fn add_outcome_damage(
+    damage: &mut FailureDamage,
+    scenario: &Scenario,
+    state: &World,
+    choices: &mut impl Choices,
+) {
     damage.outcome_count += 1;
-    let (mut after, mut step) = (state.clone(), StepOutput::with_detail(Detail::Facts));
+    let (mut after, mut step) = (state.clone(), StepOutput::with_detail(TraceDetailLevel::Facts));
     simulate_line_at(scenario, &mut after, (0, state.now + Millis(1)), choices, &mut step);
     if step.records.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
         return;
@@ -196,12 +208,16 @@ fn add_outcome(damage: &mut FailureDamage, scenario: &Scenario, state: &World, c
     let wrong = |world| -> BTreeSet<ResourceId> {
         wrong_configurations(estate, world).into_iter().map(|(resource, _)| resource).collect()
     };
-    estate.resources.ids().filter(is_lost).for_each(|one| *damage.offline.entry(one).or_default() += 1);
+    estate
+        .resources
+        .ids()
+        .filter(is_lost)
+        .for_each(|one| *damage.offline_resources.entry(one).or_default() += 1);
     wrong(&after)
         .difference(&wrong(state))
-        .for_each(|one| *damage.wrongly_configured.entry(*one).or_default() += 1);
+        .for_each(|one| *damage.misconfigured_resources.entry(*one).or_default() += 1);
     groups_with_data_at_risk(estate, &after)
         .filter(is_lost)
-        .for_each(|one| *damage.data_at_risk.entry(one).or_default() += 1);
+        .for_each(|one| *damage.groups_with_data_at_risk.entry(one).or_default() += 1);
     damage.stops_cluster |= after.working_members().is_empty();
 }

@@ -1,7 +1,7 @@
 //! Finds the commands that the cluster refuses, or accepts without achieving them.
 
-use super::availability::{ReplicaRefusal, check_failover_target, explain_failed_command};
-use super::causes::{ResourceFailure, last_failure, paused_nodes};
+use super::availability::{ReplicaCommandFailure, check_failover_target, explain_failed_command};
+use super::causes::{ResourceFailure, last_resource_failure, paused_nodes};
 use super::effects::CompletedRun;
 use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, StateReason};
@@ -29,7 +29,7 @@ impl FailedCommand {
     /// Returns the number of the error with which SQL Server refuses the command, if it does.
     pub fn sql_error(&self) -> Option<u16> {
         match &self.cause {
-            Some(CommandFailureCause::Replicas(refusal)) => refusal.reason?.sql_error(),
+            Some(CommandFailureCause::ReplicaState(refusal)) => refusal.sql_server_reason?.sql_error(),
             _ => None,
         }
     }
@@ -38,45 +38,45 @@ impl FailedCommand {
 /// The way in which a command fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CommandFailure {
-    /// The command is refused.
+    /// The cluster or SQL Server refuses the operator's command, given by its verb and its target.
     Refused(Verb, Object),
-    /// A drain leaves this role behind.
+    /// Draining a node fails to move this role off it.
     DrainFailed(GroupId),
     /// The role moves to this node, and does not come online there.
-    NotOnlineOn(GroupId, NodeId),
-    /// The role moves to this node, and ends on another.
-    DoesNotStay(GroupId, NodeId),
-    /// The role is not online at the end.
+    NotOnlineOnTarget(GroupId, NodeId),
+    /// A command moves the role to this node, but the role ends up on another.
+    RoleLeavesTarget(GroupId, NodeId),
+    /// A command brings the role online, but it is not online at the end of the run.
     RoleNotOnline(GroupId),
-    /// The resource is not online at the end.
+    /// A command brings the resource online, but it is not online at the end of the run.
     ResourceNotOnline(ResourceId),
-    /// The node is not a member of the cluster at the end.
-    DoesNotJoin(NodeId),
+    /// A command starts or restarts the node, but it is not a member of the cluster at the end of the run.
+    NodeDoesNotJoin(NodeId),
 }
 
 /// The reason why a command fails.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CommandFailureCause {
     /// The command fails for the reason that the simulation recorded in its trace.
-    Recorded(Reason),
+    RecordedInTrace(Reason),
     /// The target node is not a possible owner of these resources.
     NotAPossibleOwner(NodeId, Vec<ResourceId>),
     /// The nodes that could take the role are paused.
-    CandidatesPaused(NodeSet),
+    CandidateNodesPaused(NodeSet),
     /// Enforced anti-affinity rules out every other node.
-    AntiAffinity,
+    BlockedByAntiAffinity,
     /// A resource of the role fails, so that the command does not take effect.
-    Failure(ResourceFailure),
+    ResourceFailed(ResourceFailure),
     /// The state of an availability group's replicas makes the command fail.
-    Replicas(ReplicaRefusal),
-    /// The command fails for another reason, derived from the final state.
-    State(StateReason),
+    ReplicaState(ReplicaCommandFailure),
+    /// The command fails for a reason that no other variant covers, derived from the cluster's final state.
+    DerivedFromFinalState(StateReason),
 }
 
 /// Finds the failed commands of a run. `states` are the states before the steps.
 pub(super) fn find_failed_commands(run: &CompletedRun<'_>, states: &[World]) -> Vec<FailedCommand> {
     let mut all = Vec::new();
-    for command in run.trace().iter().filter_map(|record| recorded_failure(run, states, record)) {
+    for command in run.trace().iter().filter_map(|record| failed_command_from_record(run, states, record)) {
         if !all.contains(&command) {
             all.push(command);
         }
@@ -88,7 +88,11 @@ pub(super) fn find_failed_commands(run: &CompletedRun<'_>, states: &[World]) -> 
     all
 }
 
-fn recorded_failure(run: &CompletedRun<'_>, states: &[World], record: &Record) -> Option<FailedCommand> {
+fn failed_command_from_record(
+    run: &CompletedRun<'_>,
+    states: &[World],
+    record: &Record,
+) -> Option<FailedCommand> {
     let (failure, cause) = match record.what {
         RecordKind::Refused { verb, object } => {
             let asked = run.steps().iter().filter(|step| step.at == record.at);
@@ -98,16 +102,16 @@ fn recorded_failure(run: &CompletedRun<'_>, states: &[World], record: &Record) -
             (CommandFailure::Refused(verb, object), cause)
         }
         RecordKind::DrainMoveFailed { group } => {
-            (CommandFailure::DrainFailed(group), no_candidate_cause(run, group))
+            (CommandFailure::DrainFailed(group), no_drain_target_cause(run, group))
         }
-        RecordKind::MoveNotCompleted { group, to } => (CommandFailure::NotOnlineOn(group, to), None),
+        RecordKind::MoveNotCompleted { group, to } => (CommandFailure::NotOnlineOnTarget(group, to), None),
         _ => return None,
     };
     let of_replicas = explain_failed_command(run, states, (failure, record.at), Some(record.reason))
-        .map(CommandFailureCause::Replicas);
+        .map(CommandFailureCause::ReplicaState);
     Some(FailedCommand {
         failure,
-        cause: of_replicas.or(cause).or(Some(CommandFailureCause::Recorded(record.reason))),
+        cause: of_replicas.or(cause).or(Some(CommandFailureCause::RecordedInTrace(record.reason))),
     })
 }
 
@@ -121,16 +125,16 @@ fn not_possible_owner_cause(run: &CompletedRun<'_>, action: &Action) -> Option<C
 }
 
 /// Returns why no node takes a role from a drained one; `None` if the role itself refuses to move.
-fn no_candidate_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<CommandFailureCause> {
+fn no_drain_target_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<CommandFailureCause> {
     let (estate, before) = (run.estate(), run.initial_world());
     let mut others = possible_owners(estate, role).intersection(before.working_members());
     others.remove(before.groups[role].owner);
     if !others.is_empty() && paused_nodes(before, others) == others {
-        return Some(CommandFailureCause::CandidatesPaused(others));
+        return Some(CommandFailureCause::CandidateNodesPaused(others));
     }
     placement::choose(estate, before, role, MoveCause::Drain)
         .blocked
-        .then_some(CommandFailureCause::AntiAffinity)
+        .then_some(CommandFailureCause::BlockedByAntiAffinity)
 }
 
 /// Checks whether an accepted command has failed to take effect by the time the next step begins.
@@ -144,7 +148,7 @@ fn check_command_effect(
     let is_down = |one: &ResourceId| !world.serving(estate, *one);
     let (failure, subject) = match step.action {
         Action::Move { group, to } => (
-            CommandFailure::DoesNotStay(group, abandoned_destination(run, group, to, step.at, next)?),
+            CommandFailure::RoleLeavesTarget(group, abandoned_destination(run, group, to, step.at, next)?),
             Subject::Group(group),
         ),
         Action::Failover { availability_group, to, .. } => (
@@ -160,19 +164,21 @@ fn check_command_effect(
             (CommandFailure::RoleNotOnline(group), Subject::Group(group))
         }
         Action::NodeStart { node, .. } | Action::NodeReboot(node) if !world.is_alive(node) => {
-            (CommandFailure::DoesNotJoin(node), Subject::Node(node))
+            (CommandFailure::NodeDoesNotJoin(node), Subject::Node(node))
         }
         _ => return None,
     };
     let failed = match subject {
-        Subject::Group(role) => last_failure(run, role, next).map(CommandFailureCause::Failure),
+        Subject::Group(role) => {
+            last_resource_failure(run, role, next).map(CommandFailureCause::ResourceFailed)
+        }
         _ => None,
     };
     let of_replicas =
-        explain_failed_command(run, states, (failure, step.at), None).map(CommandFailureCause::Replicas);
-    let cause = of_replicas
-        .or(failed)
-        .or_else(|| why::of(estate, world, subject).into_iter().next().map(CommandFailureCause::State));
+        explain_failed_command(run, states, (failure, step.at), None).map(CommandFailureCause::ReplicaState);
+    let cause = of_replicas.or(failed).or_else(|| {
+        why::of(estate, world, subject).into_iter().next().map(CommandFailureCause::DerivedFromFinalState)
+    });
     Some(FailedCommand { failure, cause })
 }
 

@@ -3,7 +3,7 @@
 
 use std::ops::RangeInclusive;
 
-use crate::chain::ChainOutcome;
+use crate::chain::WhatIfSequenceOutcome;
 use crate::history::record::RecordKind;
 use crate::model::decision::{ChoicePoint, Decision};
 use crate::model::estate::Estate;
@@ -11,36 +11,36 @@ use crate::model::ids::{GroupId, NodeSet};
 use crate::model::resource::{Resource, ResourceKind};
 use crate::model::scenario::Scenario;
 use crate::model::time::Millis;
-use crate::sweep::coupling::Coupling;
+use crate::sweep::coupling::RoleCoupling;
 use crate::sweep::exhaustive::Exhaustive;
 use crate::sweep::side_by_side::for_each_outcome;
 use crate::world::choices::Choices;
 
-/// The random choices of one outcome. A clone made before the run replays it.
+/// The source of the random choices for one simulated outcome. A clone made before the run replays it.
 #[derive(Debug, Clone)]
 pub(super) enum OutcomeChoices {
     Enumerated(Exhaustive),
-    /// Every random choice of a node takes the option with this index.
-    SameOption(usize),
+    /// Every random choice among nodes, such as where a role moves, takes the option with this index.
+    FixedOptionIndex(usize),
 }
 
 impl Choices for OutcomeChoices {
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         match self {
             OutcomeChoices::Enumerated(choices) => choices.pick(site, weights),
-            OutcomeChoices::SameOption(option)
+            OutcomeChoices::FixedOptionIndex(option)
                 if matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote) =>
             {
                 *option % weights.len()
             }
-            OutcomeChoices::SameOption(_) => 0,
+            OutcomeChoices::FixedOptionIndex(_) => 0,
         }
     }
 
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         match self {
             OutcomeChoices::Enumerated(choices) => choices.duration(site, nominal, range),
-            OutcomeChoices::SameOption(_) => nominal,
+            OutcomeChoices::FixedOptionIndex(_) => nominal,
         }
     }
 
@@ -51,36 +51,36 @@ impl Choices for OutcomeChoices {
     }
 }
 
-/// Returns whether a run made a random pick at a choice point.
+/// Returns whether the decisions of a run include a random choice of the given kind.
 pub(super) fn has_random_pick(decisions: &[Decision], at: ChoicePoint) -> bool {
     decisions.iter().any(|decision| matches!(decision, Decision::Picked(site, _) if *site == at))
 }
 
 /// An enumerator of the random outcomes that can change how a scenario ends.
 pub(super) struct OutcomeEnumerator {
-    coupling: Coupling,
+    role_coupling: RoleCoupling,
     node_count: usize,
     /// Whether the choice of the node that loses its vote is varied too.
-    varies_tie_break: bool,
+    varies_quorum_tie_break: bool,
 }
 
 impl OutcomeEnumerator {
     pub(super) fn new(scenario: &Scenario, varies_tie_break: bool) -> OutcomeEnumerator {
         OutcomeEnumerator {
-            coupling: Coupling::from_scenario(scenario),
+            role_coupling: RoleCoupling::from_scenario(scenario),
             node_count: scenario.estate.cluster.nodes.len(),
-            varies_tie_break,
+            varies_quorum_tie_break: varies_tie_break,
         }
     }
 
     /// Calls `run` for each random outcome, the typical one first. Returns whether `max_runs` was enough for
     /// all; if not, each role is still tried on each node.
     pub(super) fn for_each(&self, max_runs: usize, mut run: impl FnMut(&mut OutcomeChoices)) -> bool {
-        let sites: fn(ChoicePoint) -> bool = match self.varies_tie_break {
+        let sites: fn(ChoicePoint) -> bool = match self.varies_quorum_tie_break {
             true => |site| matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote),
             false => |site| site == ChoicePoint::Placement,
         };
-        let enumerated = for_each_outcome(&self.coupling, sites, max_runs, |choices| {
+        let enumerated = for_each_outcome(&self.role_coupling, sites, max_runs, |choices| {
             let mut outcome = OutcomeChoices::Enumerated(std::mem::take(choices));
             run(&mut outcome);
             if let OutcomeChoices::Enumerated(taken) = outcome {
@@ -88,7 +88,7 @@ impl OutcomeEnumerator {
             }
         });
         if enumerated.is_err() {
-            (1..self.node_count).for_each(|option| run(&mut OutcomeChoices::SameOption(option)));
+            (1..self.node_count).for_each(|option| run(&mut OutcomeChoices::FixedOptionIndex(option)));
         }
         enumerated.is_ok()
     }
@@ -96,7 +96,7 @@ impl OutcomeEnumerator {
 
 /// Returns whether the random choice of the node that loses its vote can affect a run. That needs half of the
 /// voters to be lost, counting one further failure.
-pub(super) fn can_tie_break_decide(simulated: &ChainOutcome) -> bool {
+pub(super) fn can_quorum_tie_break_matter(simulated: &WhatIfSequenceOutcome) -> bool {
     let changed = simulated.run.trace.iter().filter_map(|record| match record.what {
         RecordKind::NodeStateChanged { node, .. } => Some(node),
         _ => None,

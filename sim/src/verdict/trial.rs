@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use super::effects::{CompletedRun, Effects, HarmedObject};
+use super::effects::{CompletedRun, HarmedObject, RunEffects};
 use super::next_failure::{self, RiskSearchStats};
-use crate::chain::{self, Chain, ChainOutcome, InitialState};
-use crate::impact::{Aftermath, Risk};
+use crate::chain::{self, InitialState, WhatIfSequence, WhatIfSequenceOutcome};
+use crate::impact::{Risk, RunConsequences};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::decision::{ChoicePoint, Decision};
 use crate::model::ids::{GroupId, IdVec, NodeId, ResourceId};
@@ -17,70 +17,78 @@ use crate::world::choices::{Choices, Recording};
 
 /// One simulated outcome of a what-if, with its effects.
 #[derive(Debug, Clone)]
-pub(super) struct Trial {
-    pub(super) effects: Effects,
+pub(super) struct EvaluatedOutcome {
+    pub(super) effects: RunEffects,
     /// The objects that the run harms; empty if it ends well.
     pub(super) harmed_objects: BTreeSet<HarmedObject>,
     /// The owner node of each role at the end of the run.
     pub(super) final_owners: IdVec<GroupId, NodeId>,
-    pub(super) decisions: Vec<Decision>,
+    pub(super) random_decisions: Vec<Decision>,
     pub(super) assumptions: AssumptionSet,
     /// The script, with the actual time of each step.
     script: Vec<ScriptStep>,
     /// The state before each step, and the final state.
-    states: Vec<World>,
+    states_between_steps: Vec<World>,
 }
 
-impl Trial {
+impl EvaluatedOutcome {
     /// Simulates one outcome of a what-if; `None` if its steps overlap in this outcome, or if the cluster's
     /// initial up or down state differs from `ran_before`.
     pub(super) fn simulate(
         initial: &InitialState,
-        chain: &mut Chain,
+        chain: &mut WhatIfSequence,
         choices: &mut (impl Choices + Clone),
         suspects: &[GroupId],
         ran_before: bool,
-    ) -> Option<Trial> {
+    ) -> Option<EvaluatedOutcome> {
         let mut again = choices.clone();
-        let simulated = chain::simulate_from(initial.clone(), chain, choices).ok()?;
+        let simulated = chain::simulate_from_state(initial.clone(), chain, choices).ok()?;
         (simulated.before.working_members().is_empty() != ran_before)
-            .then(|| Trial::from_run(initial, chain, &simulated, &mut again, suspects, false))
+            .then(|| EvaluatedOutcome::from_run(initial, chain, &simulated, &mut again, suspects, false))
     }
 
-    /// Evaluates a run, given choices equal to those that it was simulated with. With `waits`, the simulation
-    /// continues afterwards to find what the cluster brings back by itself.
+    /// Evaluates the effects of a run. `choices` must repeat the random choices of that run. With `waits`,
+    /// the simulation continues afterwards to find what the cluster brings back by itself.
     pub(super) fn from_run(
         initial: &InitialState,
-        chain: &mut Chain,
-        simulated: &ChainOutcome,
+        chain: &mut WhatIfSequence,
+        simulated: &WhatIfSequenceOutcome,
         choices: &mut impl Choices,
         suspects: &[GroupId],
         waits: bool,
-    ) -> Trial {
+    ) -> EvaluatedOutcome {
         let script = chain.script(&simulated.starts);
         let mut choices = Recording::new(BorrowedChoices(choices));
-        let (effects, states) = with_script(&mut chain.scenario, script.clone(), |scenario| {
+        let (effects, states) = with_temporary_script(&mut chain.scenario, script.clone(), |scenario| {
             let (mut aftermath, states) =
-                Aftermath::from_replay(initial.clone(), scenario, &simulated.run, &mut choices);
+                RunConsequences::from_replay(initial.clone(), scenario, &simulated.run, &mut choices);
             if waits {
                 aftermath.observe_later_recovery(scenario, &simulated.run);
             }
-            (Effects::from_run(&CompletedRun { scenario, simulated }, aftermath, &states, suspects), states)
+            (
+                RunEffects::from_run(
+                    &CompletedRun { scenario, simulation_result: simulated },
+                    aftermath,
+                    &states,
+                    suspects,
+                ),
+                states,
+            )
         });
         let mut assumptions = AssumptionSet::default();
         simulated.run.assumptions.iter().for_each(|one| assumptions.insert(*one));
-        Trial {
+        EvaluatedOutcome {
             harmed_objects: effects.harmed_objects(&chain.scenario.estate),
             final_owners: simulated.run.last.groups.iter().map(|role| role.owner).collect(),
-            decisions: choices.decisions,
+            random_decisions: choices.decisions,
             assumptions,
             effects,
             script,
-            states,
+            states_between_steps: states,
         }
     }
 
-    pub(super) fn ends_well(&self) -> bool {
+    pub(super) fn ends_without_harm(&self) -> bool {
         self.harmed_objects.is_empty()
     }
 
@@ -94,9 +102,13 @@ impl Trial {
     }
 
     /// Adds the further failures that would cause harm during or after this run to `risks`.
-    pub(super) fn add_risks(&self, risks: &mut Vec<Risk>, scenario: &mut Scenario) -> RiskSearchStats {
-        let search = with_script(scenario, Vec::new(), |scenario| {
-            next_failure::add_risks(risks, scenario, &self.states)
+    pub(super) fn add_further_failure_risks(
+        &self,
+        risks: &mut Vec<Risk>,
+        scenario: &mut Scenario,
+    ) -> RiskSearchStats {
+        let search = with_temporary_script(scenario, Vec::new(), |scenario| {
+            next_failure::add_further_failure_risks(risks, scenario, &self.states_between_steps)
         });
         // A fault that is part of the what-if itself is not a further failure.
         risks.retain(|risk| risk.lasts || self.script.iter().all(|step| step.action != risk.fault));
@@ -106,7 +118,7 @@ impl Trial {
 
 /// Calls `body` with the scenario's script temporarily replaced, to avoid copying a large estate. The script
 /// and the time limit are restored afterwards.
-pub(super) fn with_script<T>(
+pub(super) fn with_temporary_script<T>(
     scenario: &mut Scenario,
     script: Vec<ScriptStep>,
     body: impl FnOnce(&mut Scenario) -> T,

@@ -1,8 +1,8 @@
 //! Finds the unknown settings that matter to a run, other than those that `variants` simulates.
 
 use super::causes::OfflineCause;
-use super::effects::{CompletedRun, Effects, is_displaced};
-use super::variants::{can_add_witness, is_unread, is_varied};
+use super::effects::{CompletedRun, RunEffects, leaves_owner_node};
+use super::variants::{can_add_witness, has_alternative_values, is_setting_unknown};
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
 use crate::model::ids::GroupId;
@@ -12,26 +12,28 @@ use crate::model::verb::Verb;
 
 /// A setting that was not imported and that affects the result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct UnreadSetting {
+pub struct UnknownSetting {
     /// The object and the key of the setting that was not imported.
-    pub fact: UnknownFact,
-    /// The part of the result that depends on the unknown setting.
+    pub object_and_key: UnknownFact,
+    /// How much the unknown setting matters: to the verdict, to the risk from one more failure, or only to
+    /// details.
     pub influence: SettingInfluence,
 }
 
-/// The part of a result that depends on an unknown setting. The strongest comes first.
+/// How much a setting that was not imported matters to the result of a simulation. The strongest influence
+/// comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SettingInfluence {
     /// The unknown setting decides whether the run ends well.
-    Verdict,
+    DecidesVerdict,
     /// The unknown setting decides whether one more failure would take a role offline.
-    Risk,
+    DecidesFurtherFailureRisk,
     /// The unknown setting affects only a time or a node in the result, or is a policy whose default is used.
-    Detail,
+    AffectsOnlyDetails,
 }
 
-/// The keys that matter only to SSIS and its clients, for which [`MissingEvidence`](super::MissingEvidence)
-/// has reasons.
+/// The estate file keys that matter only to SSIS and its clients. If one is unknown,
+/// [`MissingEvidence`](super::MissingEvidence) reports that instead.
 const SSIS_ONLY_KEYS: [&str; 9] =
     ["directory", "share", "checkpoint", "registry", "file", "folder", "volumes", "packages", "dcom-access"];
 
@@ -54,14 +56,14 @@ impl UnknownFact {
 /// Returns the roles whose resources were not imported. They show no outage in a simulation, although they
 /// have one on the real cluster.
 pub fn roles_without_resources(estate: &Estate) -> impl Iterator<Item = GroupId> {
-    let lacks_resources = is_unread(estate, Object::Cluster, "resource");
+    let lacks_resources = is_setting_unknown(estate, Object::Cluster, "resource");
     estate.groups.ids().filter(move |id| {
         lacks_resources && estate.groups[*id].resources.is_empty() && is_client_role(estate, *id)
     })
 }
 
 /// Returns the unknown settings that the state of a node, role or resource depends on.
-pub fn unread_settings_for_state(estate: &Estate, subject: Subject) -> Vec<UnreadSetting> {
+pub fn unknown_settings_for_state(estate: &Estate, subject: Subject) -> Vec<UnknownSetting> {
     let decides = |fact: &&UnknownFact| match (subject, fact.of, fact.key) {
         (Subject::Node(node), Object::Node(of), "state") => of == node,
         (Subject::Resource(one), Object::Resource(of), "state") => of == one,
@@ -74,7 +76,7 @@ pub fn unread_settings_for_state(estate: &Estate, subject: Subject) -> Vec<Unrea
         .unknown
         .iter()
         .filter(decides)
-        .map(|fact| UnreadSetting { fact: *fact, influence: SettingInfluence::Verdict })
+        .map(|fact| UnknownSetting { object_and_key: *fact, influence: SettingInfluence::DecidesVerdict })
         .collect()
 }
 
@@ -82,30 +84,30 @@ fn is_client_role(estate: &Estate, role: GroupId) -> bool {
     !estate.groups[role].core && estate.groups[role].name != "Available Storage"
 }
 
-/// The parts of the cluster that a run touches.
-struct TouchedParts {
-    has_membership: bool,
-    has_networks: bool,
+/// The parts of the cluster that the steps of a run act on or interrupt: membership, networks and roles.
+struct PartsAffectedByRun {
+    affects_membership: bool,
+    affects_networks: bool,
     roles: Vec<GroupId>,
 }
 
-impl TouchedParts {
-    fn from_run(run: &CompletedRun<'_>, effects: &Effects) -> TouchedParts {
+impl PartsAffectedByRun {
+    fn from_run(run: &CompletedRun<'_>, effects: &RunEffects) -> PartsAffectedByRun {
         let estate = run.estate();
-        let mut touched = TouchedParts {
-            has_membership: false,
-            has_networks: false,
+        let mut touched = PartsAffectedByRun {
+            affects_membership: false,
+            affects_networks: false,
             roles: effects.interrupted_roles.iter().map(|hit| hit.role).collect(),
         };
         for step in run.steps() {
-            touched.has_networks |= step.action.verb() == Verb::NetworkCut;
+            touched.affects_networks |= step.action.verb() == Verb::NetworkCut;
             match step.action.target().0 {
                 Object::Cluster | Object::Node(_) | Object::Network(_) | Object::Between(..) => {
-                    touched.has_membership = true;
+                    touched.affects_membership = true;
                 }
                 Object::Group(role) => touched.roles.push(role),
                 Object::Resource(one) => {
-                    touched.has_membership |=
+                    touched.affects_membership |=
                         estate.cluster.witness.is_some_and(|witness| witness.resource == one);
                     touched.roles.push(estate.resources[one].group);
                 }
@@ -119,45 +121,55 @@ impl TouchedParts {
 
 /// Returns the unknown settings that matter to a run, but whose other values are not simulated: whole lists
 /// that were not imported, times, and policies.
-pub(super) fn find_unvaried_settings(run: &CompletedRun<'_>, effects: &Effects) -> Vec<UnreadSetting> {
+pub(super) fn find_unsimulated_unknown_settings(
+    run: &CompletedRun<'_>,
+    effects: &RunEffects,
+) -> Vec<UnknownSetting> {
     let estate = run.estate();
     if estate.unknown.is_empty() {
         return Vec::new();
     }
-    let touched = TouchedParts::from_run(run, effects);
+    let touched = PartsAffectedByRun::from_run(run, effects);
     let any_role_moves =
-        || estate.groups.ids().any(|role| is_client_role(estate, role) && is_displaced(run, role));
+        || estate.groups.ids().any(|role| is_client_role(estate, role) && leaves_owner_node(run, role));
     let influence = |fact: &UnknownFact| match (fact.of, fact.key) {
-        (Object::Cluster, "node" | "group") => touched.has_membership.then_some(SettingInfluence::Verdict),
-        (Object::Cluster, "resource") => any_role_moves().then_some(SettingInfluence::Verdict),
-        (Object::Cluster, "network") if touched.has_networks => Some(SettingInfluence::Verdict),
-        _ if lacks_witness_variant(estate, fact) => {
-            touched.has_membership.then_some(SettingInfluence::Verdict)
+        (Object::Cluster, "node" | "group") => {
+            touched.affects_membership.then_some(SettingInfluence::DecidesVerdict)
+        }
+        (Object::Cluster, "resource") => any_role_moves().then_some(SettingInfluence::DecidesVerdict),
+        (Object::Cluster, "network") if touched.affects_networks => Some(SettingInfluence::DecidesVerdict),
+        _ if cannot_simulate_unknown_witness(estate, fact) => {
+            touched.affects_membership.then_some(SettingInfluence::DecidesVerdict)
         }
         _ => match fact.role(estate) {
             Some(role) => touched.roles.binary_search(&role).is_ok(),
-            None => touched.has_membership,
+            None => touched.affects_membership,
         }
-        .then_some(SettingInfluence::Detail)
-        .filter(|_| !is_varied(estate, fact)),
+        .then_some(SettingInfluence::AffectsOnlyDetails)
+        .filter(|_| !has_alternative_values(estate, fact)),
     };
     let facts = estate.unknown.iter().filter(|fact| fact.concerns_clustering());
-    facts.filter_map(|fact| Some(UnreadSetting { fact: *fact, influence: influence(fact)? })).collect()
+    facts
+        .filter_map(|fact| Some(UnknownSetting { object_and_key: *fact, influence: influence(fact)? }))
+        .collect()
 }
 
-/// Returns whether nodes or a witness that the simulation can't add might prevent the harm of a run.
-pub(super) fn may_prevent_harm(estate: &Estate, effects: &Effects) -> bool {
-    let lacks_nodes = is_unread(estate, Object::Cluster, "node");
-    let lacks_votes = lacks_nodes || estate.unknown.iter().any(|fact| lacks_witness_variant(estate, fact));
+/// Returns whether nodes or a witness that were not imported, and that the simulation can't add, might
+/// prevent the harm of a run.
+pub(super) fn may_unknown_members_prevent_harm(estate: &Estate, effects: &RunEffects) -> bool {
+    let lacks_nodes = is_setting_unknown(estate, Object::Cluster, "node");
+    let lacks_votes =
+        lacks_nodes || estate.unknown.iter().any(|fact| cannot_simulate_unknown_witness(estate, fact));
     let is_preventable = |cause: &Option<OfflineCause>| {
         lacks_nodes
-            && matches!(cause, Some(OfflineCause::NoPossibleOwner(_) | OfflineCause::CandidatesPaused(_)))
+            && matches!(cause, Some(OfflineCause::NoPossibleOwner(_) | OfflineCause::CandidateNodesPaused(_)))
     };
     lacks_votes && effects.cluster_stop.is_some()
-        || !effects.lost_roles.is_empty() && effects.lost_roles.iter().all(|lost| is_preventable(&lost.cause))
+        || !effects.roles_left_offline.is_empty()
+            && effects.roles_left_offline.iter().all(|lost| is_preventable(&lost.cause))
 }
 
-fn lacks_witness_variant(estate: &Estate, fact: &UnknownFact) -> bool {
+fn cannot_simulate_unknown_witness(estate: &Estate, fact: &UnknownFact) -> bool {
     matches!(fact.key, "quorum" | "quorum-resource" | "quorum-type")
         && estate.cluster.witness.is_none()
         && !can_add_witness(estate)

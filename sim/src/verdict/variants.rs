@@ -1,13 +1,13 @@
 //! Alternative values for the unknown settings of an estate.
 //!
-//! The simulation uses the default for an unknown setting. A [`SettingVariant`] gives it another value that
-//! Windows allows, so that a caller can simulate again and compare. A key of roles or resources is varied for
-//! all of them at once, because roles rarely affect each other. A key of nodes is varied node by node, and
-//! for several nodes together.
+//! The simulation uses the default for an unknown setting. An [`UnknownSettingVariant`] gives it another
+//! value that Windows allows, so that a caller can simulate again and compare. A key of roles or resources is
+//! varied for all of them at once, because roles rarely affect each other. A key of nodes is varied node by
+//! node, and for several nodes together.
 
 use std::collections::BTreeSet;
 
-use super::availability::{SYNCHRONIZATION_STATE, unknown_facts};
+use super::availability::{SYNCHRONIZATION_STATE_KEY, unknown_settings_with_replica_states};
 use crate::decisions::placement::possible_owners;
 use crate::engine::start::is_unusable_address;
 use crate::impact;
@@ -22,42 +22,45 @@ use crate::model::resource::{Resource, ResourceKind};
 use crate::model::time::Millis;
 use crate::model::unknown::UnknownFact;
 
-/// An alternative value for one unknown key of some objects.
+/// A value to try instead of the default, for one setting that was not imported, on some nodes, roles or
+/// other objects.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct SettingVariant {
+pub(super) struct UnknownSettingVariant {
     /// The unknown settings that get the alternative value. All have the same key.
-    pub(super) facts: Vec<UnknownFact>,
-    value: AlternativeValue,
+    pub(super) varied_settings: Vec<UnknownFact>,
+    value: UnknownSettingValue,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum AlternativeValue {
+enum UnknownSettingValue {
     /// The resource can run only on its present owner and on these nodes.
-    RunsOnlyOn(NodeSet),
-    /// The IP address is in this network, provided that its owner node is.
-    InNetwork(NetworkId),
-    /// The addresses of the network can't come online on another node.
+    PossibleOwnersLimitedTo(NodeSet),
+    /// An IP address whose network is unknown is taken to be in this network, provided that its owner node
+    /// is.
+    AddressInNetwork(NetworkId),
+    /// The IP addresses in a network whose nodes are unknown can come online only on their present owner
+    /// node.
     AddressesStayOnOwner,
-    NetworkUnused,
+    NetworkRoleNone,
     /// A service depends on every other resource of its role, and a name on every address that is online.
-    DependsOnAll,
-    Locked,
-    VetoesMoves,
-    NoRestarts,
+    DependsOnWholeRole,
+    ResourceLocked,
+    ResourceVetoesMoves,
+    ZeroRestartThreshold,
     WitnessOffline,
     /// The replicas of unknown synchronization state have not caught up, except on these nodes.
-    SynchronizedOnlyOn(NodeSet),
-    OwnedBy(NodeId),
-    Prefers(NodeId),
-    NoFailovers,
-    KeptApart,
+    ReplicasSynchronizedOnlyOn(NodeSet),
+    OwnerNode(NodeId),
+    PreferredOwner(NodeId),
+    ZeroFailoverThreshold,
+    InAllAntiAffinityClasses,
     NodeDown,
     NodePaused,
-    NoVote,
-    ServicesMissing,
-    WithWitness,
-    DiskOnly,
-    StaticQuorum,
+    NodeWithoutVote,
+    ServicesNotInstalled,
+    ClusterHasWitness,
+    DiskOnlyQuorum,
+    DynamicQuorumOff,
     NoDrainOnShutdown,
     EnforcedAntiAffinity,
 }
@@ -65,13 +68,13 @@ enum AlternativeValue {
 /// Lists the alternative values of unknown settings that are worth simulating, the simplest of each key
 /// first. Nodes in `varied_nodes` are tried one by one. The state of those in `fixed_nodes` is not varied,
 /// because the what-if takes it for granted.
-pub(super) fn list_variants(
+pub(super) fn list_setting_variants(
     estate: &Estate,
     varied_nodes: NodeSet,
     fixed_nodes: NodeSet,
-) -> Vec<SettingVariant> {
+) -> Vec<UnknownSettingVariant> {
     let mut by_key: Vec<Vec<UnknownFact>> = Vec::new();
-    for fact in &unknown_facts(estate) {
+    for fact in &unknown_settings_with_replica_states(estate) {
         let is_alike = |other: &UnknownFact| {
             other.key == fact.key && std::mem::discriminant(&other.of) == std::mem::discriminant(&fact.of)
         };
@@ -89,9 +92,9 @@ pub(super) fn list_variants(
                 .filter(|fact| value.is_consistent_with(estate, fact.of, fixed_nodes))
                 .collect();
             all.extend(
-                subsets_to_vary(&facts, varied_nodes)
+                setting_subsets_to_vary(&facts, varied_nodes)
                     .into_iter()
-                    .map(|facts| SettingVariant { facts, value }),
+                    .map(|facts| UnknownSettingVariant { varied_settings: facts, value }),
             );
         }
     }
@@ -100,7 +103,7 @@ pub(super) fn list_variants(
 
 /// Returns whether other values of an unknown setting are simulated. Times, names and rarely changed policies
 /// are not.
-pub(super) fn is_varied(estate: &Estate, fact: &UnknownFact) -> bool {
+pub(super) fn has_alternative_values(estate: &Estate, fact: &UnknownFact) -> bool {
     let nodes = estate.cluster.nodes.ids().take(1).collect();
     alternative_values(estate, fact, nodes)
         .iter()
@@ -109,10 +112,10 @@ pub(super) fn is_varied(estate: &Estate, fact: &UnknownFact) -> bool {
 
 /// Returns the alternative values to try for an unknown setting; empty for a key that cannot decide a
 /// verdict.
-fn alternative_values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<AlternativeValue> {
-    let nowhere_else = AlternativeValue::RunsOnlyOn(NodeSet::EMPTY);
-    let each_node = |value: fn(NodeId) -> AlternativeValue| nodes.iter().map(value);
-    let networks_were_read = !is_unread(estate, Object::Cluster, "network");
+fn alternative_values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<UnknownSettingValue> {
+    let nowhere_else = UnknownSettingValue::PossibleOwnersLimitedTo(NodeSet::EMPTY);
+    let each_node = |value: fn(NodeId) -> UnknownSettingValue| nodes.iter().map(value);
+    let networks_were_read = !is_setting_unknown(estate, Object::Cluster, "network");
     match (fact.of, fact.key) {
         (Object::Resource(_), "possible-owners") => {
             let but_one = nodes.iter().map(|node| estate.cluster.all_nodes().difference(NodeSet::of(node)));
@@ -121,63 +124,69 @@ fn alternative_values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Ve
                 .into_iter()
                 .chain(one_more)
                 .chain(but_one)
-                .map(AlternativeValue::RunsOnlyOn)
+                .map(UnknownSettingValue::PossibleOwnersLimitedTo)
                 .collect()
         }
         // The service behind it may be missing on the other nodes.
         (Object::Resource(_), "service-name" | "type") => vec![nowhere_else],
         (Object::Resource(_), "network") if networks_were_read => {
-            estate.cluster.networks.ids().map(AlternativeValue::InNetwork).collect()
+            estate.cluster.networks.ids().map(UnknownSettingValue::AddressInNetwork).collect()
         }
         (Object::Resource(_), "network") => vec![nowhere_else],
-        (Object::Resource(_), "depends-on") => vec![AlternativeValue::DependsOnAll],
-        (Object::Resource(_), SYNCHRONIZATION_STATE) => {
+        (Object::Resource(_), "depends-on") => vec![UnknownSettingValue::DependsOnWholeRole],
+        (Object::Resource(_), SYNCHRONIZATION_STATE_KEY) => {
             // The loss of a partner is a new risk only if it was the last one that had caught up.
             let unread: NodeSet = estate
                 .replicas
                 .ids()
-                .filter(|one| is_unread_synchronous_replica(estate, *one))
+                .filter(|one| is_synchronous_with_unknown_state(estate, *one))
                 .flat_map(|one| estate.replica_nodes(one).iter())
                 .collect();
             let last = nodes.intersection(unread).iter().filter(|_| unread.len() > 1).map(NodeSet::of);
-            [NodeSet::EMPTY].into_iter().chain(last).map(AlternativeValue::SynchronizedOnlyOn).collect()
+            [NodeSet::EMPTY]
+                .into_iter()
+                .chain(last)
+                .map(UnknownSettingValue::ReplicasSynchronizedOnlyOn)
+                .collect()
         }
-        (Object::Resource(_), "locked") => vec![AlternativeValue::Locked],
-        (Object::Resource(_), "vetoes-moves") => vec![AlternativeValue::VetoesMoves],
-        (Object::Resource(_), "restart-threshold") => vec![AlternativeValue::NoRestarts],
-        (Object::Resource(_), "state") => vec![AlternativeValue::WitnessOffline],
-        (Object::Group(_), "owner-node") => each_node(AlternativeValue::OwnedBy).collect(),
-        (Object::Group(_), "preferred-owners") => each_node(AlternativeValue::Prefers).collect(),
-        (Object::Group(_), "failover-threshold") => vec![AlternativeValue::NoFailovers],
+        (Object::Resource(_), "locked") => vec![UnknownSettingValue::ResourceLocked],
+        (Object::Resource(_), "vetoes-moves") => vec![UnknownSettingValue::ResourceVetoesMoves],
+        (Object::Resource(_), "restart-threshold") => vec![UnknownSettingValue::ZeroRestartThreshold],
+        (Object::Resource(_), "state") => vec![UnknownSettingValue::WitnessOffline],
+        (Object::Group(_), "owner-node") => each_node(UnknownSettingValue::OwnerNode).collect(),
+        (Object::Group(_), "preferred-owners") => each_node(UnknownSettingValue::PreferredOwner).collect(),
+        (Object::Group(_), "failover-threshold") => vec![UnknownSettingValue::ZeroFailoverThreshold],
         (Object::Group(_), "anti-affinity-class-names") if estate.cluster.enforced_anti_affinity => {
-            vec![AlternativeValue::KeptApart]
+            vec![UnknownSettingValue::InAllAntiAffinityClasses]
         }
-        (Object::Node(_), "state") => vec![AlternativeValue::NodeDown, AlternativeValue::NodePaused],
-        (Object::Node(_), "node-weight") => vec![AlternativeValue::NoVote],
-        (Object::Node(_), "service") => vec![AlternativeValue::ServicesMissing],
-        (Object::Network(_), "nodes") => vec![AlternativeValue::AddressesStayOnOwner],
-        (Object::Network(_), "role") => vec![AlternativeValue::NetworkUnused],
+        (Object::Node(_), "state") => vec![UnknownSettingValue::NodeDown, UnknownSettingValue::NodePaused],
+        (Object::Node(_), "node-weight") => vec![UnknownSettingValue::NodeWithoutVote],
+        (Object::Node(_), "service") => vec![UnknownSettingValue::ServicesNotInstalled],
+        (Object::Network(_), "nodes") => vec![UnknownSettingValue::AddressesStayOnOwner],
+        (Object::Network(_), "role") => vec![UnknownSettingValue::NetworkRoleNone],
         (Object::Cluster, "quorum" | "quorum-resource" | "quorum-type") => {
-            vec![AlternativeValue::WithWitness, AlternativeValue::DiskOnly]
+            vec![UnknownSettingValue::ClusterHasWitness, UnknownSettingValue::DiskOnlyQuorum]
         }
-        (Object::Cluster, "dynamic-quorum") => vec![AlternativeValue::StaticQuorum],
-        (Object::Cluster, "drain-on-shutdown") => vec![AlternativeValue::NoDrainOnShutdown],
-        (Object::Cluster, "cluster-enforced-anti-affinity") => vec![AlternativeValue::EnforcedAntiAffinity],
+        (Object::Cluster, "dynamic-quorum") => vec![UnknownSettingValue::DynamicQuorumOff],
+        (Object::Cluster, "drain-on-shutdown") => vec![UnknownSettingValue::NoDrainOnShutdown],
+        (Object::Cluster, "cluster-enforced-anti-affinity") => {
+            vec![UnknownSettingValue::EnforcedAntiAffinity]
+        }
         _ => Vec::new(),
     }
 }
 
-fn is_unread_synchronous_replica(estate: &Estate, id: ReplicaId) -> bool {
-    estate.replicas[id].state_is_unknown && estate.replicas[id].modes.is_synchronous()
+fn is_synchronous_with_unknown_state(estate: &Estate, id: ReplicaId) -> bool {
+    estate.replicas[id].synchronization_state_is_unknown && estate.replicas[id].modes.is_synchronous()
 }
 
-pub(super) fn is_unread(estate: &Estate, of: Object, key: &'static str) -> bool {
+pub(super) fn is_setting_unknown(estate: &Estate, of: Object, key: &'static str) -> bool {
     estate.unknown.contains(&UnknownFact { of, key })
 }
 
 /// Returns the sets of objects to vary together. For nodes: each one, all but each one, and all. For other
 /// objects: all.
-fn subsets_to_vary(facts: &[UnknownFact], varied_nodes: NodeSet) -> Vec<Vec<UnknownFact>> {
+fn setting_subsets_to_vary(facts: &[UnknownFact], varied_nodes: NodeSet) -> Vec<Vec<UnknownFact>> {
     let single =
         facts.iter().filter(|fact| matches!(fact.of, Object::Node(node) if varied_nodes.contains(node)));
     let all_except = |one: &UnknownFact| facts.iter().copied().filter(|fact| fact != one).collect();
@@ -190,12 +199,13 @@ fn subsets_to_vary(facts: &[UnknownFact], varied_nodes: NodeSet) -> Vec<Vec<Unkn
     all
 }
 
-impl SettingVariant {
+impl UnknownSettingVariant {
     /// Sets the alternative value in an estate, for the settings that are unknown there.
     pub(super) fn apply(&self, estate: &mut Estate) {
-        let unread: BTreeSet<UnknownFact> = unknown_facts(estate).into_iter().collect();
+        let unread: BTreeSet<UnknownFact> =
+            unknown_settings_with_replica_states(estate).into_iter().collect();
         let objects: Vec<Object> =
-            self.facts.iter().filter(|fact| unread.contains(*fact)).map(|fact| fact.of).collect();
+            self.varied_settings.iter().filter(|fact| unread.contains(*fact)).map(|fact| fact.of).collect();
         for object in objects {
             match object {
                 Object::Resource(resource) => self.value.apply_to_resource(estate, resource),
@@ -208,45 +218,46 @@ impl SettingVariant {
     }
 
     /// Returns the varied settings that belong to `roles`, or all of them if none does.
-    pub(super) fn facts_for_roles(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
+    pub(super) fn settings_of_roles(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
         let is_of_role = |fact: &UnknownFact| fact.role(estate).is_some_and(|role| roles.contains(&role));
-        let own: Vec<UnknownFact> = self.facts.iter().copied().filter(is_of_role).collect();
-        if own.is_empty() { self.facts.clone() } else { own }
+        let own: Vec<UnknownFact> = self.varied_settings.iter().copied().filter(is_of_role).collect();
+        if own.is_empty() { self.varied_settings.clone() } else { own }
     }
 
-    /// Returns whether the value changes which services a fault interrupts at all, so that an additional
-    /// interruption counts as worse.
+    /// Returns whether trying this value of an unknown setting changes which services a fault interrupts at
+    /// all, so that an additional interruption counts as worse.
     pub(super) fn changes_affected_services(&self) -> bool {
-        matches!(self.value, AlternativeValue::OwnedBy(_) | AlternativeValue::DependsOnAll)
+        matches!(self.value, UnknownSettingValue::OwnerNode(_) | UnknownSettingValue::DependsOnWholeRole)
     }
 }
 
-impl AlternativeValue {
+impl UnknownSettingValue {
     /// Returns whether this alternative value is consistent with the rest of the estate.
     fn is_consistent_with(self, estate: &Estate, object: Object, fixed_nodes: NodeSet) -> bool {
         let witness = estate.cluster.witness;
         match (self, object) {
-            (AlternativeValue::WitnessOffline, Object::Resource(one)) => {
+            (UnknownSettingValue::WitnessOffline, Object::Resource(one)) => {
                 witness.is_some_and(|witness| witness.resource == one)
             }
-            (AlternativeValue::NodeDown, Object::Node(node)) => {
-                !fixed_nodes.contains(node) && !is_known_to_run(estate, node)
+            (UnknownSettingValue::NodeDown, Object::Node(node)) => {
+                !fixed_nodes.contains(node) && !is_node_known_to_run(estate, node)
             }
-            (AlternativeValue::NodePaused, Object::Node(node)) => !fixed_nodes.contains(node),
-            (AlternativeValue::WithWitness, _) => witness.is_none() && can_add_witness(estate),
-            (AlternativeValue::DiskOnly, _) => {
+            (UnknownSettingValue::NodePaused, Object::Node(node)) => !fixed_nodes.contains(node),
+            (UnknownSettingValue::ClusterHasWitness, _) => witness.is_none() && can_add_witness(estate),
+            (UnknownSettingValue::DiskOnlyQuorum, _) => {
                 witness.is_some_and(|witness| witness.kind == WitnessKind::Disk)
             }
-            (AlternativeValue::NetworkUnused, Object::Network(network)) => {
+            (UnknownSettingValue::NetworkRoleNone, Object::Network(network)) => {
                 addresses_in_network(estate, network).is_empty()
             }
             // The cluster itself keeps all nodes as possible owners of the witness and of its own name.
-            (AlternativeValue::RunsOnlyOn(_), Object::Resource(one)) => {
+            (UnknownSettingValue::PossibleOwnersLimitedTo(_), Object::Resource(one)) => {
                 !estate.groups[estate.resources[one].group].core
             }
-            (AlternativeValue::KeptApart | AlternativeValue::Prefers(_), Object::Group(role)) => {
-                !estate.groups[role].core
-            }
+            (
+                UnknownSettingValue::InAllAntiAffinityClasses | UnknownSettingValue::PreferredOwner(_),
+                Object::Group(role),
+            ) => !estate.groups[role].core,
             _ => true,
         }
     }
@@ -256,49 +267,49 @@ impl AlternativeValue {
         let networks = &estate.cluster.networks;
         let resource = &mut estate.resources[id];
         match self {
-            AlternativeValue::RunsOnlyOn(nodes) => {
+            UnknownSettingValue::PossibleOwnersLimitedTo(nodes) => {
                 resource.possible_owners =
                     resource.possible_owners.intersection(nodes.union(NodeSet::of(owner)));
             }
-            AlternativeValue::InNetwork(network)
+            UnknownSettingValue::AddressInNetwork(network)
                 if matches!(resource.kind, ResourceKind::IpAddress { .. })
                     && networks[network].role == NetworkRole::ClusterAndClient
                     && networks[network].nodes.contains(owner) =>
             {
                 resource.kind = ResourceKind::IpAddress { network: Some(network) };
             }
-            AlternativeValue::Locked => resource.locked = true,
-            AlternativeValue::VetoesMoves => resource.vetoes_moves = true,
-            AlternativeValue::NoRestarts => resource.restart_threshold = 0,
-            AlternativeValue::WitnessOffline => {
+            UnknownSettingValue::ResourceLocked => resource.locked = true,
+            UnknownSettingValue::ResourceVetoesMoves => resource.vetoes_moves = true,
+            UnknownSettingValue::ZeroRestartThreshold => resource.restart_threshold = 0,
+            UnknownSettingValue::WitnessOffline => {
                 (resource.starts_online, resource.persistent_state) = (false, false);
             }
-            AlternativeValue::SynchronizedOnlyOn(nodes) => {
+            UnknownSettingValue::ReplicasSynchronizedOnlyOn(nodes) => {
                 for replica in estate.replicas.ids() {
                     if estate.replicas[replica].availability_group == id
-                        && is_unread_synchronous_replica(estate, replica)
+                        && is_synchronous_with_unknown_state(estate, replica)
                         && estate.replica_nodes(replica).intersection(nodes).is_empty()
                     {
                         estate.replicas[replica].synchronization_state = SynchronizationState::Synchronizing;
                     }
                 }
             }
-            AlternativeValue::DependsOnAll => depend_on_all(estate, id),
+            UnknownSettingValue::DependsOnWholeRole => depend_on_whole_role(estate, id),
             _ => {}
         }
     }
 
     fn apply_to_role(self, estate: &mut Estate, id: GroupId) {
         match self {
-            AlternativeValue::OwnedBy(node) => {
+            UnknownSettingValue::OwnerNode(node) => {
                 let is_possible = possible_owners(estate, id).contains(node);
                 if is_possible && estate.cluster.nodes[node].starts_up {
                     estate.groups[id].owner_node = node;
                 }
             }
-            AlternativeValue::Prefers(node) => estate.groups[id].preferred_owners = vec![node],
-            AlternativeValue::NoFailovers => estate.groups[id].failover_threshold = Some(0),
-            AlternativeValue::KeptApart => {
+            UnknownSettingValue::PreferredOwner(node) => estate.groups[id].preferred_owners = vec![node],
+            UnknownSettingValue::ZeroFailoverThreshold => estate.groups[id].failover_threshold = Some(0),
+            UnknownSettingValue::InAllAntiAffinityClasses => {
                 let stated =
                     estate.groups.iter().flat_map(|role| role.anti_affinity_class_names.iter().cloned());
                 let classes: BTreeSet<String> = stated.chain([String::from("unread")]).collect();
@@ -310,10 +321,10 @@ impl AlternativeValue {
 
     fn apply_to_node(self, estate: &mut Estate, id: NodeId) {
         match self {
-            AlternativeValue::NodeDown => estate.cluster.nodes[id].starts_up = false,
-            AlternativeValue::NodePaused => estate.cluster.nodes[id].starts_paused = true,
-            AlternativeValue::NoVote => estate.cluster.nodes[id].node_weight = false,
-            AlternativeValue::ServicesMissing => {
+            UnknownSettingValue::NodeDown => estate.cluster.nodes[id].starts_up = false,
+            UnknownSettingValue::NodePaused => estate.cluster.nodes[id].starts_paused = true,
+            UnknownSettingValue::NodeWithoutVote => estate.cluster.nodes[id].node_weight = false,
+            UnknownSettingValue::ServicesNotInstalled => {
                 for resource in estate.resources.iter_mut() {
                     let runs_here = resource.starts_online && estate.groups[resource.group].owner_node == id;
                     if let ResourceKind::GenericService { installed, .. } = &mut resource.kind
@@ -329,10 +340,11 @@ impl AlternativeValue {
 
     fn apply_to_network(self, estate: &mut Estate, id: NetworkId) {
         match self {
-            AlternativeValue::NetworkUnused => estate.cluster.networks[id].role = NetworkRole::None,
+            UnknownSettingValue::NetworkRoleNone => estate.cluster.networks[id].role = NetworkRole::None,
             _ => {
                 for address in addresses_in_network(estate, id) {
-                    AlternativeValue::RunsOnlyOn(NodeSet::EMPTY).apply_to_resource(estate, address);
+                    UnknownSettingValue::PossibleOwnersLimitedTo(NodeSet::EMPTY)
+                        .apply_to_resource(estate, address);
                 }
             }
         }
@@ -340,24 +352,23 @@ impl AlternativeValue {
 
     fn apply_to_cluster(self, estate: &mut Estate) {
         match self {
-            AlternativeValue::WithWitness if estate.cluster.witness.is_none() => add_witness(estate),
-            AlternativeValue::DiskOnly => estate.cluster.disk_only = true,
-            AlternativeValue::StaticQuorum => estate.cluster.dynamic_quorum = false,
-            AlternativeValue::NoDrainOnShutdown => estate.cluster.drain_on_shutdown = false,
-            AlternativeValue::EnforcedAntiAffinity => estate.cluster.enforced_anti_affinity = true,
+            UnknownSettingValue::ClusterHasWitness if estate.cluster.witness.is_none() => add_witness(estate),
+            UnknownSettingValue::DiskOnlyQuorum => estate.cluster.disk_only = true,
+            UnknownSettingValue::DynamicQuorumOff => estate.cluster.dynamic_quorum = false,
+            UnknownSettingValue::NoDrainOnShutdown => estate.cluster.drain_on_shutdown = false,
+            UnknownSettingValue::EnforcedAntiAffinity => estate.cluster.enforced_anti_affinity = true,
             _ => {}
         }
     }
 }
 
 /// Returns whether a node owns a resource that was imported as Online, so that it can't be Down.
-fn is_known_to_run(estate: &Estate, node: NodeId) -> bool {
-    let owned = estate
-        .groups
-        .pairs()
-        .filter(|(id, role)| role.owner_node == node && !is_unread(estate, Object::Group(*id), "owner-node"));
+fn is_node_known_to_run(estate: &Estate, node: NodeId) -> bool {
+    let owned = estate.groups.pairs().filter(|(id, role)| {
+        role.owner_node == node && !is_setting_unknown(estate, Object::Group(*id), "owner-node")
+    });
     owned.flat_map(|(_, role)| &role.resources).any(|one| {
-        estate.resources[*one].starts_online && !is_unread(estate, Object::Resource(*one), "state")
+        estate.resources[*one].starts_online && !is_setting_unknown(estate, Object::Resource(*one), "state")
     })
 }
 
@@ -369,7 +380,7 @@ fn addresses_in_network(estate: &Estate, id: NetworkId) -> Vec<ResourceId> {
 
 /// Makes a resource depend on every suitable resource of its role. Its own dependents are left out, so that
 /// no cycle can arise.
-fn depend_on_all(estate: &mut Estate, dependent: ResourceId) {
+fn depend_on_whole_role(estate: &mut Estate, dependent: ResourceId) {
     let role = estate.resources[dependent].group;
     let services = impact::services(estate, role);
     let is_provider = |one: &ResourceId| {
@@ -402,7 +413,7 @@ pub(super) fn can_add_witness(estate: &Estate) -> bool {
 }
 
 fn add_witness(estate: &mut Estate) {
-    const ARBITRATION_TIME: Millis = Millis(6_000);
+    const WITNESS_ARBITRATION_TIME: Millis = Millis(6_000);
     let Some((core, template)) = estate.core_group().zip(estate.resources.iter().next()) else { return };
     let witness = Resource {
         name: String::from("Witness"),
@@ -423,5 +434,5 @@ fn add_witness(estate: &mut Estate) {
     let resource = estate.resources.push(witness);
     estate.groups[core].resources.push(resource);
     estate.cluster.witness =
-        Some(Witness { resource, kind: WitnessKind::Cloud, challenge: ARBITRATION_TIME });
+        Some(Witness { resource, kind: WitnessKind::Cloud, challenge: WITNESS_ARBITRATION_TIME });
 }

@@ -1,7 +1,7 @@
 //! The only source of randomness in the engine.
 //!
-//! Option 0 and `nominal` are the typical outcome. An event handler cannot tell which implementation of
-//! [`Choices`] it is using.
+//! Each random choice has a default, called its typical outcome: option 0, or the duration `nominal`. An
+//! event handler cannot tell which implementation of [`Choices`] it is using.
 
 use std::ops::RangeInclusive;
 
@@ -20,11 +20,12 @@ pub trait Choices {
     /// Picks a duration within `range`; `nominal` is the typical one.
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis;
 
-    /// Announces that the next choice affects only this role. Otherwise a choice affects the whole cluster.
+    /// Announces that the next random choice affects only the given role. Without this call, a choice counts
+    /// as affecting the whole cluster.
     fn next_concerns(&mut self, _role: GroupId) {}
 
-    /// Whether this source always returns the typical outcome. If so, a run applies its scenario's
-    /// `[[choice]]` entries instead.
+    /// Whether this source always returns the default outcome of a random choice. If so, a run uses the
+    /// outcomes that its scenario fixes in `[[choice]]` entries instead.
     fn is_textbook(&self) -> bool {
         false
     }
@@ -49,7 +50,8 @@ pub fn exponential(mean: Millis, quantile: Millis) -> Millis {
     Millis((-survival.ln() * mean.0 as f64).round() as u64)
 }
 
-/// A [`Choices`] that always returns the typical outcome.
+/// A source of random choices that always returns the default outcome: the first option, or the typical
+/// duration.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Nominal;
 
@@ -67,7 +69,8 @@ impl Choices for Nominal {
     }
 }
 
-/// Draws from ChaCha12, seeded with one number: the same seed gives the same run on every machine.
+/// A source of random choices that draws from ChaCha12, seeded with one number: the same seed gives the same
+/// run on every machine.
 #[derive(Debug, Clone)]
 pub struct Seeded(ChaCha12Rng);
 
@@ -80,19 +83,19 @@ impl Seeded {
 
 impl Choices for Seeded {
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
-        Drawn(&mut self.0).pick(site, weights)
+        BorrowedRngChoices(&mut self.0).pick(site, weights)
     }
 
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
-        Drawn(&mut self.0).duration(site, nominal, range)
+        BorrowedRngChoices(&mut self.0).duration(site, nominal, range)
     }
 }
 
 /// A [`Choices`] that draws from a borrowed random number generator.
 #[derive(Debug)]
-pub struct Drawn<'a>(pub &'a mut ChaCha12Rng);
+pub struct BorrowedRngChoices<'a>(pub &'a mut ChaCha12Rng);
 
-impl Choices for Drawn<'_> {
+impl Choices for BorrowedRngChoices<'_> {
     fn pick(&mut self, _: ChoicePoint, weights: &[u32]) -> usize {
         let total: u64 = weights.iter().map(|weight| u64::from(*weight)).sum();
         let mut draw = self.0.random_range(0..total);
@@ -114,7 +117,7 @@ impl Choices for Drawn<'_> {
 #[derive(Debug, Clone)]
 pub struct Recording<C> {
     inner: C,
-    /// The outcomes recorded so far.
+    /// The outcomes of the random choices made so far, in order.
     pub decisions: Vec<Decision>,
 }
 
@@ -143,23 +146,23 @@ impl<C: Choices> Choices for Recording<C> {
     }
 }
 
-/// Replays recorded outcomes. If they run out or do not match the run, it returns the typical outcome and
-/// sets [`Replay::diverged`].
+/// A source of random choices that replays recorded outcomes. If they run out or do not match the run, it
+/// returns the default outcome and sets [`Replay::diverged`].
 #[derive(Debug, Clone)]
 pub struct Replay {
     decisions: std::vec::IntoIter<Decision>,
-    diverged: bool,
+    has_diverged: bool,
 }
 
 impl Replay {
     /// Creates a source of choices that replays `decisions` in order.
     pub fn new(decisions: Vec<Decision>) -> Self {
-        Replay { decisions: decisions.into_iter(), diverged: false }
+        Replay { decisions: decisions.into_iter(), has_diverged: false }
     }
 
     /// Whether the run made other random choices than the recorded ones.
     pub fn diverged(&self) -> bool {
-        self.diverged || self.decisions.len() > 0
+        self.has_diverged || self.decisions.len() > 0
     }
 }
 
@@ -168,7 +171,7 @@ impl Choices for Replay {
         match self.decisions.next() {
             Some(Decision::Picked(at, option)) if at == site && option < weights.len() => option,
             _ => {
-                self.diverged = true;
+                self.has_diverged = true;
                 0
             }
         }
@@ -178,41 +181,41 @@ impl Choices for Replay {
         match self.decisions.next() {
             Some(Decision::Lasted(at, lasted)) if at == site && range.contains(&lasted) => lasted,
             _ => {
-                self.diverged = true;
+                self.has_diverged = true;
                 nominal
             }
         }
     }
 }
 
-/// A [`Choices`] that returns fixed outcomes at given positions in the run, and the typical outcome
-/// elsewhere.
+/// A source of random choices in which given choices, identified by their position in the run, have fixed
+/// outcomes. All others have their default outcome.
 #[derive(Debug, Clone)]
-pub struct Stated<'a> {
-    chosen: &'a [Chosen],
+pub struct FixedChoices<'a> {
+    fixed_outcomes: &'a [Chosen],
     choices_made: usize,
 }
 
-impl<'a> Stated<'a> {
-    /// Creates a source from fixed outcomes, which may be in any order.
+impl<'a> FixedChoices<'a> {
+    /// Creates a source of random choices with these fixed outcomes, which may be listed in any order.
     pub fn new(chosen: &'a [Chosen]) -> Self {
-        Stated { chosen, choices_made: 0 }
+        FixedChoices { fixed_outcomes: chosen, choices_made: 0 }
     }
 
     fn next_fixed_outcome(&mut self) -> Option<Decision> {
         let number = self.choices_made;
         self.choices_made += 1;
         // Fast path: if every choice is fixed, each one is at the index of its number.
-        self.chosen
+        self.fixed_outcomes
             .get(number)
             .into_iter()
-            .chain(self.chosen)
+            .chain(self.fixed_outcomes)
             .find(|chosen| chosen.number == number)
             .map(|chosen| chosen.decision)
     }
 }
 
-impl Choices for Stated<'_> {
+impl Choices for FixedChoices<'_> {
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         match self.next_fixed_outcome() {
             Some(Decision::Picked(at, option)) if at == site && option < weights.len() => option,
@@ -232,6 +235,16 @@ impl Choices for Stated<'_> {
 #[deprecated(note = "renamed: `ChoicePoint`")]
 #[doc(hidden)]
 pub use self::ChoicePoint as Site;
+
+/// Former name of [`FixedChoices`].
+#[deprecated(note = "renamed: `FixedChoices`")]
+#[doc(hidden)]
+pub use self::FixedChoices as Stated;
+
+/// Former name of [`BorrowedRngChoices`].
+#[deprecated(note = "renamed: `BorrowedRngChoices`")]
+#[doc(hidden)]
+pub use self::BorrowedRngChoices as Drawn;
 
 #[cfg(test)]
 mod tests {

@@ -35,15 +35,15 @@ pub fn largest_clique(members: NodeSet, hear: impl Fn(NodeId, NodeId) -> bool) -
             .filter(|other| *other != node && hear(node, *other) && hear(*other, node))
             .collect();
     }
-    let mut search = CliqueSearch { peers, best: NodeSet::EMPTY, tries_left: MAX_CLIQUES };
+    let mut search = CliqueSearch { peers, largest_clique: NodeSet::EMPTY, tries_left: MAX_CLIQUES };
     search.grow_clique(NodeSet::EMPTY, members);
-    search.best
+    search.largest_clique
 }
 
 struct CliqueSearch {
     /// For each node, the nodes that it has a two-way link with.
     peers: [NodeSet; NodeSet::CAPACITY],
-    best: NodeSet,
+    largest_clique: NodeSet,
     tries_left: u32,
 }
 
@@ -65,12 +65,14 @@ impl CliqueSearch {
     /// Grows a clique by backtracking. The lowest candidate is tried first, so that ties go to the lowest
     /// ids.
     fn grow_clique(&mut self, clique: NodeSet, candidates: NodeSet) {
-        if clique.len() > self.best.len() {
-            self.best = clique;
+        if clique.len() > self.largest_clique.len() {
+            self.largest_clique = clique;
         }
         let mut rest = candidates;
         for node in candidates.iter() {
-            if self.tries_left == 0 || clique.len() + self.count_greedy_colors(rest) <= self.best.len() {
+            if self.tries_left == 0
+                || clique.len() + self.count_greedy_colors(rest) <= self.largest_clique.len()
+            {
                 return;
             }
             self.tries_left -= 1;

@@ -5,7 +5,7 @@
 //! health check, a result comes before all other events at the same time.
 
 use crate::model::ids::{IdVec, ResourceId};
-use crate::model::resource::Components;
+use crate::model::resource::DiagnosticsComponentErrors;
 use crate::model::time::{Millis, SimTime};
 
 /// The `sp_server_diagnostics` state of one instance. For other resources, only `hung` is used.
@@ -17,10 +17,10 @@ pub struct Diagnostics {
     silent_since: SimTime,
     /// The time at which the latest hang ended.
     recovered_at: SimTime,
-    /// The component errors reported since `changed_at`.
-    components: Components,
-    components_before: Components,
-    changed_at: SimTime,
+    /// The components for which `sp_server_diagnostics` reports an error since `errors_changed_at`.
+    component_errors: DiagnosticsComponentErrors,
+    previous_component_errors: DiagnosticsComponentErrors,
+    errors_changed_at: SimTime,
 }
 
 /// One result of `sp_server_diagnostics`.
@@ -29,20 +29,20 @@ pub struct ServerResult {
     /// The time at which SQL Server returned the result.
     pub at: SimTime,
     /// The component errors that SQL Server reported.
-    pub components: Components,
+    pub components: DiagnosticsComponentErrors,
 }
 
 impl Diagnostics {
     /// Creates the diagnostics state of a SQL Server instance that has just come online.
-    pub fn started(now: SimTime, components: Components) -> Diagnostics {
+    pub fn started(now: SimTime, components: DiagnosticsComponentErrors) -> Diagnostics {
         let at = now;
         Diagnostics {
             hung: false,
             silent_since: at,
             recovered_at: at,
-            components,
-            components_before: components,
-            changed_at: at,
+            component_errors: components,
+            previous_component_errors: components,
+            errors_changed_at: at,
         }
     }
 
@@ -51,27 +51,30 @@ impl Diagnostics {
     pub fn last(&self, phase: SimTime, interval: Millis, at: SimTime) -> ServerResult {
         let due = phase + interval.times(at.since(phase).0 / interval.0.max(1));
         let at = if self.hung || due <= self.recovered_at { self.silent_since } else { due };
-        let components = if at > self.changed_at { self.components } else { self.components_before };
+        let components =
+            if at > self.errors_changed_at { self.component_errors } else { self.previous_component_errors };
         ServerResult { at, components }
     }
 
-    /// Whether results arrive on schedule and the latest one is current, so that no earlier history matters.
-    pub(crate) fn is_on_schedule(&self, phase: SimTime, interval: Millis, now: SimTime) -> bool {
+    /// Whether `sp_server_diagnostics` results arrive on schedule and the latest one is current, so that
+    /// earlier hangs and errors no longer matter.
+    pub(crate) fn are_results_current(&self, phase: SimTime, interval: Millis, now: SimTime) -> bool {
         let last = self.last(phase, interval, now);
-        let is_reported = last.at > self.changed_at || self.components == self.components_before;
+        let is_reported =
+            last.at > self.errors_changed_at || self.component_errors == self.previous_component_errors;
         !self.hung && now.since(last.at) < interval && is_reported
     }
 
     /// Maps every stored time through `rebase_time`.
     pub(crate) fn map_times(&mut self, rebase_time: impl Fn(SimTime) -> SimTime) {
-        for at in [&mut self.silent_since, &mut self.recovered_at, &mut self.changed_at] {
+        for at in [&mut self.silent_since, &mut self.recovered_at, &mut self.errors_changed_at] {
             *at = rebase_time(*at);
         }
     }
 
     /// Whether every stored time equals `at`.
     pub(crate) fn all_times_equal(&self, at: SimTime) -> bool {
-        [self.silent_since, self.recovered_at, self.changed_at] == [at; 3]
+        [self.silent_since, self.recovered_at, self.errors_changed_at] == [at; 3]
     }
 
     /// Returns a copy that keeps only the `hung` flag. The results are reset anyway when the instance comes
@@ -110,46 +113,57 @@ impl Diagnostics {
         phase: SimTime,
         interval: Millis,
         now: SimTime,
-        components: Components,
+        components: DiagnosticsComponentErrors,
     ) {
-        if components != self.components {
-            self.components_before = self.last(phase, interval, now).components;
-            self.components = components;
-            self.changed_at = now;
+        if components != self.component_errors {
+            self.previous_component_errors = self.last(phase, interval, now).components;
+            self.component_errors = components;
+            self.errors_changed_at = now;
         }
     }
 
     /// Former name of [`Self::set_component_errors`].
     #[deprecated(note = "renamed: `set_component_errors`")]
     #[doc(hidden)]
-    pub fn restate(&mut self, phase: SimTime, interval: Millis, now: SimTime, components: Components) {
+    pub fn restate(
+        &mut self,
+        phase: SimTime,
+        interval: Millis,
+        now: SimTime,
+        components: DiagnosticsComponentErrors,
+    ) {
         self.set_component_errors(phase, interval, now, components);
     }
 }
 
 /// How a run simulates health checks.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub enum Polls {
+pub enum HealthCheckMode {
     /// Simulates only the health checks that detect a problem.
     #[default]
     Skipped,
     /// Simulates every health check, for tests, and stores the latest result for each resource.
-    Every(IdVec<ResourceId, PollResults>),
+    Every(IdVec<ResourceId, HealthCheckResults>),
 }
 
 /// The latest health check results of a resource, when every check is simulated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct PollResults {
+pub struct HealthCheckResults {
     /// The last result of `sp_server_diagnostics`.
     pub result: ServerResult,
     /// The start time of a health check that has not returned.
     pub stuck_since: Option<SimTime>,
 }
 
-/// Former name of [`PollResults`].
-#[deprecated(note = "renamed: `PollResults`")]
+/// Former name of [`HealthCheckResults`].
+#[deprecated(note = "renamed: `HealthCheckResults`")]
 #[doc(hidden)]
-pub use self::PollResults as Seen;
+pub use self::HealthCheckResults as Seen;
+
+/// Former name of [`HealthCheckMode`].
+#[deprecated(note = "renamed: `HealthCheckMode`")]
+#[doc(hidden)]
+pub use self::HealthCheckMode as Polls;
 
 #[cfg(test)]
 mod tests {
@@ -163,7 +177,7 @@ mod tests {
 
     #[test]
     fn a_result_precedes_a_hang_or_recovery_at_the_same_time() {
-        let mut diagnostics = Diagnostics::started(at(1), Components::default());
+        let mut diagnostics = Diagnostics::started(at(1), DiagnosticsComponentErrors::default());
         let last = |diagnostics: &Diagnostics, now| diagnostics.last(at(1), INTERVAL, now).at;
         assert_eq!(last(&diagnostics, at(20)), at(11));
         diagnostics.hang(at(1), INTERVAL, at(21));
@@ -181,21 +195,21 @@ mod tests {
 
     #[test]
     fn a_component_error_appears_in_the_next_result() {
-        let mut diagnostics = Diagnostics::started(at(0), Components::default());
-        let error = Components { system: true, ..Components::default() };
+        let mut diagnostics = Diagnostics::started(at(0), DiagnosticsComponentErrors::default());
+        let error = DiagnosticsComponentErrors { system: true, ..DiagnosticsComponentErrors::default() };
         diagnostics.set_component_errors(at(0), INTERVAL, at(10), error);
         let reported = |diagnostics: &Diagnostics, now| diagnostics.last(at(0), INTERVAL, now).components;
         assert_eq!(
             [reported(&diagnostics, at(10)), reported(&diagnostics, at(20))],
-            [Components::default(), error]
+            [DiagnosticsComponentErrors::default(), error]
         );
         diagnostics.hang(at(0), INTERVAL, at(25));
-        diagnostics.set_component_errors(at(0), INTERVAL, at(26), Components::default());
+        diagnostics.set_component_errors(at(0), INTERVAL, at(26), DiagnosticsComponentErrors::default());
         assert_eq!(reported(&diagnostics, at(99)), error);
         diagnostics.recover(at(31));
         assert_eq!(
             [reported(&diagnostics, at(39)), reported(&diagnostics, at(40))],
-            [error, Components::default()]
+            [error, DiagnosticsComponentErrors::default()]
         );
     }
 }

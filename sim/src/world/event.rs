@@ -14,7 +14,8 @@ pub enum Event {
     /// A cluster member has missed the threshold number of another member's heartbeats on every route between
     /// them.
     HeartbeatsMissed(NodeId, NodeId),
-    /// A member has missed 40 % of the threshold of another member's heartbeats.
+    /// A cluster member has missed enough heartbeats from another to reach 40 % of the threshold for removing
+    /// it.
     HeartbeatsLate(NodeId, NodeId),
     /// A set of connected nodes agrees on the new cluster membership. The field is the lowest of those nodes.
     RegroupSettled(NodeId),

@@ -1,5 +1,5 @@
-//! Counts a group's failovers within FailoverPeriod, under both interpretations of Microsoft's documentation
-//! (`wsfc:W-FO-05`, `W-FO-09`).
+//! Counts a group's failovers within FailoverPeriod. Microsoft's documentation can mean a sliding window or a
+//! series of consecutive failovers, so both are counted (`wsfc:W-FO-05`, `W-FO-09`).
 
 use std::collections::VecDeque;
 
@@ -27,7 +27,7 @@ pub enum MoveCause {
 /// The recent owner changes of one group. Queries take amortized constant time.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Failovers {
-    recent: VecDeque<(SimTime, MoveCause)>,
+    recent_owner_changes: VecDeque<(SimTime, MoveCause)>,
     counts_by_cause: [u32; 7],
     last_failure: Option<SimTime>,
     consecutive_failures: u32,
@@ -38,41 +38,41 @@ impl Failovers {
     pub fn record(&mut self, now: SimTime, cause: MoveCause, period: Millis) {
         self.forget_before(now, period);
         if cause == MoveCause::ResourceFailure {
-            self.consecutive_failures = self.chained(now, period).saturating_add(1);
+            self.consecutive_failures = self.count_consecutive(now, period).saturating_add(1);
             self.last_failure = Some(now);
         }
         self.counts_by_cause[cause as usize] += 1;
-        self.recent.push_back((now, cause));
+        self.recent_owner_changes.push_back((now, cause));
     }
 
     fn forget_before(&mut self, now: SimTime, period: Millis) {
-        while let Some((at, cause)) = self.recent.front().copied()
+        while let Some((at, cause)) = self.recent_owner_changes.front().copied()
             && now.since(at) >= period
         {
             self.counts_by_cause[cause as usize] -= 1;
-            self.recent.pop_front();
+            self.recent_owner_changes.pop_front();
         }
     }
 
     /// Drops the entries that have expired by `now`, and maps the remaining times through `rebase_time`.
-    pub(crate) fn normalize(
+    pub(crate) fn expire_and_rebase(
         &mut self,
         now: SimTime,
         period: Millis,
         rebase_time: impl Fn(SimTime) -> SimTime,
     ) {
         self.forget_before(now, period);
-        if self.chained(now, period) == 0 {
+        if self.count_consecutive(now, period) == 0 {
             self.consecutive_failures = 0;
             self.last_failure = None;
         }
-        self.recent.iter_mut().for_each(|(at, _)| *at = rebase_time(*at));
+        self.recent_owner_changes.iter_mut().for_each(|(at, _)| *at = rebase_time(*at));
         self.last_failure = self.last_failure.map(rebase_time);
     }
 
     /// The owner changes that may still count toward the failover threshold, oldest first.
     pub fn recent(&self) -> impl Iterator<Item = (SimTime, MoveCause)> + '_ {
-        self.recent.iter().copied()
+        self.recent_owner_changes.iter().copied()
     }
 
     /// Counts the owner changes with this cause in the last `period`. One exactly `period` ago no longer
@@ -84,11 +84,18 @@ impl Failovers {
 
     /// Counts the consecutive failovers after resource failures, up to `now`, that were each less than
     /// `period` apart.
-    pub fn chained(&self, now: SimTime, period: Millis) -> u32 {
+    pub fn count_consecutive(&self, now: SimTime, period: Millis) -> u32 {
         match self.last_failure {
             Some(last) if now.since(last) < period => self.consecutive_failures,
             _ => 0,
         }
+    }
+
+    /// Former name of [`Self::count_consecutive`].
+    #[deprecated(note = "renamed: `count_consecutive`")]
+    #[doc(hidden)]
+    pub fn chained(&self, now: SimTime, period: Millis) -> u32 {
+        self.count_consecutive(now, period)
     }
 }
 
@@ -104,8 +111,12 @@ mod tests {
         failovers.record(at(0), MoveCause::ResourceFailure, period);
         failovers.record(at(1), MoveCause::NodeDown, period);
         failovers.record(at(4), MoveCause::ResourceFailure, period);
-        let mut count =
-            |now| (failovers.within(now, period, MoveCause::ResourceFailure), failovers.chained(now, period));
+        let mut count = |now| {
+            (
+                failovers.within(now, period, MoveCause::ResourceFailure),
+                failovers.count_consecutive(now, period),
+            )
+        };
         assert_eq!(count(at(5)), (2, 2));
         assert_eq!(count(at(6)), (1, 2), "exactly at the period the first no longer counts in the window");
         assert_eq!(count(at(10)), (0, 0));
@@ -118,10 +129,10 @@ mod tests {
         failovers.record(at(0), MoveCause::ResourceFailure, period);
         failovers.record(at(400), MoveCause::ResourceFailure, period);
         let mut past = failovers.clone();
-        past.normalize(at(1_000), period, |time| time);
+        past.expire_and_rebase(at(1_000), period, |time| time);
         assert_eq!(past, Failovers::default());
-        failovers.normalize(at(599), period, |time| SimTime(time.0 + 10));
+        failovers.expire_and_rebase(at(599), period, |time| SimTime(time.0 + 10));
         let counted = failovers.within(at(609), period, MoveCause::ResourceFailure);
-        assert_eq!((counted, failovers.chained(at(609), period)), (2, 2));
+        assert_eq!((counted, failovers.count_consecutive(at(609), period)), (2, 2));
     }
 }

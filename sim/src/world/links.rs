@@ -13,7 +13,7 @@ pub struct Links {
     cut_adapters: BTreeSet<(NetworkId, NodeId)>,
     cut_routes: BTreeSet<Route>,
     /// The frozen machines. Their links are up, but they send nothing.
-    pub(crate) frozen: NodeSet,
+    pub(crate) frozen_nodes: NodeSet,
 }
 
 impl Links {
@@ -22,7 +22,7 @@ impl Links {
         self.cut_networks.is_empty()
             && self.cut_adapters.is_empty()
             && self.cut_routes.is_empty()
-            && self.frozen.is_empty()
+            && self.frozen_nodes.is_empty()
     }
 
     /// Former name of [`Self::is_intact`].
@@ -33,7 +33,7 @@ impl Links {
     }
 
     /// Whether `self` and `other` have the same cuts in a network.
-    pub fn same_on(&self, other: &Links, network: NetworkId) -> bool {
+    pub fn has_same_cuts_in(&self, other: &Links, network: NetworkId) -> bool {
         let of = |links: &Links| -> (bool, Vec<NodeId>, Vec<Route>) {
             let adapters = links.cut_adapters.iter().filter(|(of, _)| *of == network).map(|(_, node)| *node);
             let routes = links.cut_routes.iter().filter(|route| route.via == Some(network)).copied();
@@ -42,7 +42,14 @@ impl Links {
         of(self) == of(other)
     }
 
-    /// Disconnects the links that `reach` names.
+    /// Former name of [`Self::has_same_cuts_in`].
+    #[deprecated(note = "renamed: `has_same_cuts_in`")]
+    #[doc(hidden)]
+    pub fn same_on(&self, other: &Links, network: NetworkId) -> bool {
+        self.has_same_cuts_in(other, network)
+    }
+
+    /// Disconnects the network links within the scope `reach`, such as a whole network or one node's adapter.
     pub fn cut(&mut self, cluster: &Cluster, reach: &LinkSelection) {
         match *reach {
             LinkSelection::Everything => {}
@@ -51,15 +58,17 @@ impl Links {
                 self.cut_adapters.extend(attached_networks(cluster, node, on).map(|network| (network, node)));
             }
             LinkSelection::Between { these, those, on } => {
-                self.cut_routes.extend(routes_between(cluster, these, those, on))
+                self.cut_routes.extend(routes_between(cluster, these, those, on));
             }
         }
     }
 
-    /// Reconnects the links that `reach` names, including smaller cuts within it.
+    /// Reconnects the network links within the scope `reach`, including those that were cut one by one.
     pub fn heal(&mut self, cluster: &Cluster, reach: &LinkSelection) {
         match *reach {
-            LinkSelection::Everything => *self = Links { frozen: self.frozen, ..Links::default() },
+            LinkSelection::Everything => {
+                *self = Links { frozen_nodes: self.frozen_nodes, ..Links::default() }
+            }
             LinkSelection::Network(network) => {
                 self.cut_networks.remove(&network);
                 self.cut_adapters.retain(|(of, _)| *of != network);
@@ -99,7 +108,7 @@ impl Links {
         if self.is_intact() || a == b {
             return true;
         }
-        if self.frozen.contains(a) || self.frozen.contains(b) {
+        if self.frozen_nodes.contains(a) || self.frozen_nodes.contains(b) {
             return false;
         }
         let carries = |via| self.carries_heartbeats(cluster, Route { via, a: a.min(b), b: a.max(b) });
@@ -109,8 +118,15 @@ impl Links {
     }
 
     /// Returns the nodes in `among` that `from` can reach over the network, including itself.
-    pub fn reached(&self, cluster: &Cluster, from: NodeId, among: NodeSet) -> NodeSet {
+    pub fn reachable_nodes(&self, cluster: &Cluster, from: NodeId, among: NodeSet) -> NodeSet {
         among.iter().filter(|node| self.connect(cluster, from, *node)).collect()
+    }
+
+    /// Former name of [`Self::reachable_nodes`].
+    #[deprecated(note = "renamed: `reachable_nodes`")]
+    #[doc(hidden)]
+    pub fn reached(&self, cluster: &Cluster, from: NodeId, among: NodeSet) -> NodeSet {
+        self.reachable_nodes(cluster, from, among)
     }
 
     /// Whether a node has a working adapter left (`wsfc:W-NODE-14`).
@@ -145,13 +161,14 @@ impl Links {
             peers.peek().is_some() && peers.all(|other| is_lost(*node, other))
         };
         let alone: NodeSet = nodes.difference(unplugged).iter().filter(alone).collect();
-        alone.union(unplugged).union(self.isolated_sole_member(cluster, network, members))
+        alone.union(unplugged).union(self.isolated_only_node_in_network(cluster, network, members))
     }
 
-    /// The only member in a client network, if its interface there can reach no peer; otherwise the empty
-    /// set. Such an interface is tested by its routes to the client networks of the members that it reaches
-    /// over a stretched private network (`observed:O-041`).
-    pub(crate) fn isolated_sole_member(
+    /// Returns the node that is the only cluster member in a client network, if its interface there has no
+    /// connectivity; otherwise the empty set. With no peer in that network, the interface is tested by its
+    /// routes to the client networks of the members that the node reaches over a private network between
+    /// sites (`observed:O-041`).
+    pub(crate) fn isolated_only_node_in_network(
         &self,
         cluster: &Cluster,
         network: NetworkId,

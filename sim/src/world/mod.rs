@@ -19,8 +19,8 @@ mod waiting;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::containers::shared::Shared;
-use crate::containers::sparse::Sparse;
+use crate::containers::shared::CowIdVec;
+use crate::containers::sparse::SparseIdMap;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::network::NetworkRole;
@@ -31,7 +31,7 @@ pub use crate::model::states::{GroupState, NodeState, ResourceState};
 use crate::model::storage::Volume;
 use crate::model::time::{Millis, SimTime};
 use crate::world::diagnostics::Diagnostics;
-use crate::world::diagnostics::Polls;
+use crate::world::diagnostics::HealthCheckMode;
 use crate::world::failovers::Failovers;
 pub use crate::world::failovers::MoveCause;
 use crate::world::faults::Faults;
@@ -45,23 +45,24 @@ pub use crate::world::waiting::*;
 pub const DAY: Millis = Millis::hours(24);
 
 /// The saved values of each registry checkpoint, in one copy of the cluster database.
-pub type SavedCopies = Shared<CheckpointId, Option<Vec<Option<DataId>>>>;
+pub type SavedCopies = CowIdVec<CheckpointId, Option<Vec<Option<DataId>>>>;
 
 /// The simulation state of the whole estate at one point in time.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub struct World {
     /// The current simulated time.
     pub now: SimTime,
-    /// The current version of the scenario's estate.
+    /// The id of the version of the estate (the cluster's configuration) that applies now. A script step that
+    /// changes a setting selects another version.
     pub estate: EstateId,
     /// The state of each node.
-    pub nodes: Shared<NodeId, NodeWorld>,
+    pub nodes: CowIdVec<NodeId, NodeWorld>,
     /// The state of each group.
-    pub groups: Shared<GroupId, GroupWorld>,
+    pub groups: CowIdVec<GroupId, GroupWorld>,
     /// The state of each resource.
-    pub resources: Shared<ResourceId, ResourceWorld>,
+    pub resources: CowIdVec<ResourceId, ResourceWorld>,
     /// The state of each Windows service; `None` if it is not running.
-    pub services: Shared<ServiceId, Option<RunningService>>,
+    pub services: CowIdVec<ServiceId, Option<RunningService>>,
     /// The nodes whose Cluster service really runs as a member, whatever the others believe. It is cached
     /// here because it is read so often.
     pub(crate) alive: NodeSet,
@@ -75,27 +76,28 @@ pub struct World {
     /// quorum.
     pub others: Vec<Partition>,
     /// For each node, the members whose heartbeats it no longer receives.
-    pub missed: Sparse<NodeId, NodeSet>,
+    pub missed: SparseIdMap<NodeId, NodeSet>,
     /// The node drains in progress.
-    pub drains: Sparse<NodeId, Drain>,
+    pub drains: SparseIdMap<NodeId, Drain>,
     /// The groups that are waiting to come online, and what each waits for.
-    pub waiting: Sparse<GroupId, StartWait>,
+    pub waiting: SparseIdMap<GroupId, StartWait>,
     /// The groups that anti-affinity keeps offline (`wsfc:W-PLC-10`).
-    pub blocked: Sparse<GroupId, Blocked>,
+    pub blocked: SparseIdMap<GroupId, AntiAffinityBlock>,
     /// The failbacks that start as soon as their group has settled (`wsfc:W-FB-02`).
-    pub failbacks: Sparse<GroupId, Failback>,
+    pub failbacks: SparseIdMap<GroupId, Failback>,
     /// The recent owner changes of each group, which count toward FailoverThreshold.
-    pub failovers: Sparse<GroupId, Failovers>,
+    pub failovers: SparseIdMap<GroupId, Failovers>,
     /// The recent restarts of each resource on its node, which count toward RestartThreshold
     /// (`wsfc:W-RST-02`).
-    pub restarts: Sparse<ResourceId, Restarts>,
+    pub restarts: SparseIdMap<ResourceId, Restarts>,
     /// The network links that are cut.
     pub links: Links,
     /// Each cluster network as the members see it.
-    pub networks: Shared<NetworkId, NetworkWorld>,
+    pub networks: CowIdVec<NetworkId, NetworkWorld>,
     /// The members that announced a clean stop and have not been removed yet (`wsfc:W-HB-07`).
     pub leaving: NodeSet,
-    /// The unresponsive members whose timeout the current membership change has already waited for.
+    /// The unresponsive cluster members whose heartbeat timeout has already been waited for, so that the
+    /// membership change in progress does not wait for them again.
     pub waited_for: NodeSet,
     /// The nodes that have the newest cluster database (`wsfc:W-Q-18`, `W-Q-19`).
     pub database: NodeSet,
@@ -104,31 +106,32 @@ pub struct World {
     /// The time at which the witness became unavailable, through a fault or with the host of its share;
     /// `None` while it is available.
     pub witness_lost_at: Option<SimTime>,
-    /// Whether any node can reach the witness, as far as injected faults decide it. See also
-    /// [`World::witness_is_lost`].
+    /// Whether the witness is reachable, counting only failures of the witness itself.
+    /// [`World::witness_is_lost`] also counts a failed host of its share.
     pub witness_reachable: bool,
     /// Whether no DNS server answers (`wsfc:W-NN-01`).
     pub dns_lost: bool,
     /// Whether no domain controller answers (`wsfc:W-NN-01`).
     pub ad_lost: bool,
     /// Each file's content; `None` where there is no such file.
-    pub files: Shared<FileId, Option<ContentId>>,
+    pub files: CowIdVec<FileId, Option<ContentId>>,
     /// The saved values of each registry checkpoint; `None` while the checkpoint does not exist.
     pub checkpoints: SavedCopies,
     /// The SSIS packages that exist, each paired with a store that holds it.
     pub packages: Arc<BTreeSet<(StoreId, PackageId)>>,
     /// The packages started through the SSIS service, in start order; `None` once ended.
     pub running: Vec<Option<RunningPackage>>,
-    /// The mode in which health checks are simulated, with their latest results if all are.
-    pub polls: Polls,
+    /// Whether every health check is simulated or only those that find a problem. In the first case, it also
+    /// holds each resource's latest results.
+    pub polls: HealthCheckMode,
     /// The readiness of each group set.
-    pub group_sets: Shared<GroupSetId, GroupSetWorld>,
+    pub group_sets: CowIdVec<GroupSetId, GroupSetWorld>,
     /// The cluster's local time of day at the start of the scenario. A `clock` step shifts it.
     pub clock: Millis,
     /// The scheduled events.
     pub queue: Queue,
-    /// The state before a forced start, as the nodes that have not reconnected since remember it: who has the
-    /// newest database, and the votes.
+    /// The quorum state from before a start with forced quorum, which the nodes that have not reconnected
+    /// since still go by: the nodes with the newest cluster database, and the votes.
     pub before_force: Option<(NodeSet, Votes)>,
     /// The state of the availability groups and their replicas.
     pub replication: replicas::Replication,
@@ -142,7 +145,7 @@ pub struct NodeWorld {
     /// The state of the Cluster service.
     pub cluster: ClusterService,
     /// The current registry values.
-    pub registry: Shared<EntryId, Option<DataId>>,
+    pub registry: CowIdVec<EntryId, Option<DataId>>,
     /// The registry checkpoints in the node's own cluster database, if that copy is out of date
     /// (`wsfc:W-Q-21`).
     pub old_copies: Option<SavedCopies>,
@@ -161,7 +164,8 @@ pub struct NodeWorld {
     pub paused: bool,
     /// The node's `StatusInformation`, such as Isolated or DrainFailed (`wsfc:W-NODE-02`).
     pub status: NodeStatus,
-    /// The estate version in the node's own cluster database, if that copy is out of date (`wsfc:W-Q-21`).
+    /// The version of the cluster's settings in the node's own copy of the cluster database, if that copy is
+    /// out of date (`wsfc:W-Q-21`).
     pub old_settings: Option<EstateId>,
     /// Whether the other members have removed the node, but are still arbitrating for the witness.
     pub dropped: bool,
@@ -223,7 +227,7 @@ pub struct GroupWorld {
     /// The node that owns the group.
     pub owner: NodeId,
     /// The move in progress, if any.
-    pub moving: Option<Moving>,
+    pub moving: Option<GroupMoveInProgress>,
     /// Whether the group has just changed its owner and is about to be brought online there.
     pub arriving: bool,
     /// The group's `DefaultOwner`: the node to which an administrator last moved it (`wsfc:W-START-07`).
@@ -244,7 +248,7 @@ pub struct GroupWorld {
 
 /// A move in progress: the resources go offline on the owner before `to` takes over.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Moving {
+pub struct GroupMoveInProgress {
     /// The node that becomes the group's owner.
     pub to: NodeId,
     /// The cause of the move.
@@ -258,8 +262,8 @@ pub struct ResourceWorld {
     pub state: ResourceState,
     /// Whether the resource is meant to be online: its `PersistentState` (`wsfc:W-RES-11`).
     pub wanted: bool,
-    /// The time at which the resource entered its state. While it is Online, health checks are timed from
-    /// here (`wsfc:W-HP-04`). While it is pending, so is the timeout, unless its DLL reports progress.
+    /// The time at which the resource entered its state. Health checks of an Online resource are timed from
+    /// here (`wsfc:W-HP-04`). So is the timeout of a pending resource, unless its DLL reports progress.
     pub since: SimTime,
     /// Whether the resource's process has crashed.
     pub broken: bool,
@@ -318,23 +322,23 @@ pub struct RunningService {
     /// The cluster resource that started the service; `None` if it runs outside the cluster.
     pub by: Option<ResourceId>,
     /// For an SSIS service: the configuration it read when it started.
-    pub loaded: Option<Loaded>,
+    pub loaded: Option<LoadedSsisConfig>,
     /// Whether the process is running but not responding.
     pub hung: bool,
 }
 
 /// The configuration that an SSIS service read when it started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Loaded {
+pub struct LoadedSsisConfig {
     /// The file or built-in defaults from which the configuration was read.
-    pub source: LoadedFrom,
+    pub source: SsisConfigOrigin,
     /// The content of the configuration when the service read it.
     pub content: ContentId,
 }
 
 /// The source of the configuration that an SSIS service runs with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum LoadedFrom {
+pub enum SsisConfigOrigin {
     /// The service read the file that the registry points to.
     Configured(FileId),
     /// The service read the file that setup installed, and logged event 274.
@@ -386,26 +390,47 @@ impl World {
     }
 
     /// The members whose heartbeats `node` no longer receives.
-    pub fn missed(&self, node: NodeId) -> NodeSet {
+    pub fn peers_with_missed_heartbeats(&self, node: NodeId) -> NodeSet {
         self.missed.get(node).copied().unwrap_or_default()
     }
 
+    /// Former name of [`Self::peers_with_missed_heartbeats`].
+    #[deprecated(note = "renamed: `peers_with_missed_heartbeats`")]
+    #[doc(hidden)]
+    pub fn missed(&self, node: NodeId) -> NodeSet {
+        self.peers_with_missed_heartbeats(node)
+    }
+
     /// Records that `nodes` no longer receive heartbeats from `silent`.
-    pub fn miss(&mut self, nodes: NodeSet, silent: NodeId) {
+    pub fn record_missed_heartbeats(&mut self, nodes: NodeSet, silent: NodeId) {
         for node in nodes.iter() {
             self.missed.entry(node).insert(silent);
         }
     }
 
+    /// Former name of [`Self::record_missed_heartbeats`].
+    #[deprecated(note = "renamed: `record_missed_heartbeats`")]
+    #[doc(hidden)]
+    pub fn miss(&mut self, nodes: NodeSet, silent: NodeId) {
+        self.record_missed_heartbeats(nodes, silent);
+    }
+
     /// Records that `nodes` no longer miss the heartbeats of `others`, because those are back or were removed
     /// from membership.
-    pub fn hear(&mut self, nodes: NodeSet, others: NodeSet) {
+    pub fn clear_missed_heartbeats(&mut self, nodes: NodeSet, others: NodeSet) {
         self.missed.retain(|node, missed| {
             if nodes.contains(node) {
                 *missed = missed.difference(others);
             }
             !missed.is_empty()
         });
+    }
+
+    /// Former name of [`Self::clear_missed_heartbeats`].
+    #[deprecated(note = "renamed: `clear_missed_heartbeats`")]
+    #[doc(hidden)]
+    pub fn hear(&mut self, nodes: NodeSet, others: NodeSet) {
+        self.clear_missed_heartbeats(nodes, others);
     }
 
     /// The partition of a working member; `None` for a node that is not a member.
@@ -425,7 +450,7 @@ impl World {
     }
 
     /// Removes a node from the partitions outside the running cluster.
-    pub fn leave_others(&mut self, node: NodeId) {
+    pub fn remove_from_other_partitions(&mut self, node: NodeId) {
         for partition in &mut self.others {
             partition.nodes.remove(node);
             if partition.is_second_cluster() {
@@ -433,6 +458,13 @@ impl World {
             }
         }
         self.others.retain(|partition| !partition.nodes.is_empty());
+    }
+
+    /// Former name of [`Self::remove_from_other_partitions`].
+    #[deprecated(note = "renamed: `remove_from_other_partitions`")]
+    #[doc(hidden)]
+    pub fn leave_others(&mut self, node: NodeId) {
+        self.remove_from_other_partitions(node);
     }
 
     /// The working members of the running cluster.
@@ -500,7 +532,8 @@ impl World {
         self.groups[estate.resources[resource].group].owner
     }
 
-    /// Resolves a target to a service. For a resource, that is its service on the current owner node.
+    /// Returns the Windows service that a script step names, either directly or through a cluster resource.
+    /// For a resource, that is its service on the current owner node.
     pub(crate) fn service_of(&self, estate: &Estate, target: ServiceTarget) -> Option<ServiceId> {
         match target {
             ServiceTarget::Service(service) => Some(service),
@@ -602,3 +635,18 @@ impl World {
         self.now.since(earlier)
     }
 }
+
+/// Former name of [`SsisConfigOrigin`].
+#[deprecated(note = "renamed: `SsisConfigOrigin`")]
+#[doc(hidden)]
+pub use self::SsisConfigOrigin as LoadedFrom;
+
+/// Former name of [`LoadedSsisConfig`].
+#[deprecated(note = "renamed: `LoadedSsisConfig`")]
+#[doc(hidden)]
+pub use self::LoadedSsisConfig as Loaded;
+
+/// Former name of [`GroupMoveInProgress`].
+#[deprecated(note = "renamed: `GroupMoveInProgress`")]
+#[doc(hidden)]
+pub use self::GroupMoveInProgress as Moving;

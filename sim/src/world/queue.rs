@@ -31,26 +31,26 @@ struct HeapEntry {
 }
 
 /// The number of low bits of a key that order events with the same time.
-const ORDER_BITS: u32 = 22;
+const TIEBREAK_BITS: u32 = 22;
 /// The key bit that sorts all other events after the health checks of the same time, whenever those were
 /// scheduled. So a health check does not see a fault that happens at the same instant.
-const NOT_A_HEALTH_CHECK: u64 = 1 << (ORDER_BITS - 1);
+const AFTER_HEALTH_CHECKS_BIT: u64 = 1 << (TIEBREAK_BITS - 1);
 /// The key of a vacant root, which sorts before every event.
-const VACANT: u64 = 0;
+const VACANT_ROOT_KEY: u64 = 0;
 const HEAP_ARITY: usize = 4;
 
 /// The latest time that the queue can represent, which is more than a century.
-pub const LAST: SimTime = SimTime((1 << (u64::BITS - ORDER_BITS)) - 1);
+pub const MAX_EVENT_TIME: SimTime = SimTime((1 << (u64::BITS - TIEBREAK_BITS)) - 1);
 
 fn time_of_key(key: u64) -> SimTime {
-    SimTime(key >> ORDER_BITS)
+    SimTime(key >> TIEBREAK_BITS)
 }
 
 impl Queue {
-    /// Schedules an event. Times after [`LAST`] are clamped to it.
+    /// Schedules an event. Times after [`MAX_EVENT_TIME`] are clamped to it.
     pub fn schedule(&mut self, due: SimTime, event: Event) -> Timer {
-        let due = due.min(LAST);
-        let key = due.0 << ORDER_BITS | self.next_tiebreak_key(event);
+        let due = due.min(MAX_EVENT_TIME);
+        let key = due.0 << TIEBREAK_BITS | self.next_tiebreak_key(event);
         if std::mem::take(&mut self.is_root_vacant) {
             self.sift_down(0, HeapEntry { key, event });
         } else {
@@ -66,14 +66,14 @@ impl Queue {
         }
         // The end of a temporary fault sorts like a script step that ends the fault.
         if let Event::InterruptionEnded(line) = event {
-            return NOT_A_HEALTH_CHECK - (1 << u16::BITS) + u64::from(line);
+            return AFTER_HEALTH_CHECKS_BIT - (1 << u16::BITS) + u64::from(line);
         }
-        if self.next_sequence_number == NOT_A_HEALTH_CHECK {
+        if self.next_sequence_number == AFTER_HEALTH_CHECKS_BIT {
             self.renumber();
         }
         let number = self.next_sequence_number;
         self.next_sequence_number += 1;
-        NOT_A_HEALTH_CHECK | number
+        AFTER_HEALTH_CHECKS_BIT | number
     }
 
     /// Restarts the sequence numbers from zero, keeping the order of the events.
@@ -81,12 +81,14 @@ impl Queue {
         let mut due = self.sorted_entries();
         self.next_sequence_number = 0;
         for HeapEntry { key, .. } in &mut due {
-            if *key & NOT_A_HEALTH_CHECK != 0 {
-                *key = time_of_key(*key).0 << ORDER_BITS | NOT_A_HEALTH_CHECK | self.next_sequence_number;
+            if *key & AFTER_HEALTH_CHECKS_BIT != 0 {
+                *key = time_of_key(*key).0 << TIEBREAK_BITS
+                    | AFTER_HEALTH_CHECKS_BIT
+                    | self.next_sequence_number;
                 self.next_sequence_number += 1;
             }
         }
-        assert!(self.next_sequence_number < NOT_A_HEALTH_CHECK, "more than two million events are due");
+        assert!(self.next_sequence_number < AFTER_HEALTH_CHECKS_BIT, "more than two million events are due");
         // A sorted vector is a valid heap.
         self.heap = due;
         self.is_root_vacant = false;
@@ -109,7 +111,7 @@ impl Queue {
         }
         let top = self.heap.first_mut()?;
         let HeapEntry { key, event } = *top;
-        top.key = VACANT;
+        top.key = VACANT_ROOT_KEY;
         self.is_root_vacant = true;
         Some((time_of_key(key), event))
     }
@@ -261,6 +263,11 @@ impl Hash for Queue {
         self.find(|_| true).hash(state);
     }
 }
+
+/// Former name of [`MAX_EVENT_TIME`].
+#[deprecated(note = "renamed: `MAX_EVENT_TIME`")]
+#[doc(hidden)]
+pub use self::MAX_EVENT_TIME as LAST;
 
 #[cfg(test)]
 mod tests {

@@ -6,32 +6,32 @@ use std::fmt;
 use crate::model::cluster::WitnessKind;
 use crate::model::time::{Millis, TypicalDuration};
 
-/// The situation in which Windows logs an event that is specific to a reason. `windows_events` adds the
-/// events for the change itself.
+/// The situation in which Windows logs an event that explains why a state changed. The `windows_events`
+/// module adds the events that report the change itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum EventTrigger {
     /// A resource failed.
-    Failed,
+    ResourceFailed,
     /// A witness of this kind failed to come online.
     WitnessNotStarted(WitnessKind),
     /// A command was refused.
-    Refused,
+    CommandRefused,
     /// A node joined the cluster.
-    Joined,
+    NodeJoined,
     /// A node was removed from the cluster.
-    Removed,
+    NodeRemoved,
     /// Nodes could not form the cluster.
-    NotFormed,
+    ClusterNotFormed,
     /// Quorum was lost, because arbitration for the file share witness failed.
-    ShareNotWon,
+    WitnessArbitrationLost,
     /// A service stopped.
     ServiceStopped,
     /// A service read its built-in defaults.
-    DefaultsRead,
+    DefaultConfigUsed,
     /// A running package was lost.
     PackageLost,
     /// SQL Server reported an error, or wrote a message to its log.
-    SqlServerReports,
+    SqlServerMessage,
 }
 
 /// Defines [`Reason`] from rows of the form `Name { fields } (message) rules, events;`.
@@ -87,11 +87,11 @@ reasons! {
     CoreGroupFailed ("the core cluster resources did not come online") &["wsfc:W-GRP-05"];
     KeyInUse ("a process on the node has the key open") &["wsfc:W-CHK-07"];
     Vetoed { targeted: bool } ("one of its resources vetoes the move")
-        &["wsfc:W-MOVE-03"], if targeted { &[(Refused, &[1252])] } else { &[(Refused, &[1253])] };
+        &["wsfc:W-MOVE-03"], if targeted { &[(CommandRefused, &[1252])] } else { &[(CommandRefused, &[1253])] };
     RemovedFromView ("the other nodes removed it from cluster membership")
-        &["wsfc:W-NODE-04", "wsfc:W-RG-01", "wsfc:W-RG-06"], &[(Removed, &[1135])];
+        &["wsfc:W-NODE-04", "wsfc:W-RG-01", "wsfc:W-RG-06"], &[(NodeRemoved, &[1135])];
     LeftCleanly ("it stopped cleanly, so the other nodes do not wait for heartbeats") &["wsfc:W-NODE-07", "wsfc:W-HB-07"];
-    Joined ("it joined the cluster") &["wsfc:W-NODE-03", "wsfc:W-RG-06"], &[(Joined, &[1062])];
+    Joined ("it joined the cluster") &["wsfc:W-NODE-03", "wsfc:W-RG-06"], &[(NodeJoined, &[1062])];
     OneVoteShort ("it is one vote short of a majority, so the witness decides") &["wsfc:W-RG-07", "wsfc:W-Q-15"];
     ArbitrationWon { wait: Millis } ("the owner of the witness did not respond within {}", wait.human_readable())
         &["wsfc:W-RG-07", "wsfc:W-Q-15", "wsfc:W-Q-17m"];
@@ -112,23 +112,23 @@ reasons! {
     NoReplies { after: Millis } ("it did not answer cluster database updates for {}", after.human_readable())
         &["wsfc:W-NODE-13"];
     NetworkNotForClients ("its network does not allow client connections (Role is not 3)")
-        &["wsfc:W-IP-01"], &[(Failed, &[1223])];
+        &["wsfc:W-IP-01"], &[(ResourceFailed, &[1223])];
     NoInterface ("its node has no network adapter for this address")
-        &["wsfc:W-IP-01", "wsfc:W-DEP-06"], &[(Failed, &[1045])];
+        &["wsfc:W-IP-01", "wsfc:W-DEP-06"], &[(ResourceFailed, &[1045])];
     InterfaceFailed ("the network interface for this address has failed")
-        &["wsfc:W-IP-02"], &[(Failed, &[1127, 1077])];
+        &["wsfc:W-IP-02"], &[(ResourceFailed, &[1127, 1077])];
     WitnessMoved ("the witness failed, so another node tries to bring it online")
         &["wsfc:W-Q-20", "wsfc:W-Q-25"];
     Quarantined ("it is quarantined") &["wsfc:W-NODE-10"];
     QuarantineIsOver ("QuarantineDuration has passed") &["wsfc:W-NODE-10"];
     ClearedByOperator ("an administrator cleared its quarantine") &["wsfc:W-NODE-10"];
     TooFewVotesToForm ("the waiting nodes have no majority of the votes as last assigned")
-        &["wsfc:W-Q-19"], &[(NotFormed, &[5398])];
+        &["wsfc:W-Q-19"], &[(ClusterNotFormed, &[5398])];
     MayOnlyJoin ("it was started with -PreventQuorum, so it can only join a running cluster") &["wsfc:W-Q-22"];
     WitnessDefended ("the other side won arbitration for the witness")
-        &["wsfc:W-Q-14", "wsfc:W-Q-15", "wsfc:W-Q-16"], &[(ShareNotWon, &[1564])];
+        &["wsfc:W-Q-14", "wsfc:W-Q-15", "wsfc:W-Q-16"], &[(WitnessArbitrationLost, &[1564])];
     ArbitrationTooSlow ("arbitration for the witness took longer than QuorumArbitrationTimeMax")
-        &["wsfc:W-RG-07"], &[(ShareNotWon, &[1564])];
+        &["wsfc:W-RG-07"], &[(WitnessArbitrationLost, &[1564])];
     Forced ("an administrator forced quorum (-FixQuorum)") &["wsfc:W-Q-21"];
     EnoughVotesBack ("a majority of all configured votes is back") &["wsfc:W-Q-21"];
     ForcedPartitionWins ("it met nodes started with forced quorum, and their cluster database replaces its own")
@@ -158,7 +158,7 @@ reasons! {
     ComponentError { component: &'static str, level: u8 } ("sp_server_diagnostics reports a `{component}` error, which is a failure at FailureConditionLevel {level} and above")
         &["wsfc:W-SQL-02"];
     ReservationLost { interval: Millis } ("the node lost its disk reservation (renewed every {})", interval.human_readable())
-        &["wsfc:W-DISK-01", "wsfc:W-DISK-02"], &[(Failed, &[1038])];
+        &["wsfc:W-DISK-01", "wsfc:W-DISK-02"], &[(ResourceFailed, &[1038])];
     ToldAtOnce ("its resource DLL reported the failure immediately") &["wsfc:W-HP-03", "wsfc:W-HP-05"];
     PendingTimeout { limit: Millis } ("the cluster terminated it after {} without progress", limit.human_readable())
         &["wsfc:W-RES-04", "wsfc:W-RES-05", "wsfc:W-RES-06", "wsfc:W-RES-07"];
@@ -166,24 +166,24 @@ reasons! {
     DeadlockEndsMonitor ("a call to a resource DLL hangs") &["wsfc:W-HP-06"];
     MonitorEnded ("the cluster ended its Resource Hosting Subsystem (RHS) process")
         &["wsfc:W-HP-06", "wsfc:W-HP-07", "wsfc:W-HP-08"];
-    DiskMissing ("the node has no path to the disk") &["wsfc:W-DISK-03"], &[(Failed, &[1034])];
-    FileSystemCorrupt ("the file system on the disk is damaged") &["wsfc:W-DISK-03"], &[(Failed, &[1037])];
-    AddressInUse ("another computer uses the same IP address") &["wsfc:W-IP-01"], &[(Failed, &[1049])];
+    DiskMissing ("the node has no path to the disk") &["wsfc:W-DISK-03"], &[(ResourceFailed, &[1034])];
+    FileSystemCorrupt ("the file system on the disk is damaged") &["wsfc:W-DISK-03"], &[(ResourceFailed, &[1037])];
+    AddressInUse ("another computer uses the same IP address") &["wsfc:W-IP-01"], &[(ResourceFailed, &[1049])];
     NoDomainController ("no writable domain controller answers")
-        &["wsfc:W-NN-01"], &[(Failed, &[1211, 1212])];
+        &["wsfc:W-NN-01"], &[(ResourceFailed, &[1211, 1212])];
     NoDnsServer ("no DNS server answers") &["wsfc:W-NN-01"];
     OperatorMaintenance ("MaintenanceMode was changed") &["wsfc:W-RES-14"];
-    Locked ("it is locked (ERROR_CLUSTER_RESOURCE_LOCKED_STATUS)") &["wsfc:W-RES-13"], &[(Refused, &[1071])];
+    Locked ("it is locked (ERROR_CLUSTER_RESOURCE_LOCKED_STATUS)") &["wsfc:W-RES-13"], &[(CommandRefused, &[1071])];
     WrongType ("this fault does not apply to this resource type") &[];
     ServiceNotInstalled ("the specified service does not exist as an installed service (1060)")
-        &["wsfc:W-GS-02", "ssis:S-02", "ssis:S-05"], &[(Failed, &[1040])];
-    ServiceDisabled ("the service is disabled") &["wsfc:W-GS-02"], &[(Failed, &[1041])];
+        &["wsfc:W-GS-02", "ssis:S-02", "ssis:S-05"], &[(ResourceFailed, &[1040])];
+    ServiceDisabled ("the service is disabled") &["wsfc:W-GS-02"], &[(ResourceFailed, &[1041])];
     ServiceRunsForAnother ("the service can run only once per node, and another resource already uses it")
-        &["ssis:D-03", "tension:T11"], &[(Failed, &[1041])];
+        &["ssis:D-03", "tension:T11"], &[(ResourceFailed, &[1041])];
     ServiceRunsOutsideCluster ("the service already runs on this node outside the cluster")
-        &["wsfc:W-GS-02", "ssis:F-01"], &[(Failed, &[1041])];
+        &["wsfc:W-GS-02", "ssis:F-01"], &[(ResourceFailed, &[1041])];
     ServiceEndedWhileStarting ("the service stopped during startup")
-        &["wsfc:W-GS-02"], &[(Failed, &[1042])];
+        &["wsfc:W-GS-02"], &[(ResourceFailed, &[1042])];
     Restart { number: u32, threshold: u32 } ("restart {number} of {threshold} allowed on this node")
         &["wsfc:W-RST-02", "wsfc:W-RST-03"];
     Retry { period: Millis } ("RetryPeriodOnFailure ({}) has passed", period.human_readable())
@@ -211,7 +211,7 @@ reasons! {
     WitnessRetry ("the retry interval for the witness has passed") &["wsfc:W-Q-20"];
     WitnessUnreachable ("no node can reach the witness")
         &["wsfc:W-Q-20"],
-        &[(WitnessNotStarted(WitnessKind::FileShare), &[1563]), (WitnessNotStarted(WitnessKind::Cloud), &[1658]), (NotFormed, &[1573])];
+        &[(WitnessNotStarted(WitnessKind::FileShare), &[1563]), (WitnessNotStarted(WitnessKind::Cloud), &[1658]), (ClusterNotFormed, &[1573])];
     ResourceGaveUp ("a resource reached its restart threshold on this node")
         &["wsfc:W-FO-01", "wsfc:W-FO-02", "wsfc:W-RST-06"];
     NoEligibleNode ("no other node that is up is a possible owner of all its resources")
@@ -234,7 +234,7 @@ reasons! {
     ReadAtStart ("the registry points to this file, which the service reads only at startup")
         &["wsfc:W-GS-02", "tension:T14"];
     NoRegistryEntry ("the registry entry is missing or empty")
-        &["tension:T13", "tension:T14"], &[(DefaultsRead, &[274])];
+        &["tension:T13", "tension:T14"], &[(DefaultConfigUsed, &[274])];
     ConfigurationFileMissing ("the registry points to a file that the service cannot find")
         &["tension:T13", "tension:T14"];
     ConfigurationFileInvalid ("the registry points to an invalid file")
@@ -300,41 +300,41 @@ reasons! {
     ClusterServiceDisabled ("its Cluster service is disabled") &["wsfc:W-NODE-03"];
     OtherSideHasQuorum ("the other side has quorum without it") &["wsfc:W-Q-14", "wsfc:W-Q-15"];
     NoAnswerInRegroup ("no answer in the regroup") &["wsfc:W-NODE-04", "observed:O-001"];
-    LeaseExpired ("SQL Server did not renew its lease in time") &["observed:O-026"], &[(SqlServerReports, &[19407])];
+    LeaseExpired ("SQL Server did not renew its lease in time") &["observed:O-026"], &[(SqlServerMessage, &[19407])];
     DiskIsOffline ("no node has the disk online") &[];
-    AddressOfAnotherResource ("another resource is online with the same IP address") &["wsfc:W-IP-01"], &[(Failed, &[1049])];
-    AddressInvalid ("its IP address is invalid") &["wsfc:W-IP-01"], &[(Failed, &[1047])];
-    SubnetMaskInvalid ("its subnet mask is invalid") &["wsfc:W-IP-01"], &[(Failed, &[1046])];
-    AddressOutsideNetwork ("its IP address is not a host address of its network") &["wsfc:W-IP-01"], &[(Failed, &[1360])];
+    AddressOfAnotherResource ("another resource is online with the same IP address") &["wsfc:W-IP-01"], &[(ResourceFailed, &[1049])];
+    AddressInvalid ("its IP address is invalid") &["wsfc:W-IP-01"], &[(ResourceFailed, &[1047])];
+    SubnetMaskInvalid ("its subnet mask is invalid") &["wsfc:W-IP-01"], &[(ResourceFailed, &[1046])];
+    AddressOutsideNetwork ("its IP address is not a host address of its network") &["wsfc:W-IP-01"], &[(ResourceFailed, &[1360])];
     DependencyMissing { kind: &'static str } ("it depends on no {kind}, which its type requires") &["wsfc:W-DEP-08"];
-    NameOfNode ("its DNS name is the name of a node") &["wsfc:W-NN-01"], &[(Failed, &[1050])];
-    NameInUse ("its DNS name is already in use in the cluster") &["wsfc:W-NN-01"], &[(Failed, &[1052])];
-    VolumeInUse ("another disk on this node has the same drive letter or mount point") &["wsfc:W-DISK-03"], &[(Failed, &[1035])];
+    NameOfNode ("its DNS name is the name of a node") &["wsfc:W-NN-01"], &[(ResourceFailed, &[1050])];
+    NameInUse ("its DNS name is already in use in the cluster") &["wsfc:W-NN-01"], &[(ResourceFailed, &[1052])];
+    VolumeInUse ("another disk on this node has the same drive letter or mount point") &["wsfc:W-DISK-03"], &[(ResourceFailed, &[1035])];
     HasLockedResource ("one of its resources is locked") &["wsfc:W-RES-13"];
     ShareHostDown ("the node or role that hosts the witness share is down")
-        &["wsfc:W-Q-20", "wsfc:W-Q-26"], &[(WitnessNotStarted(WitnessKind::FileShare), &[1563]), (NotFormed, &[1573])];
+        &["wsfc:W-Q-20", "wsfc:W-Q-26"], &[(WitnessNotStarted(WitnessKind::FileShare), &[1563]), (ClusterNotFormed, &[1573])];
     OtherOwnersPaused ("every other possible owner that is up is paused") &["wsfc:W-PLC-02", "wsfc:W-NODE-06"];
     AntiAffinityElsewhere ("enforced anti-affinity keeps it off every other node that could own it") &["wsfc:W-PLC-10"];
     ClusterServiceManual ("its Cluster service has the startup type Manual, so Windows does not start it at boot") &["wsfc:W-NODE-03"];
     InstanceDoesNotRun ("SQL Server is not running there, and the cluster does not start it") &["ag:AG-31"];
     NoReplica ("the availability group has no replica there") &["ag:AG-01"];
     SystemLacksPermissions ("NT AUTHORITY\\SYSTEM lacks permissions on the instance (41131)")
-        &["ag:AG-90"], &[(SqlServerReports, &[41131])];
+        &["ag:AG-90"], &[(SqlServerMessage, &[41131])];
     FailoverModeIsManual ("the replica or the primary has manual failover (41134)")
-        &["ag:AG-04", "ag:AG-10"], &[(SqlServerReports, &[41134])];
+        &["ag:AG-04", "ag:AG-10"], &[(SqlServerMessage, &[41134])];
     QuorumWasForced ("quorum was forced, so only a forced failover brings it online (41125)")
-        &["ag:AG-62"], &[(SqlServerReports, &[41125])];
+        &["ag:AG-62"], &[(SqlServerMessage, &[41125])];
     ReplicaIsAsynchronous ("the replica or the primary is asynchronous, so the replica is never synchronized (41142)")
-        &["ag:AG-03", "ag:AG-05"], &[(SqlServerReports, &[41142])];
+        &["ag:AG-03", "ag:AG-05"], &[(SqlServerMessage, &[41142])];
     ReplicaIsSuspended ("data movement to the replica is suspended (41142)")
-        &["ag:AG-05", "ag:AG-07"], &[(SqlServerReports, &[41142])];
+        &["ag:AG-05", "ag:AG-07"], &[(SqlServerMessage, &[41142])];
     ReplicaIsNotSynchronized ("the replica is not synchronized (41142)")
-        &["ag:AG-05", "ag:AG-12"], &[(SqlServerReports, &[41142])];
+        &["ag:AG-05", "ag:AG-12"], &[(SqlServerMessage, &[41142])];
     NoReadySecondary ("no secondary replica is synchronized and can take over (41142)")
-        &["ag:AG-50"], &[(SqlServerReports, &[41142])];
-    ReplicaLacksQuorum ("the node of the replica has no quorum (41005)") &["ag:AG-60"], &[(SqlServerReports, &[41005])];
+        &["ag:AG-50"], &[(SqlServerMessage, &[41142])];
+    ReplicaLacksQuorum ("the node of the replica has no quorum (41005)") &["ag:AG-60"], &[(SqlServerMessage, &[41005])];
     NoListenerAddress ("the listener has no address for the subnet of that node (19456)")
-        &["ag:AG-80"], &[(SqlServerReports, &[19456])];
+        &["ag:AG-80"], &[(SqlServerMessage, &[19456])];
     AlreadyPrimary ("that replica is the primary already") &["ag:AG-50"];
     NoPrimary ("it must be run on the primary replica, and there is none") &["ag:AG-72"];
     AutomaticNeedsSynchronous ("automatic failover needs synchronous commit") &["ag:AG-04"];
@@ -348,11 +348,11 @@ reasons! {
     ForcedFailover ("a forced failover loses what it had not received") &["ag:AG-51"];
     ForcedFailoverWithoutLoss ("the failover is forced, but it has every committed transaction") &["ag:AG-52", "ag:AG-63"];
     SecondPrimary ("the old primary goes on in the other cluster, and what it commits will be lost") &["ag:AG-51", "ag:AG-65"];
-    SuspendedByForcedFailover ("the failover was forced") &["ag:AG-51", "ag:AG-64"], &[(SqlServerReports, &[35264])];
+    SuspendedByForcedFailover ("the failover was forced") &["ag:AG-51", "ag:AG-64"], &[(SqlServerMessage, &[35264])];
     DbaResumes ("a DBA resumes it") &["ag:AG-51"];
     ResumeRollsBack ("a DBA resumes it, which rolls back what only this replica had") &["ag:AG-64"];
     SessionTimeout { after: Millis } ("it was silent for its session timeout ({})", after.human_readable())
-        &["ag:AG-06"], &[(SqlServerReports, &[35206])];
+        &["ag:AG-06"], &[(SqlServerMessage, &[35206])];
     CatchesUp { time: Millis } ("it needs {} to catch up", time.human_readable()) &["ag:AG-08"];
     HasCaughtUp ("it is synchronous and has caught up") &["ag:AG-05", "ag:AG-08"];
     PrimaryGoesOnAlone ("the primary commits without it") &["ag:AG-06", "ag:AG-11"];
@@ -376,23 +376,31 @@ fn describe_duration(time: TypicalDuration) -> String {
 
 impl Reason {
     /// Whether this reason leaves a resource Failed only because of its restart policy (`wsfc:W-RST-05`).
-    pub fn is_policy(self) -> bool {
+    pub fn is_due_to_restart_policy(self) -> bool {
         matches!(self, Reason::RestartsExhausted { .. } | Reason::RetryUsedUp | Reason::AlternativeNotNeeded)
     }
 
-    /// The Windows event ids that report this reason in a situation.
+    /// Former name of [`Self::is_due_to_restart_policy`].
+    #[deprecated(note = "renamed: `is_due_to_restart_policy`")]
+    #[doc(hidden)]
+    pub fn is_policy(self) -> bool {
+        self.is_due_to_restart_policy()
+    }
+
+    /// The ids of the Windows events that report this reason for a state change in the situation `trigger`,
+    /// such as a failed resource.
     pub(crate) fn events_for_trigger(self, trigger: EventTrigger) -> &'static [u16] {
         self.events().iter().find(|(when, _)| *when == trigger).map_or(&[], |(_, events)| events)
     }
 
     /// The number of SQL Server's error or message for this reason.
     pub fn sql_error(self) -> Option<u16> {
-        self.events_for_trigger(EventTrigger::SqlServerReports).first().copied()
+        self.events_for_trigger(EventTrigger::SqlServerMessage).first().copied()
     }
 
     /// The type-specific Windows events that say why a resource failed. Event 1069 follows them
     /// (`wsfc:W-GS-02`, `W-DISK-03`).
     pub fn failure_events(self) -> &'static [u16] {
-        self.events_for_trigger(EventTrigger::Failed)
+        self.events_for_trigger(EventTrigger::ResourceFailed)
     }
 }

@@ -1,6 +1,6 @@
 //! The state of availability groups and their replicas.
 
-use crate::containers::sparse::Sparse;
+use crate::containers::sparse::SparseIdMap;
 use crate::model::availability_group::ReplicaModes;
 use crate::model::ids::{NodeSet, ReplicaId, ResourceId};
 use crate::world::World;
@@ -9,18 +9,18 @@ use crate::world::World;
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Replication {
     /// The state of each availability group with replicas, by its resource.
-    pub groups: Sparse<ResourceId, AvailabilityGroupWorld>,
+    pub availability_groups: SparseIdMap<ResourceId, AvailabilityGroupWorld>,
     /// The state of each replica.
-    pub replicas: Sparse<ReplicaId, ReplicaWorld>,
+    pub replicas: SparseIdMap<ReplicaId, ReplicaWorld>,
     /// The nodes on which SQL Server has crashed, for each availability group whose replicas are not stated.
-    pub stopped_instances: Sparse<ResourceId, NodeSet>,
+    pub stopped_instances: SparseIdMap<ResourceId, NodeSet>,
 }
 
 impl Replication {
     /// Whether the estate has no availability group state to keep up to date.
     #[inline]
     pub(crate) fn is_empty(&self) -> bool {
-        self.groups.is_empty() && self.stopped_instances.is_empty()
+        self.availability_groups.is_empty() && self.stopped_instances.is_empty()
     }
 }
 
@@ -38,10 +38,11 @@ pub struct AvailabilityGroupWorld {
     /// (`ag:AG-62`).
     pub needs_forced_failover: bool,
     /// The manual failover that is under way.
-    pub request: Option<FailoverRequest>,
-    /// Whether the primary could have run the group after the last step.
+    pub failover_request: Option<FailoverRequest>,
+    /// Whether the primary replica was able to run the availability group after the previous simulation step.
     pub(crate) primary_was_available: bool,
-    /// Whether the primary is back and the role has yet to return to it (`ag:AG-13`).
+    /// Whether the primary replica is available again and the cluster role has yet to move back to its node
+    /// (`ag:AG-13`).
     pub(crate) returns_to_primary: bool,
 }
 
@@ -49,7 +50,7 @@ pub struct AvailabilityGroupWorld {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct FailoverRequest {
     /// The replica on which the failover command was run.
-    pub to: ReplicaId,
+    pub target_replica: ReplicaId,
     /// Whether the command is a `FORCE_FAILOVER_ALLOW_DATA_LOSS`.
     pub is_forced: bool,
     /// Whether the cluster has begun to carry out the failover.
@@ -62,36 +63,36 @@ pub struct ReplicaWorld {
     /// The current availability and failover modes.
     pub modes: ReplicaModes,
     /// The state of the replica's session with the primary.
-    pub session: Session,
+    pub session: ReplicaSessionState,
     /// Whether the cluster has stored that the replica has every committed transaction: `is_failover_ready`
     /// (`ag:AG-05`, `AG-12`).
     pub is_failover_ready: bool,
     /// Whether data movement to the replica is suspended (`ag:AG-07`, `AG-51`).
     pub is_suspended: bool,
     /// Whether the estate states that this synchronous replica never catches up.
-    pub stays_behind: bool,
+    pub never_synchronizes: bool,
     /// Whether the replica's failover readiness still depends on a synchronization state that was not
     /// imported.
-    pub state_is_unknown: bool,
+    pub sync_state_is_unknown: bool,
     /// Whether the replica was the primary before a forced failover, and can have transactions that the new
     /// primary lacks (`ag:AG-64`).
     pub has_diverged: bool,
     /// Whether the replica failed as the primary, so that its node is not a possible owner until it is ready
     /// again (`ag:AG-42`).
-    pub(crate) is_withdrawn: bool,
+    pub(crate) is_excluded_from_owners: bool,
     /// Whether the replica's SQL Server instance has stopped since it last had a session.
-    pub(crate) was_stopped: bool,
+    pub(crate) stopped_since_last_session: bool,
     /// Whether a `service-hang` fault of the availability group hit this replica's instance.
     pub(crate) hung_as_primary: bool,
 }
 
 /// The session between a secondary replica and the primary (`ag:AG-06`, `AG-08`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Session {
+pub enum ReplicaSessionState {
     /// The secondary receives the log as the primary writes it.
     Connected,
     /// The secondary does not respond, but the session has not timed out yet.
-    Silent,
+    Unresponsive,
     /// The primary continues without the secondary.
     Disconnected,
     /// The secondary is receiving the log that it missed.
@@ -103,11 +104,11 @@ const MISSING_STATE_MESSAGE: &str = "a world starts with a state for each availa
 impl World {
     /// The state of an availability group that has replicas.
     pub fn availability_group(&self, resource: ResourceId) -> &AvailabilityGroupWorld {
-        self.replication.groups.get(resource).expect(MISSING_STATE_MESSAGE)
+        self.replication.availability_groups.get(resource).expect(MISSING_STATE_MESSAGE)
     }
 
     pub(crate) fn availability_group_mut(&mut self, resource: ResourceId) -> &mut AvailabilityGroupWorld {
-        self.replication.groups.get_mut(resource).expect(MISSING_STATE_MESSAGE)
+        self.replication.availability_groups.get_mut(resource).expect(MISSING_STATE_MESSAGE)
     }
 
     /// The state of a replica.

@@ -1,5 +1,5 @@
-//! Counts a resource's restarts within RestartPeriod, under both interpretations of Microsoft's documentation
-//! (`wsfc:W-RST-07`).
+//! Counts a resource's restarts within RestartPeriod. Microsoft's documentation can mean a sliding or a fixed
+//! window, so both are counted (`wsfc:W-RST-07`).
 
 use std::collections::VecDeque;
 
@@ -8,7 +8,7 @@ use crate::model::time::{Millis, SimTime};
 /// The recent restarts of one resource on one node. Queries take amortized constant time.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Restarts {
-    recent: VecDeque<SimTime>,
+    recent_restart_times: VecDeque<SimTime>,
     window_start: Option<SimTime>,
     count_in_window: u32,
 }
@@ -16,49 +16,63 @@ pub struct Restarts {
 impl Restarts {
     /// Records that the resource restarted at `now`.
     pub fn record(&mut self, now: SimTime, period: Millis) {
-        if self.anchored(now, period) == 0 {
+        if self.count_in_fixed_window(now, period) == 0 {
             self.window_start = Some(now);
             self.count_in_window = 0;
         }
         self.count_in_window = self.count_in_window.saturating_add(1);
-        self.recent.push_back(now);
+        self.recent_restart_times.push_back(now);
     }
 
     /// Drops the restarts that are at least `period` old.
     pub fn forget_before(&mut self, now: SimTime, period: Millis) {
-        while self.recent.front().is_some_and(|at| now.since(*at) >= period) {
-            self.recent.pop_front();
+        while self.recent_restart_times.front().is_some_and(|at| now.since(*at) >= period) {
+            self.recent_restart_times.pop_front();
         }
     }
 
     /// Counts the restarts in a sliding window of the last `period`. One exactly `period` ago no longer
     /// counts.
-    pub fn sliding(&mut self, now: SimTime, period: Millis) -> u32 {
+    pub fn count_in_sliding_window(&mut self, now: SimTime, period: Millis) -> u32 {
         self.forget_before(now, period);
-        u32::try_from(self.recent.len()).unwrap_or(u32::MAX)
+        u32::try_from(self.recent_restart_times.len()).unwrap_or(u32::MAX)
+    }
+
+    /// Former name of [`Self::count_in_sliding_window`].
+    #[deprecated(note = "renamed: `count_in_sliding_window`")]
+    #[doc(hidden)]
+    pub fn sliding(&mut self, now: SimTime, period: Millis) -> u32 {
+        self.count_in_sliding_window(now, period)
     }
 
     /// Counts the restarts in a fixed window of length `period` that began with the first restart.
-    pub fn anchored(&self, now: SimTime, period: Millis) -> u32 {
+    pub fn count_in_fixed_window(&self, now: SimTime, period: Millis) -> u32 {
         match self.window_start {
             Some(first) if now.since(first) < period => self.count_in_window,
             _ => 0,
         }
     }
 
+    /// Former name of [`Self::count_in_fixed_window`].
+    #[deprecated(note = "renamed: `count_in_fixed_window`")]
+    #[doc(hidden)]
+    pub fn anchored(&self, now: SimTime, period: Millis) -> u32 {
+        self.count_in_fixed_window(now, period)
+    }
+
     /// Drops the entries that have expired by `now`, and maps the remaining times through `rebase_time`.
-    pub(crate) fn normalize(
+    pub(crate) fn expire_and_rebase(
         &mut self,
         now: SimTime,
         period: Millis,
         rebase_time: impl Fn(SimTime) -> SimTime,
     ) {
         self.forget_before(now, period);
-        if self.anchored(now, period) == 0 {
+        if self.count_in_fixed_window(now, period) == 0 {
             self.window_start = None;
             self.count_in_window = 0;
         }
-        self.recent.iter_mut().for_each(|at| *at = rebase_time(*at));
+        self.recent_restart_times.iter_mut().for_each(|at| *at = rebase_time(*at));
         self.window_start = self.window_start.map(rebase_time);
     }
 }
@@ -74,10 +88,28 @@ mod tests {
         let mut restarts = Restarts::default();
         restarts.record(at(0), period);
         restarts.record(at(800), period);
-        assert_eq!((restarts.clone().sliding(at(899), period), restarts.anchored(at(899), period)), (2, 2));
-        assert_eq!((restarts.clone().sliding(at(900), period), restarts.anchored(at(900), period)), (1, 0));
+        assert_eq!(
+            (
+                restarts.clone().count_in_sliding_window(at(899), period),
+                restarts.count_in_fixed_window(at(899), period)
+            ),
+            (2, 2)
+        );
+        assert_eq!(
+            (
+                restarts.clone().count_in_sliding_window(at(900), period),
+                restarts.count_in_fixed_window(at(900), period)
+            ),
+            (1, 0)
+        );
         restarts.record(at(950), period);
-        assert_eq!((restarts.clone().sliding(at(1000), period), restarts.anchored(at(1000), period)), (2, 1));
+        assert_eq!(
+            (
+                restarts.clone().count_in_sliding_window(at(1000), period),
+                restarts.count_in_fixed_window(at(1000), period)
+            ),
+            (2, 1)
+        );
     }
 
     /// Two states must compare equal if they differ only in expired restarts.
@@ -88,9 +120,15 @@ mod tests {
         restarts.record(at(0), period);
         restarts.record(at(800), period);
         let mut past = restarts.clone();
-        past.normalize(at(1_700), period, |time| time);
+        past.expire_and_rebase(at(1_700), period, |time| time);
         assert_eq!(past, Restarts::default());
-        restarts.normalize(at(899), period, |time| SimTime(time.0 + 10));
-        assert_eq!((restarts.sliding(at(909), period), restarts.anchored(at(909), period)), (2, 2));
+        restarts.expire_and_rebase(at(899), period, |time| SimTime(time.0 + 10));
+        assert_eq!(
+            (
+                restarts.count_in_sliding_window(at(909), period),
+                restarts.count_in_fixed_window(at(909), period)
+            ),
+            (2, 2)
+        );
     }
 }

@@ -12,7 +12,8 @@ pub struct Drain {
     pub stuck: UndrainableGroup,
     /// Whether some group could not be moved off the node.
     pub failed: bool,
-    /// Whether the trace already records that lower priorities are waiting.
+    /// Whether the trace already has the record that lower-priority groups are waiting to be moved off the
+    /// node.
     pub told: bool,
 }
 
@@ -32,11 +33,11 @@ pub enum UndrainableGroup {
 pub struct StartWait {
     /// The condition that the group waits for. Stages are passed in declaration order.
     pub stage: StartStage,
-    /// Whether the trace already records this wait.
+    /// Whether the trace already has the record that the group is waiting to come online.
     pub told: bool,
     /// The timer that ends the wait for the current condition.
     pub timer: Option<Timer>,
-    /// Whether the wait for the current condition has timed out.
+    /// Whether the group's wait for the condition in `stage` has timed out.
     pub over: bool,
 }
 
@@ -57,7 +58,7 @@ pub enum StartStage {
 
 /// Why anti-affinity keeps a group offline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Blocked {
+pub enum AntiAffinityBlock {
     /// Every node that could run the group owns a conflicting group.
     Everywhere,
     /// The group reached its restart threshold on its owner, and every other node owns a conflicting group.
@@ -76,7 +77,8 @@ pub enum Failback {
 /// The readiness of a group set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct GroupSetWorld {
-    /// Whether enough groups of the set have reached its StartupSetting.
+    /// Whether enough groups of the group set have reached the state that its StartupSetting requires, such
+    /// as online.
     pub reached: bool,
     /// Whether StartupDelay has passed since enough groups started (`wsfc:W-START-09`).
     pub ready: bool,
@@ -88,3 +90,8 @@ pub struct GroupSetWorld {
 #[deprecated(note = "renamed: `UndrainableGroup`")]
 #[doc(hidden)]
 pub use self::UndrainableGroup as Stuck;
+
+/// Former name of [`AntiAffinityBlock`].
+#[deprecated(note = "renamed: `AntiAffinityBlock`")]
+#[doc(hidden)]
+pub use self::AntiAffinityBlock as Blocked;

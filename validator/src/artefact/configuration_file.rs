@@ -39,8 +39,8 @@ impl ConfigurationFile {
         file
     }
 
-    /// Creates the result for a file that is not an SSIS configuration at all. The error is located at the
-    /// reference to it.
+    /// Creates the result for a file that is not an SSIS configuration at all. The error points to the place
+    /// in the estate that names the file.
     pub(crate) fn not_a_configuration(name: &str, source: SourceId, place: Place) -> Self {
         let message = format!("`{name}` is not a configuration file of the SSIS service");
         let help = Some(

@@ -3,7 +3,7 @@
 
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 
-use super::problems::Excerpt;
+use super::problems::EscapedExcerpt;
 use super::{Problem, ProblemClass};
 use crate::source::text::{Encoding, declared_encoding_span, encode};
 use crate::source::{Place, Source, SourceId};
@@ -25,7 +25,7 @@ pub(super) fn find_encoding_error(id: SourceId, source: &Source) -> Option<Probl
     let is_among = |names: &[&str]| names.iter().any(|known| known.eq_ignore_ascii_case(name));
     let declared =
         encoding_rs::Encoding::for_label(name.as_bytes()).filter(|_| !is_among(&BROWSER_ONLY_ENCODINGS));
-    let name = Excerpt(name);
+    let name = EscapedExcerpt(name);
     let (span, message) = if declared.is_none() && !is_among(&DOTNET_ONLY_ENCODINGS) {
         (span?, format!(".NET does not know the encoding `{name}`"))
     } else if is_utf16 != [Some(UTF_16LE), Some(UTF_16BE)].contains(&declared) {
@@ -60,7 +60,7 @@ pub(super) fn check_misread_characters(id: SourceId, source: &Source) -> Option<
     let read: String = source.text.get(at..)?.chars().take(letter.len_utf8()).collect();
     let message = format!(
         "the file declares the encoding `{}`, but is saved as UTF-8, so the service reads `{letter}` as `{read}`",
-        Excerpt(name)
+        EscapedExcerpt(name)
     );
     let help = Some("write `encoding=\"utf-8\"` in its first line".to_owned());
     Some(Problem {

@@ -49,7 +49,8 @@ pub enum ProblemClass {
     /// The file is accepted, but lacks something that the service needs. Inferred like
     /// [`ProblemClass::Invalid`].
     Incomplete,
-    /// The file is accepted, but almost certainly has a mistake. Inferred like [`ProblemClass::Invalid`].
+    /// The SSIS service or Windows accepts the file, but it almost certainly has a mistake. Inferred like
+    /// [`ProblemClass::Invalid`].
     Suspicious,
 }
 

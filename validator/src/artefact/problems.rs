@@ -14,17 +14,17 @@ pub(super) const MAX_PROBLEMS: usize = 200;
 pub(super) struct ProblemCollector {
     source: SourceId,
     problems: Vec<Problem>,
-    is_fatal: bool,
+    has_fatal_problem: bool,
 }
 
 impl ProblemCollector {
     pub(super) fn new(source: SourceId) -> Self {
-        ProblemCollector { source, problems: Vec::new(), is_fatal: false }
+        ProblemCollector { source, problems: Vec::new(), has_fatal_problem: false }
     }
 
     /// Whether any reported problem makes the whole file unusable.
     pub(super) fn has_fatal_problem(&self) -> bool {
-        self.is_fatal
+        self.has_fatal_problem
     }
 
     pub(super) fn into_problems(self) -> Vec<Problem> {
@@ -43,7 +43,7 @@ impl ProblemCollector {
         message: fmt::Arguments<'_>,
         help: fmt::Arguments<'_>,
     ) {
-        self.is_fatal |= class.is_refused();
+        self.has_fatal_problem |= class.is_refused();
         if self.problems.len() > MAX_PROBLEMS {
             return;
         }
@@ -59,9 +59,9 @@ impl ProblemCollector {
 }
 
 /// Displays file content in a message, truncated and with control and invisible characters escaped.
-pub(super) struct Excerpt<'a>(pub(super) &'a str);
+pub(super) struct EscapedExcerpt<'a>(pub(super) &'a str);
 
-impl fmt::Display for Excerpt<'_> {
+impl fmt::Display for EscapedExcerpt<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         const MAX_EXCERPT_LEN: usize = 60;
         for (count, character) in self.0.chars().enumerate() {
@@ -99,7 +99,7 @@ mod tests {
 
     #[test]
     fn excerpts_are_short_and_harmless() {
-        assert_eq!(Excerpt("a\u{1b}[31m\u{202e}b").to_string(), "a\\u{1b}[31m\\u{202e}b");
-        assert_eq!(Excerpt(&"é".repeat(61)).to_string(), format!("{}…", "é".repeat(60)));
+        assert_eq!(EscapedExcerpt("a\u{1b}[31m\u{202e}b").to_string(), "a\\u{1b}[31m\\u{202e}b");
+        assert_eq!(EscapedExcerpt(&"é".repeat(61)).to_string(), format!("{}…", "é".repeat(60)));
     }
 }

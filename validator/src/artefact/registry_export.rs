@@ -6,7 +6,7 @@ mod tests;
 
 use std::ops::Range;
 
-use super::problems::{Excerpt, ProblemCollector};
+use super::problems::{EscapedExcerpt, ProblemCollector};
 use super::{Problem, ProblemClass};
 use crate::source::{Located, SourceId};
 
@@ -126,7 +126,7 @@ impl RegFileParser<'_> {
             other => {
                 self.report_malformed(
                     line,
-                    format_args!("`{}` is not the header of a .reg file", Excerpt(other)),
+                    format_args!("`{}` is not the header of a .reg file", EscapedExcerpt(other)),
                     HEADER_HELP,
                 );
                 // A file whose header is merely missing starts with a comment, a key or a blank line.
@@ -158,7 +158,7 @@ impl RegFileParser<'_> {
             }
             Some(_) => self.report_malformed(
                 line,
-                format_args!("`{}` is neither a key nor a value", Excerpt(content)),
+                format_args!("`{}` is neither a key nor a value", EscapedExcerpt(content)),
                 "write a key as `[HKEY_LOCAL_MACHINE\\...]`, and a value as `\"name\"=data` or `@=data`",
             ),
         }
@@ -169,7 +169,7 @@ impl RegFileParser<'_> {
         let content = &self.text[line.clone()];
         // A key name may hold `]`, so the last one closes.
         let Some(close) = content.rfind(']') else {
-            let message = format_args!("`{}` has no closing `]`", Excerpt(content));
+            let message = format_args!("`{}` has no closing `]`", EscapedExcerpt(content));
             return self.report_malformed(line, message, "end the key with `]`, on the same line");
         };
         let deleted = content[1..close].starts_with('-');
@@ -184,7 +184,8 @@ impl RegFileParser<'_> {
         }
         let rest = trim_span(self.text, line.start + close + 1..line.end);
         if !self.is_end_of_line(&rest) {
-            let message = format_args!("unexpected `{}` after the key", Excerpt(&self.text[rest.clone()]));
+            let message =
+                format_args!("unexpected `{}` after the key", EscapedExcerpt(&self.text[rest.clone()]));
             self.report_malformed(rest, message, "write nothing after the `]`");
         }
         let path = Located::new(
@@ -199,7 +200,7 @@ impl RegFileParser<'_> {
     fn parse_value(&mut self, name: Option<Located<String>>, after: usize, line: Range<usize>) {
         let rest = trim_span(self.text, after..line.end);
         if !self.text[rest.clone()].starts_with('=') {
-            let message = format_args!("`{}` has no `=`", Excerpt(&self.text[line.clone()]));
+            let message = format_args!("`{}` has no `=`", EscapedExcerpt(&self.text[line.clone()]));
             return self.report_malformed(line, message, "write the data as `\"name\"=data`");
         }
         let named = line.start..rest.start + 1;
@@ -228,7 +229,8 @@ impl RegFileParser<'_> {
         let mut from = span.start + 1;
         loop {
             let Some(special) = self.text[from..span.end].find(['"', '\\']) else {
-                let message = format_args!("`{}` has no closing `\"`", Excerpt(&self.text[span.clone()]));
+                let message =
+                    format_args!("`{}` has no closing `\"`", EscapedExcerpt(&self.text[span.clone()]));
                 let help = "end the string with `\"`; a backslash in a string is written `\\\\`";
                 self.report_malformed(span, message, help);
                 return None;
@@ -249,7 +251,7 @@ impl RegFileParser<'_> {
                     let escape = special..from + following.map_or(0, char::len_utf8);
                     let message = format_args!(
                         "`{}` is not a valid escape, so an import drops the backslash",
-                        Excerpt(&self.text[escape.clone()])
+                        EscapedExcerpt(&self.text[escape.clone()])
                     );
                     let help = format_args!("write a backslash in a string as `\\\\`");
                     self.problems.push_problem(ProblemClass::Suspicious, escape, message, help);

@@ -24,8 +24,15 @@ pub struct RegistryValue {
 
 impl RegistryValue {
     /// Whether this is the value `name` of `key`, ignoring case.
-    pub fn is(&self, key: &str, name: &str) -> bool {
+    pub fn has_key_and_name(&self, key: &str, name: &str) -> bool {
         self.key.eq_ignore_ascii_case(key) && self.name.eq_ignore_ascii_case(name)
+    }
+
+    /// Former name of [`Self::has_key_and_name`].
+    #[deprecated(note = "renamed: `has_key_and_name`")]
+    #[doc(hidden)]
+    pub fn is(&self, key: &str, name: &str) -> bool {
+        self.has_key_and_name(key, name)
     }
 }
 

@@ -16,7 +16,7 @@ use std::ops::Range;
 
 use quick_xml::{Reader, events};
 
-use super::problems::Excerpt;
+use super::problems::EscapedExcerpt;
 pub(super) use characters::WHITESPACE;
 use namespaces::NamespaceScopes;
 pub(super) use namespaces::{Namespace, SCHEMA_INSTANCE_NAMESPACE};
@@ -147,7 +147,7 @@ impl<'a> XmlReader<'a> {
             let event = self.reader.read_event();
             let at = start..self.position();
             self.check_allowed_characters(&at)?;
-            let event = event.map_err(|error| markup::explain_error(&error, self.text, at.start))?;
+            let event = event.map_err(|error| markup::convert_parser_error(&error, self.text, at.start))?;
             let text = &self.text[at.clone()];
             match event {
                 events::Event::Start(_) => return self.start_element(at, false).map(Some),
@@ -179,7 +179,7 @@ impl<'a> XmlReader<'a> {
                 }
                 events::Event::GeneralRef(_) => {
                     self.check_inside_root(&at)?;
-                    let character = characters::resolve_reference(text, at.clone())?;
+                    let character = characters::resolve_entity_reference(text, at.clone())?;
                     return Ok(Some(XmlEvent::Text(Cow::Owned(character.to_string()), at)));
                 }
             }
@@ -197,14 +197,14 @@ impl<'a> XmlReader<'a> {
         let length = self.text[forbidden..].chars().next().map_or(0, char::len_utf8);
         let character = forbidden..forbidden + length;
         let message =
-            format!("XML does not allow the character `{}`", Excerpt(&self.text[character.clone()]));
+            format!("XML does not allow the character `{}`", EscapedExcerpt(&self.text[character.clone()]));
         Err(XmlError::new(character, message, "delete it"))
     }
 
     fn start_element(&mut self, at: Range<usize>, empty: bool) -> Result<XmlEvent<'a>, XmlError> {
         let tag = tag::parse_start_tag(self.text, at.clone(), empty)?;
         if self.open_elements.is_empty() && self.root_seen {
-            let message = format!("`<{}>` follows the root element", Excerpt(tag.name));
+            let message = format!("`<{}>` follows the root element", EscapedExcerpt(tag.name));
             return Err(XmlError::new(at, message, ONE_ROOT_HELP));
         }
         if self.open_elements.len() == MAX_DEPTH {
@@ -225,12 +225,14 @@ impl<'a> XmlReader<'a> {
                 Ok(XmlEvent::End(at))
             }
             Some((open, opened)) => {
-                let expected = format!("write `</{}>` before `</{}>`", Excerpt(open), Excerpt(name));
+                let expected =
+                    format!("write `</{}>` before `</{}>`", EscapedExcerpt(open), EscapedExcerpt(name));
                 if self.open_elements.iter().any(|(outer, _)| *outer == name) {
-                    let message = format!("`<{}>` is not closed", Excerpt(open));
+                    let message = format!("`<{}>` is not closed", EscapedExcerpt(open));
                     return Err(XmlError::new(opened.clone(), message, expected));
                 }
-                let message = format!("`</{}>` does not close `<{}>`", Excerpt(name), Excerpt(open));
+                let message =
+                    format!("`</{}>` does not close `<{}>`", EscapedExcerpt(name), EscapedExcerpt(open));
                 Err(XmlError::new(
                     at,
                     message,
@@ -238,7 +240,7 @@ impl<'a> XmlReader<'a> {
                 ))
             }
             None => {
-                let message = format!("`</{}>` has no start tag", Excerpt(name));
+                let message = format!("`</{}>` has no start tag", EscapedExcerpt(name));
                 Err(XmlError::new(at, message, "delete it, or write its start tag"))
             }
         }
@@ -251,8 +253,8 @@ impl<'a> XmlReader<'a> {
 
     fn check_end_of_document(&self, end: usize) -> Result<(), XmlError> {
         if let Some((name, at)) = self.open_elements.last() {
-            let message = format!("`<{}>` is not closed", Excerpt(name));
-            return Err(XmlError::new(at.clone(), message, format!("write `</{}>`", Excerpt(name))));
+            let message = format!("`<{}>` is not closed", EscapedExcerpt(name));
+            return Err(XmlError::new(at.clone(), message, format!("write `</{}>`", EscapedExcerpt(name))));
         }
         if self.root_seen || self.has_error {
             return Ok(());
@@ -268,7 +270,7 @@ impl<'a> XmlReader<'a> {
         let lead = text.len() - text.trim_start_matches(WHITESPACE).len();
         let at = start + lead..start + lead + content.len();
         let side = if self.root_seen { "after" } else { "before" };
-        let message = format!("unexpected `{}` {side} the root element", Excerpt(content));
+        let message = format!("unexpected `{}` {side} the root element", EscapedExcerpt(content));
         let help = if content == "\\" { ESCAPED_BRACKETS_HELP } else { ONE_ROOT_HELP };
         Err(XmlError::new(at, message, help).into_recoverable())
     }

@@ -14,8 +14,8 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
 
-use super::description::{Description, Kind};
-use super::manual::ManualWork;
+use super::description::{ClusterDescription, Kind};
+use super::manual::ManualTaskStatuses;
 use super::object::{ObjectMetadata, UnsimulatedState, list_items, list_items_mut, text_or_empty};
 use super::registry::{Registry, RegistryData};
 use super::setting::{Setting, Value};
@@ -51,20 +51,20 @@ impl std::error::Error for Refusal {}
 /// A simulated cluster with [`read`](LiveCluster::read) and [`write`](LiveCluster::write). A clone is cheap.
 #[derive(Debug, Clone)]
 pub struct LiveCluster {
-    pub(super) description: Arc<Description>,
+    pub(super) description: Arc<ClusterDescription>,
     pub(super) simulation: Simulation,
     /// Nodes and resources outside the cluster, which serve as templates when objects of those names are
     /// added.
-    pub(super) spare: Arc<Description>,
+    pub(super) spare: Arc<ClusterDescription>,
     /// The registry keys whose checkpoints stopped saving because the key was deleted, each with the time at
     /// which the checkpoint's resource came online.
     pub(super) stalled_checkpoints: Vec<(String, SimTime)>,
-    pub(super) manual_work: ManualWork,
+    pub(super) manual_work: ManualTaskStatuses,
     index_by_name: Arc<BTreeMap<(Kind, String), usize>>,
 }
 
-fn build_model(description: &Description) -> Result<Estate, Refusal> {
-    let (_, report) = description.write_and_validate(check::build_model_only);
+fn build_model(description: &ClusterDescription) -> Result<Estate, Refusal> {
+    let (_, report) = description.write_and_validate(check::build_model_without_rules);
     let mut errors: Vec<_> =
         report.findings.iter().filter(|finding| finding.severity == Severity::Error).collect();
     errors.retain(|finding| finding.code.starts_with("SYN") || ["CLU001", "CLU011"].contains(&finding.code));
@@ -95,32 +95,42 @@ fn build_name_index(estate: &Estate) -> Arc<BTreeMap<(Kind, String), usize>> {
 }
 
 impl LiveCluster {
-    /// Starts simulating `description`. A node or resource that is added later is copied from `spare`, if
-    /// that has one of the same name.
-    pub fn new(mut description: Description, spare: Description) -> Result<LiveCluster, Refusal> {
+    /// Starts simulating the cluster in `description`. A node or resource that is added later is copied from
+    /// `spare`, if that describes one of the same name.
+    pub fn new(
+        mut description: ClusterDescription,
+        spare: ClusterDescription,
+    ) -> Result<LiveCluster, Refusal> {
         description.file_contents.extend(spare.file_contents.clone());
         let estate = build_model(&description)?;
         let mut cluster = LiveCluster {
             index_by_name: build_name_index(&estate),
-            manual_work: ManualWork::new(&estate),
+            manual_work: ManualTaskStatuses::new(&estate),
             simulation: Simulation::new(estate),
             description: Arc::new(description),
             spare: Arc::new(spare),
             stalled_checkpoints: Vec::new(),
         };
-        cluster.copy_registries_back();
+        cluster.copy_registries_from_simulation();
         Ok(cluster)
     }
 
     /// Returns the configuration. Its states and owner nodes date from the last change;
     /// [`LiveCluster::snapshot`] has the current ones.
-    pub fn description(&self) -> &Description {
+    pub fn description(&self) -> &ClusterDescription {
         &self.description
     }
 
     /// Returns the nodes and resources that are outside the cluster and can be added.
-    pub fn spare(&self) -> &Description {
+    pub fn addable_objects(&self) -> &ClusterDescription {
         &self.spare
+    }
+
+    /// Former name of [`Self::addable_objects`].
+    #[deprecated(note = "renamed: `addable_objects`")]
+    #[doc(hidden)]
+    pub fn spare(&self) -> &ClusterDescription {
+        self.addable_objects()
     }
 
     /// Returns the running simulation, for reading its state.
@@ -139,7 +149,7 @@ impl LiveCluster {
         let before = self.simulation.transitions();
         let result = act(&mut self.simulation);
         if self.simulation.transitions() != before {
-            self.copy_registries_back();
+            self.copy_registries_from_simulation();
         }
         result
     }
@@ -173,7 +183,7 @@ impl LiveCluster {
             .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.word())))
     }
 
-    fn find_index(&self, kind: Kind, name: &str) -> Result<usize, Refusal> {
+    fn find_object_index(&self, kind: Kind, name: &str) -> Result<usize, Refusal> {
         self.index_by_name
             .get(&(kind, folded(name)))
             .copied()
@@ -182,17 +192,17 @@ impl LiveCluster {
 
     /// Finds the id of a node by name.
     pub fn node(&self, name: &str) -> Result<NodeId, Refusal> {
-        self.find_index(Kind::Node, name).map(Id::from_index)
+        self.find_object_index(Kind::Node, name).map(Id::from_index)
     }
 
     /// Finds the id of a role by name.
     pub fn role(&self, name: &str) -> Result<GroupId, Refusal> {
-        self.find_index(Kind::Role, name).map(Id::from_index)
+        self.find_object_index(Kind::Role, name).map(Id::from_index)
     }
 
     /// Finds the id of a resource by name.
     pub fn resource(&self, name: &str) -> Result<ResourceId, Refusal> {
-        self.find_index(Kind::Resource, name).map(Id::from_index)
+        self.find_object_index(Kind::Resource, name).map(Id::from_index)
     }
 
     /// Finds the id of a service on a node by name.
@@ -209,9 +219,9 @@ impl LiveCluster {
     }
 
     /// Returns a description whose initial states and owner nodes are the cluster's current ones.
-    pub fn snapshot(&self) -> Description {
+    pub fn snapshot(&self) -> ClusterDescription {
         let (mut now, estate, world) =
-            (Description::clone(&self.description), self.estate(), self.simulation.world());
+            (ClusterDescription::clone(&self.description), self.estate(), self.simulation.world());
         let mut put = |name: &str, key, value: Json, default: Json| {
             // A default is left out unless the estate states it.
             let is_stated = value != default || *now.value(name, key) == default;
@@ -262,14 +272,14 @@ impl LiveCluster {
                 if may_stand_by && !online { Json::Null } else { json!(u8::from(online)) },
             );
         }
-        self.drop_replaced_owners(&mut now);
+        self.drop_overwritten_owner_lists(&mut now);
         now
     }
 
     /// Returns a copy in which each role without a stated owner runs on the same node as in `other`, or else
-    /// on its first possible owner. [`Description::has_assumed_owner`] identifies those roles.
+    /// on its first possible owner. [`ClusterDescription::has_assumed_owner`] identifies those roles.
     pub fn with_owner_nodes_from(&self, other: &LiveCluster) -> Result<LiveCluster, Refusal> {
-        let (estate, mut placed) = (self.estate(), Description::clone(&self.description));
+        let (estate, mut placed) = (self.estate(), ClusterDescription::clone(&self.description));
         for (id, role) in estate
             .groups
             .pairs()
@@ -298,7 +308,7 @@ impl LiveCluster {
             );
             placed.metadata_mut(Kind::Role, &role.name).has_assumed_owner = true;
         }
-        LiveCluster::new(placed, Description::clone(&self.spare))
+        LiveCluster::new(placed, ClusterDescription::clone(&self.spare))
     }
 
     /// Former name of [`Self::with_owner_nodes_from`].
@@ -310,13 +320,13 @@ impl LiveCluster {
 
     /// Copies the estate keys that are not Windows settings, such as timings, loads and clients, from
     /// `other`. The availability requirements (`promise` tables) of both are merged.
-    pub fn copy_annotations_from(&mut self, other: &Description) -> Result<(), Refusal> {
+    pub fn copy_annotations_from(&mut self, other: &ClusterDescription) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         let mut promises = list_items(next.value("", Key::Promises)).to_vec();
         for ((kind, name), source) in
             other.objects.iter().filter(|(id, _)| self.description.objects.contains_key(id))
         {
-            let source = &source.keys;
+            let source = &source.estate_table;
             for key in kind
                 .keys_changed_by(ChangedBy::Nobody)
                 .filter(|key| !source[*key].is_null() || *key == Key::Ssis)
@@ -336,13 +346,13 @@ impl LiveCluster {
         let all = list_items_mut(&mut next.table_mut(Kind::Estate, "")[Key::Promises]);
         promises.retain(|promise| !all.contains(promise));
         all.extend(promises);
-        self.commit(next)
+        self.commit_description(next)
     }
 
     /// Former name of [`Self::copy_annotations_from`].
     #[deprecated(note = "renamed: `copy_annotations_from`")]
     #[doc(hidden)]
-    pub fn annotate_like(&mut self, other: &Description) -> Result<(), Refusal> {
+    pub fn annotate_like(&mut self, other: &ClusterDescription) -> Result<(), Refusal> {
         self.copy_annotations_from(other)
     }
 
@@ -357,8 +367,9 @@ impl LiveCluster {
         Ok(())
     }
 
-    /// Makes an edited snapshot the current configuration, or fails if it is invalid.
-    pub(super) fn commit(&mut self, next: Description) -> Result<(), Refusal> {
+    /// Makes `next`, an edited copy of the cluster description, the current configuration, or fails if it is
+    /// invalid.
+    pub(super) fn commit_description(&mut self, next: ClusterDescription) -> Result<(), Refusal> {
         let estate = build_model(&next)?;
         (self.description, self.index_by_name) = (Arc::new(next), build_name_index(&estate));
         self.simulate(|simulation| simulation.reconfigure(estate));
@@ -366,8 +377,8 @@ impl LiveCluster {
     }
 
     /// Copies the registry values that checkpoints have saved or restored from the simulation into the
-    /// description. The simulation changes nothing else in it.
-    fn copy_registries_back(&mut self) {
+    /// cluster description. The simulation changes nothing else in the description.
+    fn copy_registries_from_simulation(&mut self) {
         let (estate, world) = (self.simulation.estate(), self.simulation.world());
         let before = Arc::clone(&self.description);
         let differs = |registry: Option<&Registry>, entry: EntryId, data: Option<DataId>| {

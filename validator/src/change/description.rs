@@ -7,13 +7,13 @@ use callboard_sim::model::registry::is_at_or_below;
 use serde_json::{Value as Json, json};
 
 use super::object::{
-    ClusterObject, ObjectMetadata, UnsimulatedState, find_or_insert_table, json_table, list_items,
-    list_items_mut, list_texts, text_or_empty,
+    ClusterObject, ObjectMetadata, UnsimulatedState, find_or_insert_table, json_table, list_as_strings,
+    list_items, list_items_mut, text_or_empty,
 };
 use super::registry::Registry;
 use super::setting::{Dependencies, TextFile};
 use crate::document::estate::EstateDocument;
-use crate::document::keys::{ChangedBy, Key, TableKind, UNKNOWN_KEY, ValueType};
+use crate::document::keys::{ChangedBy, Key, TableKind, UNREAD_KEYS_LIST_KEY, ValueType};
 use crate::document::spelling::normalize_table;
 use crate::reader::Reader;
 use crate::source::files::{Files, resolve};
@@ -81,16 +81,17 @@ impl Kind {
         }
     }
 
-    /// Returns the kind of object that has this key.
+    /// Returns the kind of cluster object that has this estate key.
     ///
     /// # Panics
     ///
-    /// If the key belongs to a nested table, such as a service or a promise.
+    /// If the key belongs to a nested table, such as that of a service or an availability requirement
+    /// (`promise`).
     pub fn from_key(key: Key) -> Kind {
         Kind::from_table(key.row().table).expect("the key is not that of an inner table")
     }
 
-    /// Returns the kind of object that a table describes. `None` for nested tables.
+    /// Returns the kind of cluster object that an estate table describes. `None` for nested tables.
     pub const fn from_table(table: TableKind) -> Option<Kind> {
         Some(match table {
             TableKind::Estate => Kind::Estate,
@@ -126,7 +127,7 @@ pub(super) struct CheckpointDescription {
 
 /// An editable estate, with its registry exports and files. Clones share unchanged parts.
 #[derive(Debug, Clone, Default)]
-pub struct Description {
+pub struct ClusterDescription {
     pub(super) objects: BTreeMap<(Kind, String), Arc<ClusterObject>>,
     /// The registry of each node by lowercase name. Nodes whose registry was not read have no entry.
     pub(super) registries: BTreeMap<String, Arc<Registry>>,
@@ -135,22 +136,22 @@ pub struct Description {
     pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
 }
 
-impl Description {
+impl ClusterDescription {
     /// Loads an estate and the files that it refers to. It must be valid enough for `check::estate` to give a
     /// model.
-    pub fn read(files: &dyn Files, name: &str) -> Option<Description> {
+    pub fn read(files: &dyn Files, name: &str) -> Option<ClusterDescription> {
         let mut reader = Reader::new(files);
         let (source, mut tree) = (reader.text(name, None)?, reader.toml(name, None)?);
         let document = reader.deserialize_document::<EstateDocument>(tree.clone());
         let survey = Survey::build(document, source, &mut reader);
         normalize_table("", &mut tree, &mut Vec::new());
-        let mut description = Description::default();
+        let mut description = ClusterDescription::default();
         let mut top = tree_to_json(&tree, Some(TableKind::Estate), &mut |file| {
             let file = decode(files.read_named(&resolve(name, file)).ok()?).ok()?;
             let is_utf16 = matches!(file.encoding, Encoding::Utf16Le | Encoding::Utf16Be);
             Some(description.store_file(TextFile { text: file.text, is_utf16 }))
         });
-        resolve_names(&mut top, &survey);
+        canonicalize_object_names(&mut top, &survey);
 
         let mut registry = |file: Json| {
             reader
@@ -175,7 +176,8 @@ impl Description {
         for kind in Kind::NAMED.into_iter().chain([Kind::Cluster, Kind::Quorum]) {
             match top[kind.table_key()?].take() {
                 Json::Array(all) => {
-                    all.into_iter().for_each(|keys| description.insert(kind, ClusterObject::new(keys)));
+                    all.into_iter()
+                        .for_each(|keys| description.insert_object(kind, ClusterObject::new(keys)));
                 }
                 single if !Kind::NAMED.contains(&kind) => *description.table_mut(kind, "") = single,
                 _ => {}
@@ -194,7 +196,7 @@ impl Description {
             .flat_map(|replica| survey.resources[replica.availability_group].depends_on.providers());
         for listener in providers.filter_map(|provider| provider.resource) {
             let notes = self.metadata_mut(Kind::Resource, &survey.resources[listener].name.value);
-            notes.defaults.insert(Key::RegisterAllProvidersIp, json!(1));
+            notes.default_values.insert(Key::RegisterAllProvidersIp, json!(1));
         }
         for node in &survey.nodes {
             self.metadata_mut(Kind::Node, &node.name.value).node_id = Some(node.number.into());
@@ -203,15 +205,16 @@ impl Description {
             let name = &survey.resources[index].name.value;
             if !self.has_explicit_value(name, Key::DnsName) {
                 self.metadata_mut(Kind::Resource, name)
-                    .defaults
+                    .default_values
                     .insert(Key::DnsName, json!(survey.dns_name(index)));
             }
         }
     }
 
-    /// Returns the table of an object, which can be indexed by [`Key`]. Null if the object does not exist.
+    /// Returns the estate table of a cluster object as JSON, which can be indexed by [`Key`]. Null if the
+    /// object does not exist.
     pub fn get(&self, kind: Kind, name: &str) -> &Json {
-        self.object(kind, name).map_or(&Json::Null, |object| &object.keys)
+        self.object(kind, name).map_or(&Json::Null, |object| &object.estate_table)
     }
 
     /// Returns the value of a key on the named object. Null if the estate omits it.
@@ -226,7 +229,7 @@ impl Description {
 
     /// Returns the strings of a list-valued key on the named object.
     pub fn text_values(&self, name: &str, key: Key) -> Vec<String> {
-        list_texts(self.value(name, key))
+        list_as_strings(self.value(name, key))
     }
 
     /// Whether the estate has an explicit value for a key on the named object.
@@ -236,7 +239,7 @@ impl Description {
 
     /// Whether the named object lists a key under `unknown`, meaning that it was not read from the real
     /// cluster.
-    pub fn is_unread(&self, name: &str, key: Key) -> bool {
+    pub fn is_marked_unknown(&self, name: &str, key: Key) -> bool {
         self.is_unknown(Kind::from_key(key), name, key.name())
     }
 
@@ -261,7 +264,7 @@ impl Description {
         self.objects
             .iter()
             .filter(move |((object_kind, _), _)| *object_kind == kind)
-            .map(|(_, object)| &object.keys)
+            .map(|(_, object)| &object.estate_table)
     }
 
     /// Returns the names of all objects of a kind. Nodes are sorted by NodeID.
@@ -276,13 +279,15 @@ impl Description {
             .map(|(_, object)| &**object)
             .collect();
         all.sort_by_key(|object| object.metadata.node_id);
-        all.into_iter().map(|object| text_or_empty(&object.keys[kind.name_key()]).to_owned()).collect()
+        all.into_iter()
+            .map(|object| text_or_empty(&object.estate_table[kind.name_key()]).to_owned())
+            .collect()
     }
 
     /// Whether the named object lists `key` under `unknown`, meaning that it was not read from the real
     /// cluster.
     pub fn is_unknown(&self, kind: Kind, name: &str, key: &str) -> bool {
-        list_items(&self.get(kind, name)[UNKNOWN_KEY])
+        list_items(&self.get(kind, name)[UNREAD_KEYS_LIST_KEY])
             .iter()
             .any(|unread| keywords::same_word(text_or_empty(unread), key))
     }
@@ -311,12 +316,12 @@ impl Description {
 
     /// Returns the dependencies of a resource, in the order in which they were written.
     pub fn dependencies(&self, resource: &str) -> Dependencies {
-        list_items(&self.get(Kind::Resource, resource)[Key::DependsOn]).iter().map(list_texts).collect()
+        list_items(&self.get(Kind::Resource, resource)[Key::DependsOn]).iter().map(list_as_strings).collect()
     }
 
-    /// Returns a copy without possible secrets that a change to `other` does not need: unchanged command
-    /// lines, and registry keys that belong to neither SSIS nor a checkpoint.
-    pub fn without_unneeded_secrets(&self, other: &Description) -> Description {
+    /// Returns a copy without the possible secrets that a plan to reach the configuration `other` does not
+    /// need: unchanged command lines, and registry keys that belong to neither SSIS nor a checkpoint.
+    pub fn without_unneeded_secrets(&self, other: &ClusterDescription) -> ClusterDescription {
         let mut reduced = self.clone().with_relevant_registry_keys(&[self, other]);
         for resource in
             self.names(Kind::Resource).iter().filter(|name| self.type_of(name) == other.type_of(name))
@@ -333,12 +338,12 @@ impl Description {
     /// Former name of [`Self::without_unneeded_secrets`].
     #[deprecated(note = "renamed: `without_unneeded_secrets`")]
     #[doc(hidden)]
-    pub fn reduced_for(&self, other: &Description) -> Description {
+    pub fn reduced_for(&self, other: &ClusterDescription) -> ClusterDescription {
         self.without_unneeded_secrets(other)
     }
 
     /// Drops all registry keys except those of SSIS, and those that a checkpoint in `estates` saves.
-    pub fn with_relevant_registry_keys(mut self, estates: &[&Description]) -> Description {
+    pub fn with_relevant_registry_keys(mut self, estates: &[&ClusterDescription]) -> ClusterDescription {
         let saved: Vec<&str> =
             estates.iter().flat_map(|estate| estate.checkpoints()).map(|(_, key, _)| key).collect();
         let is_of_ssis = |key: &str| {
@@ -358,7 +363,7 @@ impl Description {
     /// Former name of [`Self::with_relevant_registry_keys`].
     #[deprecated(note = "renamed: `with_relevant_registry_keys`")]
     #[doc(hidden)]
-    pub fn with_keys_of(self, estates: &[&Description]) -> Description {
+    pub fn with_keys_of(self, estates: &[&ClusterDescription]) -> ClusterDescription {
         self.with_relevant_registry_keys(estates)
     }
 
@@ -371,12 +376,12 @@ impl Description {
     }
 
     pub(super) fn table_mut(&mut self, kind: Kind, name: &str) -> &mut Json {
-        &mut self.object_mut(kind, name).keys
+        &mut self.object_mut(kind, name).estate_table
     }
 
     pub(super) fn metadata(&self, kind: Kind, name: &str) -> &ObjectMetadata {
-        static NONE: LazyLock<ObjectMetadata> = LazyLock::new(ObjectMetadata::default);
-        self.object(kind, name).map_or(&NONE, |object| &object.metadata)
+        static EMPTY_METADATA: LazyLock<ObjectMetadata> = LazyLock::new(ObjectMetadata::default);
+        self.object(kind, name).map_or(&EMPTY_METADATA, |object| &object.metadata)
     }
 
     pub(super) fn metadata_mut(&mut self, kind: Kind, name: &str) -> &mut ObjectMetadata {
@@ -391,29 +396,30 @@ impl Description {
     }
 
     /// Sets a key on the named object, and removes it from the object's `unknown` list.
-    pub(super) fn set_known_value(&mut self, name: &str, key: Key, value: Json) {
-        if self.is_unread(name, key) {
-            list_items_mut(&mut self.table_mut(Kind::from_key(key), name)[UNKNOWN_KEY])
+    pub(super) fn set_and_mark_known(&mut self, name: &str, key: Key, value: Json) {
+        if self.is_marked_unknown(name, key) {
+            list_items_mut(&mut self.table_mut(Kind::from_key(key), name)[UNREAD_KEYS_LIST_KEY])
                 .retain(|unread| !keywords::same_word(text_or_empty(unread), key.name()));
         }
         self.set_value(name, key, value);
     }
 
-    pub(super) fn insert(&mut self, kind: Kind, object: ClusterObject) {
-        self.objects.insert((kind, folded(text_or_empty(&object.keys[kind.name_key()]))), Arc::new(object));
+    pub(super) fn insert_object(&mut self, kind: Kind, object: ClusterObject) {
+        self.objects
+            .insert((kind, folded(text_or_empty(&object.estate_table[kind.name_key()]))), Arc::new(object));
     }
 
     /// Adds an object that has only a name.
     pub(super) fn add_empty_object(&mut self, kind: Kind, name: &str) {
-        self.insert(kind, ClusterObject::new(json_table([(kind.name_key(), json!(name))])));
+        self.insert_object(kind, ClusterObject::new(json_table([(kind.name_key(), json!(name))])));
     }
 
-    pub(super) fn remove(&mut self, kind: Kind, name: &str) -> ClusterObject {
+    pub(super) fn remove_object(&mut self, kind: Kind, name: &str) -> ClusterObject {
         self.objects.remove(&(kind, folded(name))).map(Arc::unwrap_or_clone).unwrap_or_default()
     }
 
-    /// Stores the content of a file, and returns the value for its `from` key. That name is a hash of the
-    /// content.
+    /// Stores the content of a file under a name that is a hash of the content. Returns that name, for the
+    /// `from` key of the estate's `file` table.
     pub(super) fn store_file(&mut self, file: TextFile) -> Json {
         let hash = hmac_sha256::Hash::hash(file.text.as_bytes());
         let digits: String = hash[..8].iter().map(|byte| format!("{byte:02X}")).collect();
@@ -432,8 +438,8 @@ impl Description {
     }
 }
 
-/// Converts a TOML tree to JSON, with canonical key names and one grant per account. `store` loads each
-/// referenced file and returns its new name.
+/// Converts a TOML tree to JSON, with canonical key names and each account's folder rights merged into one
+/// entry. `store` loads each referenced file and returns its new name.
 fn tree_to_json(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str) -> Option<Json>) -> Json {
     let entries = match &tree.node {
         Node::String(text) => return json!(text),
@@ -478,7 +484,7 @@ fn tree_to_json(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str
 }
 
 /// Replaces each reference to a node, role or resource by the exact spelling of that object's name.
-fn resolve_names(top: &mut Json, survey: &Survey) {
+fn canonicalize_object_names(top: &mut Json, survey: &Survey) {
     let nodes =
         |all: &[usize]| all.iter().map(|node| json!(survey.nodes[*node].name.value)).collect::<Json>();
     let resource_name =

@@ -32,6 +32,6 @@ impl LiveCluster {
                 entry[Key::FilePath] = json!(relettered(entry[Key::FilePath].as_str().unwrap_or_default()));
             }
         }
-        self.commit(next)
+        self.commit_description(next)
     }
 }

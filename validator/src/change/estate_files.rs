@@ -8,10 +8,10 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value as Json, json};
 
-use super::description::{AVAILABLE_STORAGE, Description, Kind};
-use super::object::{FolderOrigin, ObjectMetadata, json_table, list_items, list_texts, text_or_empty};
+use super::description::{AVAILABLE_STORAGE, ClusterDescription, Kind};
+use super::object::{FolderOrigin, ObjectMetadata, json_table, list_as_strings, list_items, text_or_empty};
 use super::setting::TextFile;
-use super::storage::table_path;
+use super::storage::path_of_entry;
 use crate::check;
 use crate::document::keys::{Key, TableKind};
 use crate::finding::{Report, Severity};
@@ -21,25 +21,25 @@ use crate::survey::ONLY_NETWORK;
 use crate::survey::paths::canonical;
 use crate::syntax::to_toml_string;
 
-/// The file name of the estate among the files that [`Description::files`] returns.
+/// The file name of the estate among the files that [`ClusterDescription::files`] returns.
 pub const ESTATE_FILE: &str = "estate.toml";
 
 struct EstateWriter<'a> {
-    description: &'a Description,
+    description: &'a ClusterDescription,
     toml: String,
     files: MemoryFiles,
     /// The generated name of each written file, with its path on the cluster.
-    cluster_paths: Vec<(String, String)>,
+    cluster_paths_by_file: Vec<(String, String)>,
     /// The byte ranges of optional entries, which are omitted if they refer to an object that does not exist.
-    optional_spans: Vec<std::ops::Range<usize>>,
-    omitted_entries: BTreeSet<usize>,
+    optional_entry_spans: Vec<std::ops::Range<usize>>,
+    omitted_entry_indices: BTreeSet<usize>,
 }
 
-impl Description {
-    /// Writes the estate and the files that it refers to. Promises, clients and the like are omitted while
-    /// they name a missing object.
+impl ClusterDescription {
+    /// Writes the estate and the files that it refers to. Availability requirements (`promise` tables),
+    /// clients and the like are omitted while they name a missing object.
     pub fn files(&self) -> MemoryFiles {
-        self.write_and_validate(check::build_model_only).0
+        self.write_and_validate(check::build_model_without_rules).0
     }
 
     /// Validates the description, and returns the same report as `callboard validate`.
@@ -54,9 +54,9 @@ impl Description {
                 description: self,
                 toml: String::new(),
                 files: MemoryFiles::default(),
-                cluster_paths: Vec::new(),
-                optional_spans: Vec::new(),
-                omitted_entries: left_out,
+                cluster_paths_by_file: Vec::new(),
+                optional_entry_spans: Vec::new(),
+                omitted_entry_indices: left_out,
             };
             writer.write_estate();
             writer.files.0.insert(ESTATE_FILE.to_owned(), writer.toml.into_bytes());
@@ -70,20 +70,20 @@ impl Description {
                 .filter(|place| report.sources.get(place.source).name == ESTATE_FILE);
             let dangling: Vec<usize> = places
                 .filter_map(|place| {
-                    writer.optional_spans.iter().position(|part| part.contains(&(place.start as usize)))
+                    writer.optional_entry_spans.iter().position(|part| part.contains(&(place.start as usize)))
                 })
                 .collect();
             if dangling.is_empty() {
                 // Users never see the generated file names, so messages get the paths on the cluster instead.
                 for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/"))
                 {
-                    for (name, path) in &writer.cluster_paths {
+                    for (name, path) in &writer.cluster_paths_by_file {
                         finding.message = finding.message.replace(name, path);
                     }
                 }
                 return (writer.files, report);
             }
-            left_out = writer.omitted_entries;
+            left_out = writer.omitted_entry_indices;
             left_out.extend(dangling);
         }
     }
@@ -162,10 +162,10 @@ impl EstateWriter<'_> {
 
     fn write_optional_entry(&mut self, write: &dyn Fn(&mut Self)) {
         let start = self.toml.len();
-        if !self.omitted_entries.contains(&self.optional_spans.len()) {
+        if !self.omitted_entry_indices.contains(&self.optional_entry_spans.len()) {
             write(self);
         }
-        self.optional_spans.push(start..self.toml.len());
+        self.optional_entry_spans.push(start..self.toml.len());
     }
 
     fn write_optional_keys(&mut self, heading: &str, table: &Json) {
@@ -185,7 +185,8 @@ impl EstateWriter<'_> {
         }
     }
 
-    /// Writes a table with its name first. `notes` tells which folders of a node or disk can be omitted.
+    /// Writes a TOML table of the estate, with its name key first. `notes` tells which folders of a node or
+    /// disk can be omitted.
     fn write_table(&mut self, heading: &str, table: &Json, notes: Option<&ObjectMetadata>) {
         self.toml.extend(["\n", heading, "\n"]);
         let (name, rest): (Vec<_>, Vec<_>) =
@@ -226,8 +227,8 @@ impl EstateWriter<'_> {
             }
             Json::Object(_) => {
                 let from = self.description.stored_file(value).map(|file| self.add_text_file(file));
-                self.cluster_paths.extend(
-                    from.iter().map(|name| (text_or_empty(name).to_owned(), table_path(value).to_owned())),
+                self.cluster_paths_by_file.extend(
+                    from.iter().map(|name| (text_or_empty(name).to_owned(), path_of_entry(value).to_owned())),
                 );
                 let others = non_null_entries(value).filter(|(key, _)| *key != Key::FileFrom.name());
                 let all = others.chain(from.iter().map(|name| (Key::FileFrom.name(), name)));
@@ -274,20 +275,20 @@ fn non_null_entries(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
 /// Whether a folder can be omitted from the estate, because it was created only to hold files and not
 /// packages.
 fn is_implied_folder(folder: &Json, volume: &Json, notes: &ObjectMetadata) -> bool {
-    let path = canonical(table_path(folder));
+    let path = canonical(path_of_entry(folder));
     let holds_something = || {
         let inside = format!("{path}\\");
         let mut all = list_items(&volume[Key::DiskFiles]).iter().chain(list_items(&volume[Key::DiskFolders]));
-        all.any(|other| canonical(table_path(other)).starts_with(&inside))
+        all.any(|other| canonical(path_of_entry(other)).starts_with(&inside))
     };
     let origin = notes.new_folders.get(&path).filter(|_| non_null_entries(folder).count() == 1);
-    origin.is_some_and(|origin| *origin == FolderOrigin::Emptied || holds_something())
+    origin.is_some_and(|origin| *origin == FolderOrigin::LastFileDeleted || holds_something())
 }
 
 /// Formats dependencies as a list if there are no alternatives, because an expression cannot hold a name with
 /// a bracket.
 fn format_dependencies(parts: &Json) -> Json {
-    let parts: Vec<Vec<String>> = list_items(parts).iter().map(list_texts).collect();
+    let parts: Vec<Vec<String>> = list_items(parts).iter().map(list_as_strings).collect();
     if parts.iter().all(|alternatives| alternatives.len() == 1) {
         return parts.concat().into();
     }

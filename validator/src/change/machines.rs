@@ -10,11 +10,11 @@ use callboard_sim::world::reason::Reason;
 use serde_json::Value as Json;
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::{CheckpointDescription, Description, Kind};
+use super::description::{CheckpointDescription, ClusterDescription, Kind};
 use super::object::{find_or_insert_table, list_items, list_items_mut, text_or_empty};
 use super::registry::RegistryData;
 use super::setting::Value;
-use super::storage::table_path;
+use super::storage::path_of_entry;
 use super::write::value_to_json;
 use crate::document::keys::Key;
 use crate::survey::paths::canonical;
@@ -60,15 +60,15 @@ impl LiveCluster {
             (Key::StartType, Err(_), _) => self.apply_ssis_setup(&mut next, node, service, true),
             _ => {}
         }
-        self.commit(next)
+        self.commit_description(next)
     }
 
     /// Adds or removes the default configuration file and its registry entry when SSIS is installed or
     /// uninstalled, as Setup does.
-    fn apply_ssis_setup(&self, next: &mut Description, node: &str, service: &str, installs: bool) {
+    fn apply_ssis_setup(&self, next: &mut ClusterDescription, node: &str, service: &str, installs: bool) {
         let Some(release) = ssis_versions_of_service(service).last() else { return };
-        let (key, path) = (release.literals().configuration_key, release.default_configuration_file());
-        let is_default_file = |file: &Json| canonical(table_path(file)) == canonical(&path);
+        let (key, path) = (release.ssis_names().configuration_key, release.default_configuration_file());
+        let is_default_file = |file: &Json| canonical(path_of_entry(file)) == canonical(&path);
         if installs && next.registry_mut(node).get(key, "").is_none() {
             next.registry_mut(node).set_value(
                 key,
@@ -84,8 +84,8 @@ impl LiveCluster {
                         .cloned(),
                 );
             }
-            next.metadata_mut(Kind::Node, node).has_ssis_from_setup = true;
-        } else if !installs && next.metadata(Kind::Node, node).has_ssis_from_setup {
+            next.metadata_mut(Kind::Node, node).has_setup_configuration_file = true;
+        } else if !installs && next.metadata(Kind::Node, node).has_setup_configuration_file {
             next.registry_mut(node).set_value(key, "", None);
             list_items_mut(&mut next.table_mut(Kind::Node, node)[Key::NodeFiles])
                 .retain(|file| !is_default_file(file));
@@ -134,7 +134,7 @@ impl LiveCluster {
             (Some(at), false) => drop(next.checkpoints.remove(at)),
             (None, false) => return Err(Reason::KeyNotRegistered.into()),
         }
-        self.commit(next)?;
+        self.commit_description(next)?;
         self.stalled_checkpoints.retain(|(unwatched, _)| !same_name(unwatched, key));
         Ok(())
     }
@@ -171,7 +171,8 @@ impl LiveCluster {
             is_at_or_below(&candidate.key, key)
                 && self.simulation.world().owner_of(estate, candidate.resource) == id
         });
-        let ended: Vec<_> = ended.map(|(checkpoint, _)| self.checkpoint_watch_id(checkpoint)).collect();
+        let ended: Vec<_> =
+            ended.map(|(checkpoint, _)| self.checkpoint_key_and_online_time(checkpoint)).collect();
         let mut next = self.snapshot();
         next.registry_mut(node).retain_keys(&|other| !is_at_or_below(other, key));
         if let Some((parent, _)) = key.rsplit_once('\\') {
@@ -183,25 +184,25 @@ impl LiveCluster {
         })
     }
 
-    fn checkpoint_watch_id(&self, checkpoint: CheckpointId) -> (String, SimTime) {
+    fn checkpoint_key_and_online_time(&self, checkpoint: CheckpointId) -> (String, SimTime) {
         let checkpoint = &self.estate().checkpoints[checkpoint];
         (folded(&checkpoint.key), self.simulation.world().resources[checkpoint.resource].since)
     }
 
     /// Commits a registry edit, then notifies the simulation, which decides whether a checkpoint saves it.
-    fn commit_registry(&mut self, next: Description, node: &str, key: &str) -> Result<(), Refusal> {
+    fn commit_registry(&mut self, next: ClusterDescription, node: &str, key: &str) -> Result<(), Refusal> {
         let node = self.require_powered_on(node)?;
-        self.commit(next)?;
+        self.commit_description(next)?;
         let estate = self.estate();
         let watching = estate.checkpoints.pairs().filter(|(id, checkpoint)| {
             is_at_or_below(key, &checkpoint.key)
-                && !self.stalled_checkpoints.contains(&self.checkpoint_watch_id(*id))
+                && !self.stalled_checkpoints.contains(&self.checkpoint_key_and_online_time(*id))
         });
         let edited = watching
             .flat_map(|(_, checkpoint)| checkpoint.covers.iter().copied())
             .find(|entry| is_at_or_below(&estate.entries[*entry].key, key));
         edited.map_or(Ok(()), |entry| {
-            self.order(&Action::RegistryEdit {
+            self.start_action(&Action::RegistryEdit {
                 node,
                 entry,
                 data: self.simulation.world().nodes[node].registry[entry],

@@ -9,10 +9,10 @@ use super::setting::{Setting, Value};
 use crate::words::names::same_name;
 
 /// The status of tasks that a person does by hand, such as running SQL Server Setup or moving database files.
-/// Holds the values of [`Setting::Instance`], [`Setting::Files`], [`Setting::FilePaths`] and
-/// [`Setting::Replica`].
+/// Holds the values of [`Setting::InstanceSetupOnNode`], [`Setting::DiskFilesMoved`],
+/// [`Setting::SqlFilePathsUpdated`] and [`Setting::ReplicaTaskDone`].
 #[derive(Debug, Clone)]
-pub(super) struct ManualWork {
+pub(super) struct ManualTaskStatuses {
     /// The nodes that the cluster started with. SQL Server Setup is assumed to have run on these, but not on
     /// nodes that join later.
     initial_nodes: Arc<[String]>,
@@ -20,15 +20,15 @@ pub(super) struct ManualWork {
     status_by_task: BTreeMap<String, Value>,
 }
 
-impl ManualWork {
-    pub(super) fn new(estate: &Estate) -> ManualWork {
+impl ManualTaskStatuses {
+    pub(super) fn new(estate: &Estate) -> ManualTaskStatuses {
         let first_nodes = estate.cluster.nodes.iter().map(|node| node.name.clone()).collect();
-        ManualWork { initial_nodes: first_nodes, status_by_task: BTreeMap::new() }
+        ManualTaskStatuses { initial_nodes: first_nodes, status_by_task: BTreeMap::new() }
     }
 
     pub(super) fn task_status(&self, setting: &Setting) -> Value {
         self.status_by_task.get(&setting.identity()).cloned().unwrap_or_else(|| match setting {
-            Setting::Instance { node, .. }
+            Setting::InstanceSetupOnNode { node, .. }
                 if self.initial_nodes.iter().any(|initial| same_name(initial, node)) =>
             {
                 Value::PRESENT

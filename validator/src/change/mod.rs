@@ -1,9 +1,9 @@
 //! A simulated cluster that is changed one setting at a time, as an administrator does. Start with
-//! [`Description::read`] and [`LiveCluster`].
+//! [`ClusterDescription::read`] and [`LiveCluster`].
 //!
-//! Each change edits the description, which is then lowered again while the simulation continues. The
-//! simulator and the rules therefore need no support for changes, and `plan` and `serve` work on the same
-//! cluster.
+//! Each change edits the cluster description, from which the simulator's model is then rebuilt while the
+//! simulation continues. The simulator and the validation rules therefore need no support for changes, and
+//! the commands `plan` and `serve` work on the same cluster.
 
 mod cluster;
 mod description;
@@ -25,7 +25,7 @@ mod write;
 
 pub use crate::document::keys::{Key, SettingEffect};
 pub use cluster::{LiveCluster, Refusal};
-pub use description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind};
+pub use description::{AVAILABLE_STORAGE, CORE_ROLE, ClusterDescription, Kind};
 pub use estate_files::ESTATE_FILE;
 pub use object::UnsimulatedState;
 pub use properties::{PROPERTIES, Property};
@@ -38,3 +38,8 @@ pub use storage::{format_icacls_rights, parent_of};
 #[deprecated(note = "renamed: `format_icacls_rights`")]
 #[doc(hidden)]
 pub use self::format_icacls_rights as rights_in_letters;
+
+/// Former name of [`ClusterDescription`].
+#[deprecated(note = "renamed: `ClusterDescription`")]
+#[doc(hidden)]
+pub use self::ClusterDescription as Description;

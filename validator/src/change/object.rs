@@ -12,25 +12,25 @@ use crate::words::names::same_name;
 #[derive(Debug, Clone, Default)]
 pub(super) struct ClusterObject {
     /// The object's table in the estate. A null value means that the key is omitted.
-    pub(super) keys: Json,
+    pub(super) estate_table: Json,
     pub(super) metadata: ObjectMetadata,
 }
 
 /// In-memory metadata about a cluster object, which is not written to the estate file.
 #[derive(Debug, Clone, Default)]
 pub(super) struct ObjectMetadata {
-    /// The values of omitted keys that are specific to this object, where the table of estate keys has no
+    /// The default values that apply only to this object, for omitted estate keys that have no general
     /// default.
-    pub(super) defaults: BTreeMap<Key, Json>,
+    pub(super) default_values: BTreeMap<Key, Json>,
     /// The NodeID of a node, whether or not the estate states it.
     pub(super) node_id: Option<u64>,
     /// The networks that an evicted node is connected to.
     pub(super) networks_before_eviction: Option<Vec<String>>,
     /// Whether a node has had its updates installed and has been restarted.
-    pub(super) is_updated: bool,
+    pub(super) has_installed_updates: bool,
     /// Whether installing the SSIS service added the node's configuration file, so that uninstalling removes
     /// it.
-    pub(super) has_ssis_from_setup: bool,
+    pub(super) has_setup_configuration_file: bool,
     /// Whether callboard chose the owner node of a role, because the estate states none.
     pub(super) has_assumed_owner: bool,
     /// Whether a role is left out of the estate while it is empty.
@@ -43,13 +43,13 @@ pub(super) struct ObjectMetadata {
     pub(super) unsimulated_state: UnsimulatedState,
 }
 
-/// The reason why a folder was added to the description.
+/// The reason why a folder that the estate did not list was added to a node or disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum FolderOrigin {
     /// A command created the folder.
-    Created,
+    CreatedByCommand,
     /// The folder's last file was deleted, so the folder must be listed explicitly.
-    Emptied,
+    LastFileDeleted,
 }
 
 /// State of Windows that a command can set and read back, and that has no effect on the simulation.
@@ -71,7 +71,7 @@ pub struct UnsimulatedState {
 
 impl ClusterObject {
     pub(super) fn new(keys: Json) -> ClusterObject {
-        ClusterObject { keys, metadata: ObjectMetadata::default() }
+        ClusterObject { estate_table: keys, metadata: ObjectMetadata::default() }
     }
 }
 
@@ -115,7 +115,7 @@ pub(super) fn list_items_mut(json: &mut Json) -> &mut Vec<Json> {
     json.as_array_mut().expect("it has just become a list")
 }
 
-pub(super) fn list_texts(json: &Json) -> Vec<String> {
+pub(super) fn list_as_strings(json: &Json) -> Vec<String> {
     list_items(json).iter().map(|item| text_or_empty(item).to_owned()).collect()
 }
 

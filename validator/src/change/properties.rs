@@ -1,4 +1,4 @@
-//! The common and private Windows cluster properties, derived from the key table.
+//! The common and private Windows cluster properties, derived from the definitions of the estate keys.
 
 use super::description::Kind;
 use crate::document::keys::{ChangedBy, DefaultValue, Key, KeyInfo, ValueType};
@@ -33,7 +33,7 @@ pub static PROPERTIES: &[Property] = &{
 };
 
 const fn is_cluster_property(key: Key) -> bool {
-    matches!(key.row().changed_by, ChangedBy::Property)
+    matches!(key.row().changed_by, ChangedBy::SettingProperty)
 }
 
 const fn count_properties() -> usize {
@@ -64,7 +64,7 @@ impl Property {
     }
 
     /// Returns this property's row in the table of estate keys, which has its syntax, default and effect.
-    pub fn key_row(&self) -> &'static KeyInfo {
+    pub fn key_definition(&self) -> &'static KeyInfo {
         self.estate_key.row()
     }
 
@@ -75,34 +75,34 @@ impl Property {
 
     /// Whether a resource cannot start without a value for this property.
     pub fn is_needed(&self) -> bool {
-        matches!(self.key_row().default, DefaultValue::Required)
+        matches!(self.key_definition().default, DefaultValue::Required)
     }
 
-    /// Whether the value is known even if an estate omits the key.
+    /// Whether this property has a default, so that its value is known even if an estate omits the key.
     pub fn has_default(&self) -> bool {
         !matches!(
-            self.key_row().default,
-            DefaultValue::Required | DefaultValue::Unknown | DefaultValue::Derived(_)
+            self.key_definition().default,
+            DefaultValue::Required | DefaultValue::Unknown | DefaultValue::DerivedFromOtherKeys(_)
         )
     }
 
     /// Whether Windows stores this property as a number.
     pub fn is_number(&self) -> bool {
-        self.key_row().value_type.is_number()
+        self.key_definition().value_type.is_number()
     }
 
     /// Whether the value of this property is a list.
     pub fn is_list(&self) -> bool {
-        matches!(self.key_row().value_type, ValueType::Set(_) | ValueType::Sequence(_))
+        matches!(self.key_definition().value_type, ValueType::UnorderedList(_) | ValueType::OrderedList(_))
     }
 
     /// Whether a new value takes effect only when the resource next starts.
     pub fn needs_restart(&self) -> bool {
-        self.key_row().effect.needs_restart()
+        self.key_definition().takes_effect.needs_restart()
     }
 
     /// Whether the value may contain a password, and so must not be displayed.
     pub fn may_hold_password(&self) -> bool {
-        self.key_row().is_secret()
+        self.key_definition().is_secret()
     }
 }

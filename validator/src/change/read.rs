@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 
 use super::cluster::LiveCluster;
 use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind};
-use super::object::{list_items, list_texts, text_or_empty};
+use super::object::{list_as_strings, list_items, text_or_empty};
 use super::properties::{PROPERTIES, Property};
 use super::setting::{Setting, Value, Volume, Witness};
 use crate::document::keys::{ChangedBy, DefaultValue, Key, ValueType};
@@ -43,7 +43,7 @@ impl LiveCluster {
         all.extend(self.properties_of(kind, name).map(|property| Setting::Property(own(), property)));
         let object = self.description.get(kind, name);
         all.extend(
-            kind.keys_changed_by(ChangedBy::Person)
+            kind.keys_changed_by(ChangedBy::Administrator)
                 .filter(|key| !object[*key].is_null())
                 .map(|key| Setting::Other { kind, name: own(), key: key.name() }),
         );
@@ -135,9 +135,9 @@ impl LiveCluster {
                     StartType::Disabled => "Disabled",
                 })
             }
-            Setting::ServiceAccount { node, service } => {
-                Value::Text(self.service_table(node, service)[Key::ServiceAccount].as_str()?.to_owned())
-            }
+            Setting::ServiceAccount { node, service } => Value::Text(
+                self.installed_service_table(node, service)[Key::ServiceAccount].as_str()?.to_owned(),
+            ),
             Setting::Service { node, service } => {
                 match self.service(node, service).ok().and_then(|service| world.services[service]) {
                     Some(running) if running.by.is_none() => Value::RUNNING,
@@ -151,15 +151,15 @@ impl LiveCluster {
                 self.mounted_on(volume).ok()?;
                 description.content(setting)?
             }
-            Setting::Name { kind, old, new } => {
+            Setting::ObjectName { kind, old, new } => {
                 Value::Text([old, new].into_iter().find(|name| description.has(*kind, name))?.clone())
             }
-            Setting::Instance { .. }
-            | Setting::Files { .. }
-            | Setting::FilePaths(_)
-            | Setting::Replica(_) => self.manual_work.task_status(setting),
+            Setting::InstanceSetupOnNode { .. }
+            | Setting::DiskFilesMoved { .. }
+            | Setting::SqlFilePathsUpdated(_)
+            | Setting::ReplicaTaskDone(_) => self.manual_work.task_status(setting),
             Setting::Update(node) => {
-                description.metadata(Kind::Node, node).is_updated.then_some(Value::DONE)?
+                description.metadata(Kind::Node, node).has_installed_updates.then_some(Value::DONE)?
             }
             Setting::Other { kind, name, key: "" } => {
                 description.has(*kind, name).then_some(Value::PRESENT)?
@@ -194,12 +194,12 @@ impl LiveCluster {
     fn read_property(&self, name: &str, property: &Property) -> Option<Value> {
         let object = self.description.get(property.of, name);
         let (row, noted) = (
-            property.key_row(),
-            self.description.metadata(property.of, name).defaults.get(&property.estate_key()),
+            property.key_definition(),
+            self.description.metadata(property.of, name).default_values.get(&property.estate_key()),
         );
         let number = match (&object[property.estate_key()], row.default) {
             _ if object.is_null() && property.of != Kind::Cluster => return None,
-            (stated, _) if property.is_list() => return Some(Value::Set(list_texts(stated))),
+            (stated, _) if property.is_list() => return Some(Value::Set(list_as_strings(stated))),
             (Json::Null, _)
                 if row.value_type == ValueType::Flag
                     && !row.exists_in_release(self.estate().cluster.windows) =>
@@ -209,15 +209,15 @@ impl LiveCluster {
             (Json::Null, DefaultValue::Number(number)) => {
                 noted.and_then(Json::as_u64).unwrap_or(number.into())
             }
-            (Json::Null, DefaultValue::FromCluster(_, read)) => read(&self.estate().cluster),
-            (Json::Null, DefaultValue::FromResource(_, read)) => {
+            (Json::Null, DefaultValue::FromClusterModel(_, read)) => read(&self.estate().cluster),
+            (Json::Null, DefaultValue::FromResourceModel(_, read)) => {
                 read(&self.estate().resources[self.resource(name).ok()?])
             }
             (Json::Null, _) => {
                 return Some(Value::Text(noted?.as_str()?.to_owned()));
             }
             (stated, _) if property.is_number() => {
-                return property.estate_key().stored_number(stated).map(Value::Number);
+                return property.estate_key().to_windows_number(stated).map(Value::Number);
             }
             (stated, _) => {
                 return Some(Value::Text(stated.as_str().map_or_else(|| stated.to_string(), str::to_owned)));
@@ -226,32 +226,32 @@ impl LiveCluster {
         number.try_into().ok().map(Value::Number)
     }
 
-    fn service_table(&self, node: &str, service: &str) -> &Json {
+    fn installed_service_table(&self, node: &str, service: &str) -> &Json {
         list_items(&self.description.get(Kind::Node, node)[Key::Services])
             .iter()
             .find(|installed| same_name(text_or_empty(&installed[Key::InstalledService]), service))
             .unwrap_or(&Json::Null)
     }
 
-    /// Whether a property is unknown because the whole command output that has it was not imported. `import`
-    /// lists only some keys of such an output under `unknown`.
-    fn is_in_unread_listing(&self, name: &str, property: &Property) -> bool {
+    /// Whether a property is unknown because the PowerShell output that would show it was not imported. In
+    /// that case `import` marks only some of the output's estate keys as `unknown`.
+    fn is_from_missing_export(&self, name: &str, property: &Property) -> bool {
         let object = self.description.get(property.of, name);
-        let mut marker_keys = property
-            .of
-            .keys()
-            .filter(|key| key.row().represents_listing && key.row().read_by == property.key_row().read_by);
+        let mut marker_keys = property.of.keys().filter(|key| {
+            key.row().stands_for_whole_export
+                && key.row().export_source == property.key_definition().export_source
+        });
         // Some listings of roles have the failover policy, and lack only the lists.
         let has_policy = property.of == Kind::Role && !object[Key::FailoverPeriod].is_null();
         object[property.estate_key()].is_null()
             && !has_policy
-            && marker_keys.any(|key| self.description.is_unread(name, key))
+            && marker_keys.any(|key| self.description.is_marked_unknown(name, key))
     }
 
     /// Whether the estate determines the value of a setting, either explicitly or through a default.
     pub fn is_known(&self, setting: &Setting) -> bool {
         let description = &self.description;
-        let was_read = |name: &str, key| !description.is_unread(name, key);
+        let was_read = |name: &str, key| !description.is_marked_unknown(name, key);
         let has = |name: &str, key| description.has_explicit_value(name, key) || was_read(name, key);
         let lists = |kind: Kind, name: &str| {
             description.has(kind, name) || kind.table_key().is_none_or(|all| was_read("", all))
@@ -265,7 +265,7 @@ impl LiveCluster {
             Setting::State(name) => has(name, Key::ResourceState),
             Setting::Property(name, property) => {
                 has(name, property.estate_key())
-                    && !self.is_in_unread_listing(name, property)
+                    && !self.is_from_missing_export(name, property)
                     && (property.has_default()
                         || exists()
                         || has(name, Key::Type)
@@ -281,7 +281,7 @@ impl LiveCluster {
                 exists() || was_read("", Key::Checkpoints) || !description.has(Kind::Resource, resource)
             }
             Setting::StartType { node, service } | Setting::Service { node, service } => {
-                !self.service_table(node, service).is_null() || was_read(node, Key::Services)
+                !self.installed_service_table(node, service).is_null() || was_read(node, Key::Services)
             }
             Setting::ServiceAccount { node, service } => {
                 exists() || self.service(node, service).is_err() && was_read(node, Key::Services)
@@ -299,13 +299,13 @@ impl LiveCluster {
                     || was_read(volume.name(), volume.files_key())
                         && (volume.kind() == Kind::Node || has(volume.name(), Key::Volumes))
             }
-            Setting::Rights { volume, path, .. } => description.are_rights_known(volume, path),
+            Setting::Rights { volume, path, .. } => description.are_folder_rights_known(volume, path),
             Setting::Update(_)
-            | Setting::Replica(_)
-            | Setting::Instance { .. }
-            | Setting::Files { .. }
-            | Setting::FilePaths(_) => true,
-            Setting::Name { kind, old, new } => lists(*kind, old) || lists(*kind, new),
+            | Setting::ReplicaTaskDone(_)
+            | Setting::InstanceSetupOnNode { .. }
+            | Setting::DiskFilesMoved { .. }
+            | Setting::SqlFilePathsUpdated(_) => true,
+            Setting::ObjectName { kind, old, new } => lists(*kind, old) || lists(*kind, new),
             Setting::Other { kind, name, key: "" } => lists(*kind, name),
             Setting::Other { name, .. } => setting.key().is_some_and(|key| has(name, key)),
         }

@@ -28,17 +28,22 @@ impl LiveCluster {
             }
         };
         let mut next = self.snapshot();
-        let mut object = next.remove(kind, old);
-        object.keys[kind.name_key()] = json!(new);
+        let mut object = next.remove_object(kind, old);
+        object.estate_table[kind.name_key()] = json!(new);
         // The DNS name defaults to the resource's name, so it is made explicit to keep it unchanged.
-        if object.keys[Key::DnsName].is_null()
-            && let Some(dns_name) = object.metadata.defaults.remove(&Key::DnsName)
+        if object.estate_table[Key::DnsName].is_null()
+            && let Some(dns_name) = object.metadata.default_values.remove(&Key::DnsName)
         {
-            object.keys[Key::DnsName] = dns_name;
+            object.estate_table[Key::DnsName] = dns_name;
         }
-        next.insert(kind, object);
+        next.insert_object(kind, object);
         for ((object_kind, _), object) in &mut next.objects {
-            for_each_reference(&mut Arc::make_mut(object).keys, &mut object_kind.keys(), meaning, &rename);
+            for_each_name_reference(
+                &mut Arc::make_mut(object).estate_table,
+                &mut object_kind.keys(),
+                meaning,
+                &rename,
+            );
         }
         let mut renamed = self.clone();
         renamed.simulation.rename(|estate| match kind {
@@ -49,14 +54,15 @@ impl LiveCluster {
             }
             _ => estate.cluster.networks.iter_mut().for_each(|item| rename(&mut item.name)),
         });
-        renamed.commit(next)?;
+        renamed.commit_description(next)?;
         *self = renamed;
         Ok(())
     }
 }
 
-/// Calls `edit` on each string of the kind `meaning` under these keys, including in nested tables.
-fn for_each_reference(
+/// Calls `edit` on each string under these estate keys that is of the kind `meaning`, such as a role name,
+/// including in nested tables.
+fn for_each_name_reference(
     table: &mut Json,
     keys: &mut dyn Iterator<Item = Key>,
     meaning: StringKind,
@@ -64,17 +70,19 @@ fn for_each_reference(
 ) {
     for key in keys {
         let Some(value) = table.get_mut(key.name()) else { continue };
-        for_each_item(value, &mut |item| match (key.row().value_type, item) {
-            (ValueType::Table(inner), item) => for_each_reference(item, &mut inner.keys(), meaning, edit),
+        for_each_array_item(value, &mut |item| match (key.row().value_type, item) {
+            (ValueType::Table(inner), item) => {
+                for_each_name_reference(item, &mut inner.keys(), meaning, edit);
+            }
             (form, Json::String(name)) if form.string_kind() == Some(meaning) => edit(name),
             _ => {}
         });
     }
 }
 
-fn for_each_item(value: &mut Json, visit: &mut dyn FnMut(&mut Json)) {
+fn for_each_array_item(value: &mut Json, visit: &mut dyn FnMut(&mut Json)) {
     match value {
-        Json::Array(items) => items.iter_mut().for_each(|item| for_each_item(item, visit)),
+        Json::Array(items) => items.iter_mut().for_each(|item| for_each_array_item(item, visit)),
         single => visit(single),
     }
 }

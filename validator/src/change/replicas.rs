@@ -10,9 +10,9 @@ use callboard_sim::model::time::Millis;
 use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::{Description, Kind};
+use super::description::{ClusterDescription, Kind};
 use super::object::{list_items, list_items_mut, text_or_empty};
-use crate::document::keys::{Key, UNKNOWN_KEY};
+use crate::document::keys::{Key, UNREAD_KEYS_LIST_KEY};
 use crate::words::keywords::same_word;
 use crate::words::names::same_name;
 
@@ -37,10 +37,11 @@ pub struct ReplicaTask {
 pub enum ReplicaOperation {
     /// Changes the availability or failover mode (`MODIFY REPLICA`).
     SetMode { from: ModeChange, to: ModeChange },
-    /// Waits until the replica is synchronized, before the failover with this sequence number.
+    /// Waits until the replica is synchronized, in preparation for a planned failover. The number tells the
+    /// failovers of one plan apart.
     Synchronize(usize),
     /// Changes any other key of the replica. Null means that the key is omitted.
-    SetKey { key: Key, from: Json, to: Json },
+    SetEstateKey { key: Key, from: Json, to: Json },
     /// Adds the replica that this estate table describes (`ADD REPLICA`).
     Add(Json),
     /// Removes the replica that this estate table describes (`REMOVE REPLICA`).
@@ -54,7 +55,7 @@ impl ReplicaOperation {
         Some(match self.clone() {
             Self::SetMode { from, to } => Self::SetMode { from: to, to: from },
             Self::Synchronize(_) => return None,
-            Self::SetKey { key, from, to } => Self::SetKey { key, from: to, to: from },
+            Self::SetEstateKey { key, from, to } => Self::SetEstateKey { key, from: to, to: from },
             Self::Add(table) => Self::Remove(table),
             Self::Remove(table) => Self::Add(table),
         })
@@ -71,7 +72,7 @@ impl fmt::Display for ReplicaTask {
             ReplicaOperation::Synchronize(number) => {
                 write!(f, "Wait for the replica {replica} of {group} before failover {number}")
             }
-            ReplicaOperation::SetKey { key, .. } => {
+            ReplicaOperation::SetEstateKey { key, .. } => {
                 write!(f, "Change of {} of the replica {replica} of {group}", key.name())
             }
             ReplicaOperation::Add(_) => write!(f, "Addition of the replica {replica} to {group}"),
@@ -85,7 +86,7 @@ fn is_table_of_replica(table: &Json, group: &str, replica: &str) -> bool {
         && same_name(text_or_empty(&table[Key::ReplicaServerName]), replica)
 }
 
-impl Description {
+impl ClusterDescription {
     /// Returns the estate table of a replica. Null if there is no such replica.
     pub fn replica_table(&self, group: &str, replica: &str) -> &Json {
         let mut all = list_items(self.value("", Key::Replicas)).iter();
@@ -146,7 +147,7 @@ impl LiveCluster {
             None => return Ok(()),
             Some(ReplicaOperation::SetMode { to, .. }) => self.set_replica_mode(work, to)?,
             Some(ReplicaOperation::Synchronize(_)) => self.wait_until_synchronized(work)?,
-            Some(ReplicaOperation::SetKey { key, to, .. }) => self.set_replica_key(work, key, to)?,
+            Some(ReplicaOperation::SetEstateKey { key, to, .. }) => self.set_replica_key(work, key, to)?,
             Some(ReplicaOperation::Add(table)) => {
                 let mut next = self.snapshot();
                 next.replicas_mut().push(table);
@@ -159,14 +160,18 @@ impl LiveCluster {
                 next
             }
         };
-        self.commit(next)
+        self.commit_description(next)
     }
 
-    fn set_replica_mode(&mut self, work: &ReplicaTask, change: ModeChange) -> Result<Description, Refusal> {
+    fn set_replica_mode(
+        &mut self,
+        work: &ReplicaTask,
+        change: ModeChange,
+    ) -> Result<ClusterDescription, Refusal> {
         let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
         let (availability_group, node) = (view.group.resource, view.replica_node(replica));
         let state = *view.world.replica(replica);
-        self.order(&Action::ModifyReplica { availability_group, node, change })?;
+        self.start_action(&Action::ModifyReplica { availability_group, node, change })?;
         let (mut next, (key, value)) = (self.snapshot(), change.key_and_value());
         next.set_replica_value(work, key, json!(value));
         // A stated SYNCHRONIZING is normal for an asynchronous replica, but marks a synchronous one as
@@ -174,14 +179,14 @@ impl LiveCluster {
         if let ModeChange::Availability(mode) = change
             && !state.is_suspended
         {
-            let stays_behind = state.stays_behind && mode == AvailabilityMode::SynchronousCommit;
+            let stays_behind = state.never_synchronizes && mode == AvailabilityMode::SynchronousCommit;
             let stated = stays_behind.then_some(SynchronizationState::Synchronizing.name());
             next.set_replica_value(work, Key::SynchronizationState.name(), json!(stated));
         }
         Ok(next)
     }
 
-    fn wait_until_synchronized(&mut self, work: &ReplicaTask) -> Result<Description, Refusal> {
+    fn wait_until_synchronized(&mut self, work: &ReplicaTask) -> Result<ClusterDescription, Refusal> {
         self.simulate(|simulation| simulation.settle(MAX_CATCH_UP_TIME));
         let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
         if !view.is_replica_up(replica) || !view.has_all_commits(replica) {
@@ -194,26 +199,31 @@ impl LiveCluster {
         }
         // Whoever waited has now seen the state, so it is no longer unknown.
         let mut next = self.snapshot();
-        next.set_replica_value(work, UNKNOWN_KEY, Json::Null);
+        next.set_replica_value(work, UNREAD_KEYS_LIST_KEY, Json::Null);
         Ok(next)
     }
 
-    fn set_replica_key(&mut self, work: &ReplicaTask, key: Key, value: Json) -> Result<Description, Refusal> {
+    fn set_replica_key(
+        &mut self,
+        work: &ReplicaTask,
+        key: Key,
+        value: Json,
+    ) -> Result<ClusterDescription, Refusal> {
         let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
         let (availability_group, node) = (view.group.resource, view.replica_node(replica));
         if key == Key::SynchronizationState
             && !same_word(text_or_empty(&value), SynchronizationState::NotSynchronizing.name())
         {
-            self.order(&Action::ResumeReplica { availability_group, node })?;
+            self.start_action(&Action::ResumeReplica { availability_group, node })?;
         }
         let mut next = self.snapshot();
         next.set_replica_value(work, key.name(), value);
         Ok(next)
     }
 
-    /// Removes from a snapshot the possible and preferred owners that SQL Server has since overwritten
-    /// (`ag:AG-40`).
-    pub(super) fn drop_replaced_owners(&self, snapshot: &mut Description) {
+    /// Removes from a copy of the cluster description the possible and preferred owners that SQL Server has
+    /// since overwritten (`ag:AG-40`).
+    pub(super) fn drop_overwritten_owner_lists(&self, snapshot: &mut ClusterDescription) {
         let (estate, world) = (self.estate(), self.simulation.world());
         for group in &estate.availability_groups {
             let (resource, state) =

@@ -62,18 +62,19 @@ pub enum Setting {
     Rights { volume: Volume, path: String, account: String },
     /// Whether a node has had its updates installed and has been restarted.
     Update(String),
-    /// An estate key that no generated command changes. An empty key means the existence of the whole object.
+    /// An estate key that callboard has no PowerShell command to change. An empty key means the existence of
+    /// the whole object.
     Other { kind: Kind, name: String, key: &'static str },
     /// The current name of a role, resource or network that is being renamed.
-    Name { kind: Kind, old: String, new: String },
+    ObjectName { kind: Kind, old: String, new: String },
     /// Whether SQL Server Setup has added a node to a failover cluster instance.
-    Instance { node: String, resource: String },
+    InstanceSetupOnNode { node: String, resource: String },
     /// Whether a person has moved the files of a disk to other disks.
-    Files { from: String, to: Vec<String> },
+    DiskFilesMoved { from: String, to: Vec<String> },
     /// Whether a person has given an instance of SQL Server the new paths of its files.
-    FilePaths(String),
+    SqlFilePathsUpdated(String),
     /// Whether a person has completed a manual task on a replica of an availability group.
-    Replica(Box<ReplicaTask>),
+    ReplicaTaskDone(Box<ReplicaTask>),
 }
 
 impl Setting {
@@ -111,11 +112,11 @@ impl Setting {
     }
 
     /// Returns when a new value takes effect. Commands such as a move or restart begin immediately.
-    pub fn effect(&self) -> SettingEffect {
+    pub fn when_effective(&self) -> SettingEffect {
         match (self.key(), self) {
-            (Some(key), _) => key.row().effect,
-            (None, Setting::Other { .. }) => SettingEffect::NotSimulated,
-            (None, _) => SettingEffect::AtOnce,
+            (Some(key), _) => key.row().takes_effect,
+            (None, Setting::Other { .. }) => SettingEffect::InterruptionNotSimulated,
+            (None, _) => SettingEffect::AppliesImmediately,
         }
     }
 }
@@ -153,11 +154,13 @@ impl fmt::Display for Setting {
             Setting::Rights { volume, path, account } => {
                 write!(f, "Rights of {account} in {path} on {}", volume.name())
             }
-            Setting::Name { kind, old, .. } => write!(f, "Name of the {} {old}", kind.word()),
-            Setting::Instance { node, resource } => write!(f, "Installation of {resource} on {node}"),
-            Setting::Files { from, .. } => write!(f, "Move of the files of {from}"),
-            Setting::FilePaths(resource) => write!(f, "New file paths in {resource}"),
-            Setting::Replica(work) => write!(f, "{work}"),
+            Setting::ObjectName { kind, old, .. } => write!(f, "Name of the {} {old}", kind.word()),
+            Setting::InstanceSetupOnNode { node, resource } => {
+                write!(f, "Installation of {resource} on {node}")
+            }
+            Setting::DiskFilesMoved { from, .. } => write!(f, "Move of the files of {from}"),
+            Setting::SqlFilePathsUpdated(resource) => write!(f, "New file paths in {resource}"),
+            Setting::ReplicaTaskDone(work) => write!(f, "{work}"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.word()),
             Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),
@@ -224,13 +227,14 @@ pub struct TextFile {
     pub is_utf16: bool,
 }
 
-/// The value of a [`Setting`]. Its `Display` text equals what the change script reads from a real cluster.
+/// The value of a [`Setting`]. Its `Display` text equals what the PowerShell script that `plan` generates
+/// reads from a real cluster.
 #[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs, reason = "the fields are names")]
 pub enum Value {
     /// The object or value does not exist in the cluster.
     None,
-    /// The value was not read from the real cluster.
+    /// A setting's value that is unknown, because it was not exported from the real cluster.
     Unknown,
     /// A fixed keyword for a state, such as [`Value::ONLINE`].
     Word(&'static str),
@@ -252,7 +256,7 @@ pub enum Value {
     File(TextFile),
     /// The data of an existing registry value.
     Data(RegistryData),
-    /// The JSON value of any other estate key.
+    /// The JSON value of an estate key that has no variant of its own.
     Other(serde_json::Value),
 }
 
@@ -291,7 +295,8 @@ impl Value {
     }
 }
 
-/// Sorts names like `StringComparer.OrdinalIgnoreCase`, as the change script does, and joins them.
+/// Sorts names like `StringComparer.OrdinalIgnoreCase`, as the generated PowerShell script does, and joins
+/// them.
 fn sort_and_join(mut names: Vec<String>, separator: &str) -> String {
     let capital = |letter: char| {
         let mut all = letter.to_uppercase();
@@ -302,15 +307,15 @@ fn sort_and_join(mut names: Vec<String>, separator: &str) -> String {
 }
 
 /// Formats a JSON value as text, with lists and keys sorted so that their order does not matter.
-fn canonical_text(json: &serde_json::Value) -> String {
+fn sorted_json_text(json: &serde_json::Value) -> String {
     match json {
         serde_json::Value::Null => String::new(),
         serde_json::Value::String(text) => text.clone(),
-        serde_json::Value::Array(items) => sort_and_join(items.iter().map(canonical_text).collect(), ", "),
+        serde_json::Value::Array(items) => sort_and_join(items.iter().map(sorted_json_text).collect(), ", "),
         serde_json::Value::Object(table) => format!(
             "({})",
             sort_and_join(
-                table.iter().map(|(key, value)| format!("{key} {}", canonical_text(value))).collect(),
+                table.iter().map(|(key, value)| format!("{key} {}", sorted_json_text(value))).collect(),
                 "; "
             )
         ),
@@ -350,7 +355,7 @@ impl fmt::Display for Value {
                 hash[..6].iter().fold("content ".to_owned(), |text, byte| format!("{text}{byte:02X}"))
             }
             Value::Data(data) => data.text.clone(),
-            Value::Other(json) => canonical_text(json),
+            Value::Other(json) => sorted_json_text(json),
         };
         f.write_str(if text.is_empty() { "none" } else { &text })
     }

@@ -4,9 +4,10 @@ use callboard_sim::model::registry::is_at_or_below;
 use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::Description;
+use super::description::ClusterDescription;
 use super::object::{
-    FolderOrigin, find_or_insert_table, json_table, list_items, list_items_mut, list_texts, text_or_empty,
+    FolderOrigin, find_or_insert_table, json_table, list_as_strings, list_items, list_items_mut,
+    text_or_empty,
 };
 use super::setting::{Setting, TextFile, Value, Volume};
 use crate::document::keys::Key;
@@ -54,56 +55,59 @@ pub fn parent_of(path: &str) -> Option<&str> {
 }
 
 /// Returns the `path` of a `file` or `folder` table.
-pub(super) fn table_path(table: &Json) -> &str {
+pub(super) fn path_of_entry(table: &Json) -> &str {
     text_or_empty(&table[Key::FilePath])
 }
 
-fn has_path(table: &Json, path: &str) -> bool {
-    canonical(table_path(table)) == canonical(path)
+fn entry_has_path(table: &Json, path: &str) -> bool {
+    canonical(path_of_entry(table)) == canonical(path)
 }
 
 fn is_within_folder(table: &Json, folder: &str) -> bool {
-    is_at_or_below(&canonical(table_path(table)), &canonical(folder))
+    is_at_or_below(&canonical(path_of_entry(table)), &canonical(folder))
 }
 
 /// Finds the table with this path in a list, and adds it if it is missing.
 fn find_or_insert_path<'a>(list: &'a mut Json, path: &str) -> &'a mut Json {
-    let spelled =
-        list_items(list).iter().find(|table| has_path(table, path)).map_or(path, table_path).to_owned();
+    let spelled = list_items(list)
+        .iter()
+        .find(|table| entry_has_path(table, path))
+        .map_or(path, path_of_entry)
+        .to_owned();
     find_or_insert_table(list, Key::FilePath, &spelled)
 }
 
-impl Description {
-    fn volume_entries(&self, volume: &Volume, list: Key) -> &[Json] {
+impl ClusterDescription {
+    fn file_or_folder_entries(&self, volume: &Volume, list: Key) -> &[Json] {
         list_items(self.value(volume.name(), list))
     }
 
-    fn volume_entries_mut(&mut self, volume: &Volume, list: Key) -> &mut Json {
+    fn file_or_folder_entries_mut(&mut self, volume: &Volume, list: Key) -> &mut Json {
         &mut self.table_mut(volume.kind(), volume.name())[list]
     }
 
     fn add_folder(&mut self, volume: &Volume, path: &str, origin: FolderOrigin) {
-        find_or_insert_path(self.volume_entries_mut(volume, volume.folders_key()), path);
+        find_or_insert_path(self.file_or_folder_entries_mut(volume, volume.folders_key()), path);
         self.metadata_mut(volume.kind(), volume.name()).new_folders.entry(canonical(path)).or_insert(origin);
     }
 
     fn folder_table(&self, volume: &Volume, path: &str) -> &Json {
-        self.volume_entries(volume, volume.folders_key())
+        self.file_or_folder_entries(volume, volume.folders_key())
             .iter()
-            .find(|folder| has_path(folder, path))
+            .find(|folder| entry_has_path(folder, path))
             .unwrap_or(&Json::Null)
     }
 
     fn has_folder(&self, volume: &Volume, path: &str) -> bool {
-        self.volume_entries(volume, volume.folders_key())
+        self.file_or_folder_entries(volume, volume.folders_key())
             .iter()
-            .chain(self.volume_entries(volume, volume.files_key()))
+            .chain(self.file_or_folder_entries(volume, volume.files_key()))
             .any(|table| is_within_folder(table, path))
     }
 
     /// Returns the names of the SSIS packages in a folder.
     pub fn packages(&self, volume: &Volume, path: &str) -> Vec<String> {
-        list_texts(&self.folder_table(volume, path)[Key::FolderPackages])
+        list_as_strings(&self.folder_table(volume, path)[Key::FolderPackages])
     }
 
     /// Whether the estate lists the files or folders of a node or disk.
@@ -115,10 +119,10 @@ impl Description {
     /// Lists the settings for the folders, folder rights and files of a volume.
     pub fn contents(&self, volume: &Volume) -> Vec<Setting> {
         let path = |table: &Json| {
-            paths::expand(table_path(table)).replace('/', "\\").trim_end_matches('\\').to_owned()
+            paths::expand(path_of_entry(table)).replace('/', "\\").trim_end_matches('\\').to_owned()
         };
         let mut all = Vec::new();
-        for folder in self.volume_entries(volume, volume.folders_key()) {
+        for folder in self.file_or_folder_entries(volume, volume.folders_key()) {
             all.push(Setting::Folder(volume.clone(), path(folder)));
             all.extend(list_items(&folder[Key::Grants]).iter().map(|grant| Setting::Rights {
                 volume: volume.clone(),
@@ -127,36 +131,37 @@ impl Description {
             }));
         }
         all.extend(
-            self.volume_entries(volume, volume.files_key())
+            self.file_or_folder_entries(volume, volume.files_key())
                 .iter()
                 .map(|file| Setting::File(volume.clone(), path(file))),
         );
         all
     }
 
-    /// Returns the value of a setting from [`Description::contents`], whether or not its disk is online.
+    /// Returns the value of a folder, file or folder rights setting from
+    /// [`ClusterDescription::contents`], whether or not its disk is online.
     pub fn content(&self, setting: &Setting) -> Option<Value> {
         match setting {
             Setting::Folder(volume, path) => self.has_folder(volume, path).then_some(Value::PRESENT),
-            Setting::File(volume, path) => {
-                self.volume_entries(volume, volume.files_key()).iter().find(|file| has_path(file, path)).map(
-                    |file| {
-                        let empty = TextFile { text: String::new(), is_utf16: false };
-                        Value::File(self.stored_file(file).cloned().unwrap_or(empty))
-                    },
-                )
-            }
+            Setting::File(volume, path) => self
+                .file_or_folder_entries(volume, volume.files_key())
+                .iter()
+                .find(|file| entry_has_path(file, path))
+                .map(|file| {
+                    let empty = TextFile { text: String::new(), is_utf16: false };
+                    Value::File(self.stored_file(file).cloned().unwrap_or(empty))
+                }),
             Setting::Rights { volume, path, account } => {
                 list_items(&self.folder_table(volume, path)[Key::Grants])
                     .iter()
                     .find(|grant| same_account(text_or_empty(&grant[Key::GrantTo]), account))
-                    .map(|grant| Value::Text(format_icacls_rights(&list_texts(&grant[Key::Rights]))))
+                    .map(|grant| Value::Text(format_icacls_rights(&list_as_strings(&grant[Key::Rights]))))
             }
             _ => None,
         }
     }
 
-    pub(super) fn are_rights_known(&self, volume: &Volume, path: &str) -> bool {
+    pub(super) fn are_folder_rights_known(&self, volume: &Volume, path: &str) -> bool {
         !self.has_folder(volume, path) || !self.folder_table(volume, path)[Key::Grants].is_null()
     }
 
@@ -198,25 +203,25 @@ impl LiveCluster {
         &mut self,
         volume: &Volume,
         path: &str,
-        edit: &dyn Fn(&mut Description),
+        edit: &dyn Fn(&mut ClusterDescription),
     ) -> Result<(), Refusal> {
         self.require_powered_on(self.mounted_on(volume)?)?;
         let mut next = self.snapshot();
         edit(&mut next);
         // A folder still exists after its last file is deleted.
         if let Some(parent) = parent_of(path).filter(|parent| !next.has_folder(volume, parent)) {
-            next.add_folder(volume, parent, FolderOrigin::Emptied);
+            next.add_folder(volume, parent, FolderOrigin::LastFileDeleted);
         }
-        self.commit(next)
+        self.commit_description(next)
     }
 
     pub(super) fn set_folder(&mut self, volume: &Volume, path: &str, exists: bool) -> Result<(), Refusal> {
         self.edit_volume(volume, path, &|next| {
             if exists {
-                return next.add_folder(volume, path, FolderOrigin::Created);
+                return next.add_folder(volume, path, FolderOrigin::CreatedByCommand);
             }
             for list in [volume.files_key(), volume.folders_key()] {
-                list_items_mut(next.volume_entries_mut(volume, list))
+                list_items_mut(next.file_or_folder_entries_mut(volume, list))
                     .retain(|table| !is_within_folder(table, path));
             }
             let folders = &mut next.metadata_mut(volume.kind(), volume.name()).new_folders;
@@ -231,10 +236,11 @@ impl LiveCluster {
                     (Key::FilePath, json!(path)),
                     (Key::FileFrom, next.store_file(file.clone())),
                 ]);
-                *find_or_insert_path(next.volume_entries_mut(volume, volume.files_key()), path) = file;
+                *find_or_insert_path(next.file_or_folder_entries_mut(volume, volume.files_key()), path) =
+                    file;
             }
-            _ => list_items_mut(next.volume_entries_mut(volume, volume.files_key()))
-                .retain(|file| !has_path(file, path)),
+            _ => list_items_mut(next.file_or_folder_entries_mut(volume, volume.files_key()))
+                .retain(|file| !entry_has_path(file, path)),
         })
     }
 
@@ -256,7 +262,7 @@ impl LiveCluster {
             .collect();
         self.edit_volume(volume, path, &|next| {
             let grants = list_items_mut(
-                &mut find_or_insert_path(next.volume_entries_mut(volume, volume.folders_key()), path)
+                &mut find_or_insert_path(next.file_or_folder_entries_mut(volume, volume.folders_key()), path)
                     [Key::Grants],
             );
             grants.retain(|grant| !same_account(text_or_empty(&grant[Key::GrantTo]), account));

@@ -8,7 +8,7 @@ use callboard_sim::model::scenario::{Action, ResumeFailback, StartKind, StopKind
 use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind};
+use super::description::{AVAILABLE_STORAGE, CORE_ROLE, ClusterDescription, Kind};
 use super::object::{ClusterObject, json_table, text_or_empty};
 use super::setting::{Setting, Value, Witness};
 use super::write::value_to_json;
@@ -17,7 +17,7 @@ use crate::words::names::{folded, same_name};
 
 impl LiveCluster {
     fn run_action_until_stable(&mut self, action: &Action) -> Result<(), Refusal> {
-        self.order(action)?;
+        self.start_action(action)?;
         self.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
         Ok(())
     }
@@ -35,10 +35,10 @@ impl LiveCluster {
             _ if *to == Value::PAUSED => Action::Drain { node, to: None, force: false },
             _ => Action::Resume { node, failback: Some(ResumeFailback::No) },
         };
-        self.order(&action)
+        self.start_action(&action)
     }
 
-    /// Adds a node. If there is no spare of that name, it is assumed to be set up like the first node.
+    /// Adds a node. If no template of that name was given, it is assumed to be set up like the first node.
     fn add_node(&mut self, name: &str) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         let first = self.estate().cluster.nodes.as_slice()[0].name.as_str();
@@ -48,11 +48,14 @@ impl LiveCluster {
         let is_free =
             |number: &u64| self.estate().cluster.nodes.iter().all(|other| u64::from(other.number) != *number);
         node.metadata.node_id = node.metadata.node_id.into_iter().chain(1..).find(is_free);
-        if !node.keys[Key::NodeId].is_null() {
-            node.keys[Key::NodeId] = json!(node.metadata.node_id);
+        if !node.estate_table[Key::NodeId].is_null() {
+            node.estate_table[Key::NodeId] = json!(node.metadata.node_id);
         }
-        (node.keys[Key::NodeName], node.keys[Key::NodeState], node.keys[Key::NodeWeight]) =
-            (json!(name), Json::Null, Json::Null);
+        (
+            node.estate_table[Key::NodeName],
+            node.estate_table[Key::NodeState],
+            node.estate_table[Key::NodeWeight],
+        ) = (json!(name), Json::Null, Json::Null);
         for network in next.names(Kind::Network) {
             let is_attached = match &node.metadata.networks_before_eviction {
                 Some(earlier) => earlier.contains(&network),
@@ -73,8 +76,8 @@ impl LiveCluster {
         next.registries.extend(
             source.registries.get(&folded(template)).map(|registry| (folded(name), Arc::clone(registry))),
         );
-        next.insert(Kind::Node, node);
-        self.commit(next)
+        next.insert_object(Kind::Node, node);
+        self.commit_description(next)
     }
 
     fn evict_node(&mut self, name: &str) -> Result<(), Refusal> {
@@ -88,7 +91,7 @@ impl LiveCluster {
             self.run_action_until_stable(&Action::NodeStop { node, how: StopKind::ClusterService })?;
         }
         let mut next = self.snapshot();
-        let mut machine = next.remove(Kind::Node, name);
+        let mut machine = next.remove_object(Kind::Node, name);
         let networks = self.estate().cluster.networks.iter().filter(|network| network.nodes.contains(node));
         machine.metadata.networks_before_eviction =
             Some(networks.map(|network| network.name.clone()).collect());
@@ -113,23 +116,23 @@ impl LiveCluster {
         }
         let spare = Arc::make_mut(&mut self.spare);
         spare.registries.extend(next.registries.remove_entry(&folded(name)));
-        spare.insert(Kind::Node, machine);
-        self.commit(next)
+        spare.insert_object(Kind::Node, machine);
+        self.commit_description(next)
     }
 
     pub(super) fn set_object_exists(&mut self, kind: Kind, name: &str, exists: bool) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         match (exists, self.spare.object(kind, name)) {
             (true, None) => next.add_empty_object(kind, name),
-            (true, Some(spare)) => next.insert(kind, spare.clone()),
+            (true, Some(spare)) => next.insert_object(kind, spare.clone()),
             (false, _) => {
-                let removed = next.remove(kind, name);
-                self.commit(next)?;
-                Arc::make_mut(&mut self.spare).insert(kind, removed);
+                let removed = next.remove_object(kind, name);
+                self.commit_description(next)?;
+                Arc::make_mut(&mut self.spare).insert_object(kind, removed);
                 return Ok(());
             }
         }
-        self.commit(next)
+        self.commit_description(next)
     }
 
     pub(super) fn set_role_exists(&mut self, name: &str, exists: bool) -> Result<(), Refusal> {
@@ -143,12 +146,12 @@ impl LiveCluster {
             if !self.estate().groups[self.role(name)?].resources.is_empty() {
                 return Err(Refusal(format!("the role {name} still has resources")));
             }
-            next.remove(Kind::Role, name);
+            next.remove_object(Kind::Role, name);
         }
-        self.commit(next)
+        self.commit_description(next)
     }
 
-    pub(super) fn set_resource(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
+    pub(super) fn add_move_or_remove_resource(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
         if matches!(self.read(&Setting::Witness), Value::Witness(_, witness) if same_name(&witness, name)) {
             return Err(Refusal(format!("{name} is the witness")));
         }
@@ -163,8 +166,9 @@ impl LiveCluster {
             (resource, _) => self.change_atomically(|cluster| {
                 cluster.run_action_until_stable(&Action::OfflineResource(resource?))?;
                 let mut next = cluster.snapshot();
-                Arc::make_mut(&mut cluster.spare).insert(Kind::Resource, remove_resource(&mut next, name));
-                cluster.commit(next)
+                Arc::make_mut(&mut cluster.spare)
+                    .insert_object(Kind::Resource, remove_resource(&mut next, name));
+                cluster.commit_description(next)
             }),
         }
     }
@@ -180,24 +184,24 @@ impl LiveCluster {
         if let Some(spare) =
             self.spare.object(Kind::Resource, name).filter(|_| same_name(self.spare.type_of(name), kind))
         {
-            let kept = [ChangedBy::Nobody, ChangedBy::Person]
+            let kept = [ChangedBy::Nobody, ChangedBy::Administrator]
                 .into_iter()
                 .flat_map(|who| Kind::Resource.keys_changed_by(who));
             // A disk that was taken out of the cluster still has its files.
             let contents =
                 [Key::DiskFiles, Key::DiskFolders].into_iter().filter(|_| spare.metadata.was_removed);
             for key in kept.chain(contents) {
-                resource.keys[key] = spare.keys[key].clone();
+                resource.estate_table[key] = spare.estate_table[key].clone();
             }
             resource.metadata.new_folders.clone_from(&spare.metadata.new_folders);
         }
-        next.insert(Kind::Resource, resource);
-        self.commit(next)
+        next.insert_object(Kind::Resource, resource);
+        self.commit_description(next)
     }
 
     /// Returns the exact name of a role. Adds one of the two built-in roles to the description if it is
     /// missing.
-    fn resolve_or_add_role(&self, next: &mut Description, role: &str) -> Result<String, Refusal> {
+    fn resolve_or_add_role(&self, next: &mut ClusterDescription, role: &str) -> Result<String, Refusal> {
         match (self.role(role), [CORE_ROLE, AVAILABLE_STORAGE].into_iter().find(|name| same_name(name, role)))
         {
             (Err(_), Some(name)) => {
@@ -234,7 +238,7 @@ impl LiveCluster {
             next.set_value(&member.name, Key::OwnerGroup, json!(to));
             connected.extend(member.depends_on.providers().chain(member.dependents.iter().copied()));
         }
-        self.commit(next)
+        self.commit_description(next)
     }
 
     /// Changes the witness as `Set-ClusterQuorum` does: creates or removes a share resource, and moves a disk
@@ -260,14 +264,14 @@ impl LiveCluster {
         if quorum_type == "DiskOnly" || next.has_explicit_value("", Key::QuorumType) {
             next.set_value("", Key::QuorumType, json!(quorum_type));
         }
-        next.set_known_value("", Key::QuorumResource, resource);
-        self.commit(next)
+        next.set_and_mark_known("", Key::QuorumResource, resource);
+        self.commit_description(next)
     }
 
     /// Puts the witness resource into the core role, and returns the matching quorum type.
     fn add_witness_resource(
         &self,
-        next: &mut Description,
+        next: &mut ClusterDescription,
         witness: &Witness,
         name: &str,
     ) -> Result<&'static str, Refusal> {
@@ -297,14 +301,14 @@ impl LiveCluster {
                 next.set_value(name, Key::ResourceState, Json::Null);
                 next.set_value(name, Key::ResourcePersistentState, Json::Null);
             }
-            next.set_known_value(name, Key::SharePath, json!(path));
+            next.set_and_mark_known(name, Key::SharePath, json!(path));
         }
         Ok(quorum_type)
     }
 }
 
 /// Removes a resource, its checkpoints, and all dependencies on it.
-fn remove_resource(next: &mut Description, name: &str) -> ClusterObject {
+fn remove_resource(next: &mut ClusterDescription, name: &str) -> ClusterObject {
     for other in next.names(Kind::Resource) {
         let mut parts = next.dependencies(&other);
         if parts.iter().flatten().any(|provider| same_name(provider, name)) {
@@ -316,7 +320,7 @@ fn remove_resource(next: &mut Description, name: &str) -> ClusterObject {
         }
     }
     next.checkpoints.retain(|checkpoint| !same_name(&checkpoint.resource, name));
-    let mut removed = next.remove(Kind::Resource, name);
+    let mut removed = next.remove_object(Kind::Resource, name);
     removed.metadata.was_removed = true;
     removed
 }
@@ -330,13 +334,13 @@ mod tests {
     fn a_refused_eviction_changes_nothing() {
         let estate = "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]\n";
         let files = MemoryFiles([("a.toml".to_owned(), estate.as_bytes().to_vec())].into());
-        let description = Description::read(&files, "a.toml").unwrap();
-        let mut cluster = LiveCluster::new(description, Description::default()).unwrap();
+        let description = ClusterDescription::read(&files, "a.toml").unwrap();
+        let mut cluster = LiveCluster::new(description, ClusterDescription::default()).unwrap();
         // An invalid value makes the last step fail, after the node was stopped.
         Arc::make_mut(&mut cluster.description).set_value("N1", Key::NodeWeight, json!("heavy"));
         let node = Setting::Node("N3".to_owned());
         assert!(cluster.write(&node, &Value::None).is_err());
-        assert!(!cluster.spare().has(Kind::Node, "N3"));
+        assert!(!cluster.addable_objects().has(Kind::Node, "N3"));
         assert_eq!(cluster.read(&node), Value::UP);
     }
 }

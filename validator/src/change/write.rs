@@ -2,7 +2,7 @@
 
 use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::model::scenario::{Action, Settable};
+use callboard_sim::model::scenario::{Action, SettingTarget};
 use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
 
@@ -29,35 +29,36 @@ impl LiveCluster {
             Setting::File(volume, path) => self.set_file(volume, path, to),
             Setting::Rights { volume, path, account } => self.set_rights(volume, path, account, to),
             Setting::Update(node) => {
-                self.order(&Action::NodeReboot(self.node(node)?))?;
-                self.metadata_mut(Kind::Node, node).is_updated = *to == Value::DONE;
+                self.start_action(&Action::NodeReboot(self.node(node)?))?;
+                self.metadata_mut(Kind::Node, node).has_installed_updates = *to == Value::DONE;
                 Ok(())
             }
             _ if self.simulation.world().working_members().is_empty() => Err(Reason::ClusterIsDown.into()),
             Setting::Node(node) => self.set_node_state(node, to),
             Setting::Role(role) => self.set_role_exists(role, *to != Value::None),
-            Setting::Resource(resource) => self.set_resource(resource, to),
-            Setting::Name { kind, .. } => {
+            Setting::Resource(resource) => self.add_move_or_remove_resource(resource, to),
+            Setting::ObjectName { kind, .. } => {
                 self.rename(*kind, &self.read(setting).to_string(), &to.to_string())
             }
-            Setting::Instance { node, .. } => {
+            Setting::InstanceSetupOnNode { node, .. } => {
                 self.require_powered_on(node).map(|_| self.manual_work.set_task_status(setting, to))
             }
-            Setting::Files { .. } | Setting::FilePaths(_) => {
+            Setting::DiskFilesMoved { .. } | Setting::SqlFilePathsUpdated(_) => {
                 self.manual_work.set_task_status(setting, to);
                 Ok(())
             }
-            Setting::Replica(work) => self
+            Setting::ReplicaTaskDone(work) => self
                 .perform_replica_task(work, *to == Value::None)
                 .map(|()| self.manual_work.set_task_status(setting, to)),
             Setting::Witness => self.set_witness(to),
-            Setting::Owner(role) => {
-                self.order(&Action::Move { group: self.role(role)?, to: Some(self.node(&to.to_string())?) })
-            }
+            Setting::Owner(role) => self.start_action(&Action::Move {
+                group: self.role(role)?,
+                to: Some(self.node(&to.to_string())?),
+            }),
             Setting::State(resource) if *to == Value::ONLINE => {
-                self.order(&Action::OnlineResource(self.resource(resource)?))
+                self.start_action(&Action::OnlineResource(self.resource(resource)?))
             }
-            Setting::State(resource) => self.order(&Action::OfflineResource(self.resource(resource)?)),
+            Setting::State(resource) => self.start_action(&Action::OfflineResource(self.resource(resource)?)),
             Setting::Property(name, property) => self.set_property(name, property, to),
             Setting::PreferredOwners(role) => self.set_key(role, Key::PreferredOwners, value_to_json(to)),
             Setting::PossibleOwners(resource) => self.set_possible_owners(resource, to),
@@ -72,11 +73,19 @@ impl LiveCluster {
     }
 
     /// Starts an action in the simulation: an administrator's command, or a fault.
-    pub fn order(&mut self, action: &Action) -> Result<(), Refusal> {
-        Ok(self.simulate(|simulation| simulation.order(action))?)
+    pub fn start_action(&mut self, action: &Action) -> Result<(), Refusal> {
+        Ok(self.simulate(|simulation| simulation.start_action(action))?)
     }
 
-    /// Sets a key, with the same checks and side effects as the script verb `set`.
+    /// Former name of [`Self::start_action`].
+    #[deprecated(note = "renamed: `start_action`")]
+    #[doc(hidden)]
+    pub fn order(&mut self, action: &Action) -> Result<(), Refusal> {
+        self.start_action(action)
+    }
+
+    /// Sets an estate key on the named object, with the same checks and side effects as the `set` action in a
+    /// scenario's script.
     fn set_key(&mut self, name: &str, key: Key, value: Json) -> Result<(), Refusal> {
         let kind = Kind::from_key(key);
         self.require_object(kind, name)?;
@@ -84,16 +93,16 @@ impl LiveCluster {
             return Err(Refusal(why));
         }
         let mut next = self.snapshot();
-        next.set_known_value(name, key, value);
-        self.commit(next)?;
+        next.set_and_mark_known(name, key, value);
+        self.commit_description(next)?;
         let (target, resource_type) = match kind {
-            Kind::Resource => (Settable::Resource(self.resource(name)?), self.description.type_of(name)),
-            Kind::Role => (Settable::Group(self.role(name)?), ""),
-            Kind::Node => (Settable::Node(self.node(name)?), ""),
-            _ => (Settable::Cluster, ""),
+            Kind::Resource => (SettingTarget::Resource(self.resource(name)?), self.description.type_of(name)),
+            Kind::Role => (SettingTarget::Group(self.role(name)?), ""),
+            Kind::Node => (SettingTarget::Node(self.node(name)?), ""),
+            _ => (SettingTarget::Cluster, ""),
         };
-        let consequence = key.change_consequence(ResourceType::named(resource_type));
-        self.simulate(|simulation| simulation.apply_consequence(target, consequence));
+        let consequence = key.side_effects_of_change(ResourceType::named(resource_type));
+        self.simulate(|simulation| simulation.apply_setting_side_effects(target, consequence));
         Ok(())
     }
 
@@ -101,14 +110,18 @@ impl LiveCluster {
         // A key that the estate omitted is omitted again when it gets its old value back.
         let key = property.estate_key();
         let default = match self.description.has_explicit_value(name, key) {
-            true => {
-                self.description.metadata(property.of, name).defaults.get(&key).cloned().unwrap_or_default()
-            }
+            true => self
+                .description
+                .metadata(property.of, name)
+                .default_values
+                .get(&key)
+                .cloned()
+                .unwrap_or_default(),
             false => value_to_json(&self.read(&Setting::Property(name.to_owned(), property))),
         };
         let value = value_to_json(to);
         self.set_key(name, key, if value == default { Json::Null } else { value })?;
-        self.metadata_mut(property.of, name).defaults.insert(key, default);
+        self.metadata_mut(property.of, name).default_values.insert(key, default);
         Ok(())
     }
 

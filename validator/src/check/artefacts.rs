@@ -2,11 +2,11 @@
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::registry_export::RegistryExport;
-use crate::finding::ledger::Ledger;
+use crate::finding::ledger::FindingCollector;
 use crate::finding::{Findings, SkipReason};
 use crate::reader::Reader;
 use crate::rules::RULES;
-use crate::rules::rule::{Artefacts, Check};
+use crate::rules::rule::{Check, FilesWithoutEstate};
 use crate::source::input::FileFormat;
 
 pub(super) fn check_configuration_file(name: &str, reader: &mut Reader<'_>) {
@@ -49,7 +49,8 @@ pub(super) fn check_registry_export(name: &str, reader: &mut Reader<'_>) {
     skip_rules_that_need_an_estate(reader, name, Check::NeedsEstateForRegistry);
 }
 
-/// Records as skipped the rules that need an estate to check this kind of file.
+/// Records as skipped the validation rules that cannot check an SSIS configuration file or registry export
+/// without an estate.
 fn skip_rules_that_need_an_estate(reader: &mut Reader<'_>, name: &str, kind: Check) {
     for rule in RULES {
         let applies =
@@ -76,8 +77,8 @@ pub(super) fn cross_check_files(names: &[String], reader: &mut Reader<'_>) {
         }
     }
     // Discard the parse errors, which are reported when each file is validated by itself.
-    reader.findings = Ledger::default();
-    let artefacts = Artefacts { configurations: &configurations, exports: &exports };
+    reader.findings = FindingCollector::default();
+    let artefacts = FilesWithoutEstate { configurations: &configurations, exports: &exports };
     for rule in RULES {
         for check in rule.checks {
             if let Check::Together(check) = check {

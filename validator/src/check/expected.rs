@@ -8,8 +8,8 @@ use super::{ExpectedFinding, Rehearsal};
 use crate::finding::{Finding, Report, Severity};
 
 impl Rehearsal {
-    /// Simulates the scenario with typical values, except for its fixed choices. As with `callboard run`, the
-    /// verdict includes the expected findings.
+    /// Simulates the scenario. Random choices, such as start times, take typical values unless the scenario
+    /// fixes them. As with `callboard run`, the verdict also covers the expected validation findings.
     pub fn simulate(&self) -> Run {
         run::run(&self.scenario, &mut Nominal)
     }
@@ -22,8 +22,8 @@ impl Rehearsal {
     }
 }
 
-/// The codes of the errors that a scenario need not list as expected, because its simulation shows them as
-/// failing resources. Existing scenarios simulate such estates on purpose.
+/// The codes of the validation errors that a scenario need not list as expected, because its simulation shows
+/// their effect: a resource fails. Existing scenarios simulate such faulty clusters on purpose.
 const ERRORS_VISIBLE_IN_SIMULATION: [&str; 5] = ["CLU028", "CLU031", "CLU032", "CLU033", "CLU034"];
 
 /// Checks that every expected finding occurred, and that no other finding is at or above `fail_on`.

@@ -40,11 +40,11 @@ pub struct Rehearsal {
     pub id: Option<String>,
     /// The input for the simulator: the cluster, the script and the expectations.
     pub scenario: Scenario,
-    /// The source location of each expectation, in the order in which they are evaluated.
+    /// The source location of each expected result of the scenario, in the order in which they are evaluated.
     pub places: Vec<Place>,
-    /// The findings that `[expect] validate` lists.
+    /// The validation findings that the scenario expects, from its key `[expect] validate`.
     pub expected: Vec<ExpectedFinding>,
-    /// The scenario's one-sentence takeaway.
+    /// The one-sentence conclusion that is shown with the scenario's result.
     pub lesson: Option<String>,
 }
 
@@ -56,11 +56,11 @@ pub struct RejectedScenario {
     pub id: Option<String>,
     /// The scenario's title.
     pub title: String,
-    /// The findings that `[expect] validate` lists.
+    /// The validation findings that the scenario expects, from its key `[expect] validate`.
     pub expected: Vec<ExpectedFinding>,
     /// Whether the scenario has a script, or an expectation that only a simulation can check.
     pub wants_run: bool,
-    /// The scenario's one-sentence takeaway.
+    /// The one-sentence conclusion that is shown with the scenario's result.
     pub lesson: Option<String>,
 }
 
@@ -139,7 +139,8 @@ pub fn check_together(files: &dyn Files, names: &[String]) -> Report {
     build_report(reader, None, None)
 }
 
-/// Validates and loads a scenario. The second result is `None` if it cannot be simulated.
+/// Validates and loads a scenario file. Returns the validation report, and the scenario if it can be
+/// simulated.
 pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<Rehearsal>) {
     match try_load_scenario(files, name) {
         (report, ScenarioLoadResult::Ready(rehearsal)) => (report, Some(*rehearsal)),
@@ -147,8 +148,8 @@ pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<Rehearsal>) {
     }
 }
 
-/// Validates and loads a scenario, and tells a scenario whose estate Windows would reject from an unreadable
-/// file.
+/// Validates and loads a scenario file. The result distinguishes a malformed file from a well-formed one
+/// whose cluster Windows would reject.
 pub fn try_load_scenario(files: &dyn Files, name: &str) -> (Report, ScenarioLoadResult) {
     let mut reader = Reader::new(files);
     let Some(source) = reader.text(name, None) else {
@@ -192,7 +193,8 @@ pub fn estate(files: &dyn Files, name: &str) -> Report {
     }
 }
 
-/// Validates the estate `base` with the file `patch` merged into it, like a scenario's `[change]`.
+/// Validates the estate file `base` after merging the overrides in the file `patch` into it, as a scenario's
+/// `[change]` table is merged.
 pub fn check_patched(files: &dyn Files, base: &str, patch: &str) -> Report {
     let mut reader = Reader::new(files);
     let (Some(mut tree), Some(change)) = (reader.toml(base, None), reader.toml(patch, None)) else {
@@ -309,7 +311,7 @@ fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (R
     let lowered = lower::lower_estate(&survey, &script, &mut reader);
     let first = lowered.as_ref().map(|(estate, _)| estate);
     let settings = settings::lower_reconfigurations(&estate_tree, source, &script, first, &mut reader);
-    let after = settings.final_survey.as_ref().unwrap_or(&survey).with_script_applied(&script);
+    let after = settings.survey_after_set_steps.as_ref().unwrap_or(&survey).with_script_applied(&script);
     run_estate_rules(&after, &mut reader);
     run_script_rules(&survey, &script, &mut reader);
     let expected = parse_expected_findings(&document, &mut reader);
@@ -324,10 +326,12 @@ fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (R
             id: document.id.text().map(str::to_owned),
             scenario,
             expected,
-            places: document.expect.expectation_places(),
+            places: document.expect.expectation_locations(),
             lesson: document.lesson.text.text().map(str::to_owned),
         })),
-        None if lower::has_blocking_error(&reader) || survey.is_sound() => ScenarioLoadResult::Unreadable,
+        None if lower::has_blocking_error(&reader) || survey.is_structurally_valid() => {
+            ScenarioLoadResult::Unreadable
+        }
         None => ScenarioLoadResult::Refused(RejectedScenario {
             id: document.id.text().map(str::to_owned),
             title: document.title.text().unwrap_or_default().trim().to_owned(),
@@ -418,7 +422,7 @@ fn run_estate_rules(survey: &Survey, reader: &mut Reader<'_>) {
             match check {
                 Check::Estate(check) => check(survey, &mut findings),
                 Check::Configuration(check) => {
-                    for file in configuration_files(survey) {
+                    for file in distinct_ssis_configurations(survey) {
                         check(file, &mut findings);
                     }
                 }
@@ -446,7 +450,7 @@ fn run_initial_state_rules(survey: &Survey, reader: &mut Reader<'_>) {
 }
 
 /// Returns the distinct SSIS configuration files of an estate.
-fn configuration_files(survey: &Survey) -> Vec<&ConfigurationFile> {
+fn distinct_ssis_configurations(survey: &Survey) -> Vec<&ConfigurationFile> {
     let mut files: Vec<&ConfigurationFile> =
         survey.files.iter().filter_map(|file| file.content.as_ref()).collect();
     files.sort_by_key(|file| file.source);
@@ -479,7 +483,7 @@ fn build_report(
     estate: Option<callboard_sim::model::estate::Estate>,
 ) -> Report {
     let mut findings = std::mem::take(&mut reader.findings).into_findings();
-    findings.retain(|finding| !reader.is_about_rejected_key(finding));
+    findings.retain(|finding| !reader.is_about_invalid_value(finding));
     let Reader { sources, mut not_checked, today, .. } = reader;
     if let Some(survey) = survey {
         unknown::skip_findings_on_unread_keys(survey, &mut findings, &mut not_checked);
@@ -520,7 +524,7 @@ fn build_report(
 
 /// Converts an estate to the model without running the rules. If that fails, returns the full report of
 /// [`estate`].
-pub(crate) fn build_model_only(files: &dyn Files, name: &str) -> Report {
+pub(crate) fn build_model_without_rules(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
     let lowered = reader.text(name, None).zip(reader.toml(name, None)).and_then(|(source, tree)| {
         let document = size::check_estate_size(&tree, &mut reader)

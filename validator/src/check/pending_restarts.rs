@@ -1,7 +1,7 @@
 //! Handles properties that a resource reads only when it starts. A what-if that ends by setting one also
 //! restarts the resource, as a change plan does.
 
-use callboard_sim::chain::{self, Chain};
+use callboard_sim::chain::{self, WhatIfSequence};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::effect::SettingEffect;
 use callboard_sim::model::ids::ResourceId;
@@ -9,7 +9,7 @@ use callboard_sim::model::states::ResourceState;
 use callboard_sim::model::verb::Verb;
 
 use crate::survey::script::asked::RequestedAction;
-use crate::survey::script::setting::Settable;
+use crate::survey::script::setting::PropertyOwner;
 use crate::survey::script::{Script, Step};
 use crate::syntax::tree::Tree;
 
@@ -21,11 +21,12 @@ pub(super) fn resources_needing_restart(script: &Script, estate: &Tree) -> Vec<u
         _ => None,
     });
     let deferred = last.filter(|setting| {
-        setting.consequence.effect == SettingEffect::NextStart && !setting.is_no_op_in(estate)
+        setting.consequence.when_applied == SettingEffect::AppliesAtNextStart
+            && !setting.is_already_set_in(estate)
     });
     let mut resources: Vec<usize> = deferred
         .filter_map(
-            |setting| if let Settable::Resource(resource) = setting.of { Some(resource) } else { None },
+            |setting| if let PropertyOwner::Resource(resource) = setting.of { Some(resource) } else { None },
         )
         .collect();
     resources.sort_unstable();
@@ -34,7 +35,10 @@ pub(super) fn resources_needing_restart(script: &Script, estate: &Tree) -> Vec<u
 }
 
 /// Returns an action that restarts those of `resources` that are online after the what-if's steps.
-pub(super) fn restart_action(chain: &Chain, resources: &[ResourceId]) -> Option<RequestedAction> {
+pub(super) fn restart_online_resources_action(
+    chain: &WhatIfSequence,
+    resources: &[ResourceId],
+) -> Option<RequestedAction> {
     if resources.is_empty() {
         return None;
     }

@@ -1,4 +1,5 @@
-//! Runs the rules that need a simulation. They share one run with typical values.
+//! Runs the validation rules that need a simulation. They share one run, in which random times take typical
+//! values.
 
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
@@ -9,7 +10,7 @@ use callboard_sim::world::World;
 use crate::finding::Findings;
 use crate::reader::Reader;
 use crate::rules::RULES;
-use crate::rules::rule::{Check, Rehearsed, VotesAtStart};
+use crate::rules::rule::{Check, ScenarioWithRun, VotesAtStart};
 use crate::survey::Survey;
 use crate::survey::script::Script;
 
@@ -23,7 +24,7 @@ pub(super) fn run_simulation_rules(
     let world = World::new(scenario);
     let start = VotesAtStart::of(scenario, &world);
     let run = run::run_from(world, scenario, &mut Nominal);
-    let rehearsed = Rehearsed { survey, script, scenario, start: &start, run: &run };
+    let rehearsed = ScenarioWithRun { survey, script, scenario, start: &start, run: &run };
     for rule in RULES {
         for check in rule.checks {
             if let Check::Rehearsal(check) = check {
@@ -40,7 +41,8 @@ pub(super) fn run_simulation_rules(
     }
 }
 
-/// Runs the rules about services and calls.
+/// Runs the validation rules for `[[service]]` and `[[call]]`, which describe calls from clients to services
+/// and between services.
 pub(super) fn run_call_rules(survey: &Survey, estate: Option<&Estate>, reader: &mut Reader<'_>) {
     let Some(estate) = estate.filter(|estate| !estate.call_graph.services.is_empty()) else { return };
     for rule in RULES {

@@ -1,7 +1,7 @@
 //! The entry point for `what-if`: turns an estate and command-line actions into a chain of steps to simulate.
 //! Only errors that make a simulation impossible stop it.
 
-use callboard_sim::chain::{self, Chain, Ends, Start, Turn};
+use callboard_sim::chain::{self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Expectations;
@@ -14,9 +14,9 @@ use crate::check;
 use crate::document::estate::EstateDocument;
 use crate::document::values::parse_time;
 use crate::finding::{Finding, Report, Severity};
-use crate::lower::scenario::MAX_HORIZON;
+use crate::lower::scenario::MAX_SIMULATED_TIME;
 use crate::lower::settings::{self, Reconfigurations};
-use crate::lower::{self, LoweredIds};
+use crate::lower::{self, ModelIdsAndStorage};
 use crate::reader::Reader;
 use crate::reader::size;
 use crate::source::SourceId;
@@ -28,7 +28,7 @@ use crate::syntax::tree::Tree;
 use crate::words::keywords::same_word;
 
 /// The maximum number of steps in a what-if simulation.
-const MAX_STEPS: usize = 1_000;
+const MAX_WHAT_IF_STEPS: usize = 1_000;
 /// How long the simulation waits for the cluster to become stable, if no end time is given.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
@@ -69,12 +69,17 @@ impl InvalidArgument {
 
 /// The end time of a simulation, as given on the command line.
 #[derive(Debug, Clone, Copy)]
-pub struct Until<'a> {
-    /// The name of the command-line option, for error messages.
+pub struct EndTimeOption<'a> {
+    /// The name of the command-line option that gave the end time, for error messages.
     pub option: &'static str,
     /// The unparsed duration, such as `6h`.
     pub text: &'a str,
 }
+
+/// Former name of [`EndTimeOption`].
+#[deprecated(note = "renamed: `EndTimeOption`")]
+#[doc(hidden)]
+pub use self::EndTimeOption as Until;
 
 /// Loads an estate and parses the actions to simulate on it. Without `until`, the simulation ends when the
 /// cluster is stable.
@@ -82,21 +87,23 @@ pub fn read(
     files: &dyn Files,
     name: &str,
     asked: &[RequestedAction],
-    until: Option<Until<'_>>,
-) -> Result<Chain, WhatIfError> {
-    load_question(files, name, asked, until, false).map(|question| question.chain)
+    until: Option<EndTimeOption<'_>>,
+) -> Result<WhatIfSequence, WhatIfError> {
+    prepare_what_if(files, name, asked, until, false).map(|question| question.chain)
 }
 
 /// A `what-if` command that is ready to simulate, with the validation findings for its estate.
 #[derive(Debug)]
 pub struct Question {
     /// The estate and the steps to simulate.
-    pub chain: Chain,
-    /// The action for each step of the chain, after shorthands such as `patch` were expanded.
+    pub chain: WhatIfSequence,
+    /// The command-line action behind each simulated step in `chain`, after shorthands such as `patch` were
+    /// expanded.
     pub asked: Vec<RequestedAction>,
     /// The findings for the estate, with the configuration changes of all steps applied.
     pub report: Report,
-    /// The validation errors and warnings that the `set` steps introduced.
+    /// The validation errors and warnings that appear only after the what-if's `set` steps have changed the
+    /// configuration.
     pub new_findings: Vec<Finding>,
 }
 
@@ -105,16 +112,16 @@ pub fn question(
     files: &dyn Files,
     name: &str,
     asked: &[RequestedAction],
-    until: Option<Until<'_>>,
+    until: Option<EndTimeOption<'_>>,
 ) -> Result<Question, WhatIfError> {
-    load_question(files, name, asked, until, true)
+    prepare_what_if(files, name, asked, until, true)
 }
 
-fn load_question(
+fn prepare_what_if(
     files: &dyn Files,
     name: &str,
     asked: &[RequestedAction],
-    until: Option<Until<'_>>,
+    until: Option<EndTimeOption<'_>>,
     applies_rules: bool,
 ) -> Result<Question, WhatIfError> {
     let mut reader = Reader::new(files);
@@ -130,7 +137,7 @@ fn load_question(
         errors if errors.is_empty() => WhatIfError::Estate(Box::new(check::estate(files, name))),
         errors => WhatIfError::Words(errors),
     };
-    if !survey.is_sound() || !survey.has_cluster() || lower::has_blocking_error(&reader) {
+    if !survey.is_structurally_valid() || !survey.has_cluster() || lower::has_blocking_error(&reader) {
         return Err(refused(&reader));
     }
     let asked =
@@ -149,7 +156,7 @@ fn load_question(
         return Err(refused(&reader));
     }
     let mut settings = settings.unwrap_or_default();
-    let mut survey = settings.final_survey.take().unwrap_or(survey);
+    let mut survey = settings.survey_after_set_steps.take().unwrap_or(survey);
     if applies_rules {
         parsed.script.lines.iter().for_each(|line| survey.apply(&line.step));
         check::run_estate_rules(&survey, &mut reader);
@@ -162,18 +169,18 @@ fn load_question(
     let chain = parsed
         .into_chain(estate, settings, &lowered, until)
         .map_err(|error| WhatIfError::Words(vec![error]))?;
-    if let Some(restart) = pending_restarts::restart_action(&chain, &needing_restart) {
-        return load_question(files, name, &[asked, vec![restart]].concat(), until, applies_rules);
+    if let Some(restart) = pending_restarts::restart_online_resources_action(&chain, &needing_restart) {
+        return prepare_what_if(files, name, &[asked, vec![restart]].concat(), until, applies_rules);
     }
     let report = check::build_report(reader, Some(&survey), None);
     let is_changed = applies_rules && !chain.scenario.later.is_empty();
     let new_findings =
-        if is_changed { report.findings_since(&check::estate(files, name)) } else { Vec::new() };
+        if is_changed { report.new_findings_since(&check::estate(files, name)) } else { Vec::new() };
     Ok(Question { chain, asked, report, new_findings })
 }
 
-/// Simulates some actions, and returns the resulting configuration and state. `None` if they cannot be
-/// simulated.
+/// Simulates command-line actions such as `move SQLG`, and returns the cluster's resulting configuration and
+/// state. `None` if they cannot be simulated.
 fn simulate_actions(files: &dyn Files, name: &str, asked: &[RequestedAction]) -> Option<(Estate, World)> {
     let chain = read(files, name, asked, None).ok()?;
     let world = chain::simulate(&chain, &mut Nominal).ok()?.run.last;
@@ -194,9 +201,9 @@ fn command_line_errors(reader: &Reader<'_>) -> Vec<InvalidArgument> {
     };
     let found = reader
         .findings
-        .iter_kept()
+        .iter_kept_findings()
         .filter(is_in_command_line)
-        .filter(|finding| !reader.is_about_rejected_key(finding));
+        .filter(|finding| !reader.is_about_invalid_value(finding));
     let mut errors: Vec<InvalidArgument> = found
         .map(|finding| InvalidArgument { message: finding.message.clone(), help: finding.help.clone() })
         .collect();
@@ -207,24 +214,27 @@ fn command_line_errors(reader: &Reader<'_>) -> Vec<InvalidArgument> {
 /// The command-line actions, with names resolved against the estate.
 struct ParsedActions {
     script: Script,
-    /// For each action, its start time and its number of script steps.
-    action_starts: Vec<(Start, usize)>,
+    /// For each command-line action, its start time and the number of script steps that it became.
+    start_times_and_step_counts: Vec<(BatchStartTime, usize)>,
 }
 
 impl ParsedActions {
     fn parse(asked: &[RequestedAction], survey: &Survey, reader: &mut Reader<'_>) -> ParsedActions {
-        let mut parsed = ParsedActions { script: Script::default(), action_starts: Vec::new() };
+        let mut parsed = ParsedActions { script: Script::default(), start_times_and_step_counts: Vec::new() };
         for lines in asked::parse_actions(asked, survey, reader) {
-            let mut start =
-                if parsed.action_starts.is_empty() { Start::At(SimTime::START) } else { Start::Settled };
+            let mut start = if parsed.start_times_and_step_counts.is_empty() {
+                BatchStartTime::At(SimTime::START)
+            } else {
+                BatchStartTime::Settled
+            };
             let before = parsed.script.lines.len();
             for line in &lines {
                 let Some((at, step)) = script::read_from_command_line(line, survey, reader) else { continue };
-                start = at.map_or(start, Start::At);
-                let at = if let Start::At(at) = start { at } else { SimTime::START };
+                start = at.map_or(start, BatchStartTime::At);
+                let at = if let BatchStartTime::At(at) = start { at } else { SimTime::START };
                 parsed.script.lines.push(Line { at, place: line.place, step });
             }
-            parsed.action_starts.push((start, parsed.script.lines.len() - before));
+            parsed.start_times_and_step_counts.push((start, parsed.script.lines.len() - before));
         }
         parsed.check_count_and_order(reader);
         parsed
@@ -232,13 +242,14 @@ impl ParsedActions {
 
     fn check_count_and_order(&self, reader: &mut Reader<'_>) {
         let lines = &self.script.lines;
-        if let Some(line) = lines.get(MAX_STEPS) {
-            let message = format!("too many verbs and targets ({}); the limit is {MAX_STEPS}", lines.len());
+        if let Some(line) = lines.get(MAX_WHAT_IF_STEPS) {
+            let message =
+                format!("too many verbs and targets ({}); the limit is {MAX_WHAT_IF_STEPS}", lines.len());
             reader.report("SYN008", "verbs", line.place, message).help("use fewer");
         }
-        let stated = self.action_starts.iter().filter_map(|(start, _)| match start {
-            Start::At(at) => Some(*at),
-            Start::Settled => None,
+        let stated = self.start_times_and_step_counts.iter().filter_map(|(start, _)| match start {
+            BatchStartTime::At(at) => Some(*at),
+            BatchStartTime::Settled => None,
         });
         let stated: Vec<SimTime> = stated.collect();
         if let Some(pair) = stated.windows(2).find(|pair| pair[1] < pair[0])
@@ -257,15 +268,16 @@ impl ParsedActions {
         self,
         estate: Estate,
         settings: Reconfigurations,
-        lowered: &LoweredIds,
-        until: Option<Until<'_>>,
-    ) -> Result<Chain, InvalidArgument> {
+        lowered: &ModelIdsAndStorage,
+        until: Option<EndTimeOption<'_>>,
+    ) -> Result<WhatIfSequence, InvalidArgument> {
         let mut steps = lower::scenario::lower_steps(&self.script, &estate, &settings, lowered);
         let turns = self.group_steps_by_action(&mut steps);
-        let stated = turns.iter().filter(|turn| turn.start != Start::Settled).flat_map(|turn| &turn.lines);
+        let stated =
+            turns.iter().filter(|turn| turn.start != BatchStartTime::Settled).flat_map(|turn| &turn.lines);
         let last = stated.map(|line| steps[usize::from(*line)].at).max().unwrap_or(SimTime::START);
-        let (horizon, ends) = end_time(until, last)?;
-        let later = settings.later_estates.into_iter().collect::<Option<Vec<_>>>();
+        let (horizon, ends) = simulation_end_time(until, last)?;
+        let later = settings.estates_after_set_steps.into_iter().collect::<Option<Vec<_>>>();
         let later = later.expect("a setting that no cluster can have was reported");
         let scenario = Scenario {
             later,
@@ -274,15 +286,16 @@ impl ParsedActions {
             expect: Expectations::default(),
             ..Scenario::without_script(estate)
         };
-        Ok(Chain { scenario, turns, ends })
+        Ok(WhatIfSequence { scenario, turns, ends })
     }
 
-    /// Groups the step indexes by action, and appends the steps that end temporary faults.
-    fn group_steps_by_action(&self, steps: &mut Vec<ScriptStep>) -> Vec<Turn> {
+    /// Groups the indexes of the script steps by the command-line action that they came from, and appends the
+    /// steps that end temporary faults.
+    fn group_steps_by_action(&self, steps: &mut Vec<ScriptStep>) -> Vec<ScriptStepBatch> {
         let number = |line: usize| u16::try_from(line).expect("there are at most `MAX_STEPS`");
         let mut next = 0;
         let mut turns = Vec::new();
-        for (start, count) in &self.action_starts {
+        for (start, count) in &self.start_times_and_step_counts {
             let mut lines: Vec<u16> = (next..next + count).map(number).collect();
             for line in next..next + count {
                 if let Some(end) =
@@ -292,7 +305,7 @@ impl ParsedActions {
                     steps.push(end);
                 }
             }
-            turns.push(Turn { start: *start, lines });
+            turns.push(ScriptStepBatch { start: *start, lines });
             next += count;
         }
         turns
@@ -300,17 +313,22 @@ impl ParsedActions {
 }
 
 /// Returns the end time of the simulation, and whether it stops earlier once the cluster is stable.
-fn end_time(until: Option<Until<'_>>, last: SimTime) -> Result<(SimTime, Ends), InvalidArgument> {
-    if last.0 > MAX_HORIZON.0 {
+fn simulation_end_time(
+    until: Option<EndTimeOption<'_>>,
+    last: SimTime,
+) -> Result<(SimTime, StopCondition), InvalidArgument> {
+    if last.0 > MAX_SIMULATED_TIME.0 {
         return Err(InvalidArgument::new("`--at` or `lasts` is more than 100 years", "check its unit"));
     }
-    let Some(Until { option, text }) = until else { return Ok((last + SETTLE_TIMEOUT, Ends::AtRest)) };
+    let Some(EndTimeOption { option, text }) = until else {
+        return Ok((last + SETTLE_TIMEOUT, StopCondition::AtRest));
+    };
     match parse_time(text) {
         None => Err(InvalidArgument::new(
             format!("`{text}` is not a duration"),
             format!("for example `{option} 6h`"),
         )),
-        Some(time) if time > MAX_HORIZON => Err(InvalidArgument::new(
+        Some(time) if time > MAX_SIMULATED_TIME => Err(InvalidArgument::new(
             format!("`{option} {text}` is more than 100 years"),
             "use a shorter time; a few hours are usually enough",
         )),
@@ -318,6 +336,6 @@ fn end_time(until: Option<Until<'_>>, last: SimTime) -> Result<(SimTime, Ends), 
             format!("`{option} {text}` ends before the step at {}", last.human_readable()),
             "use a time after the last step",
         )),
-        Some(time) => Ok((SimTime(time.0), Ends::AtHorizon)),
+        Some(time) => Ok((SimTime(time.0), StopCondition::AtHorizon)),
     }
 }

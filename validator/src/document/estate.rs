@@ -118,19 +118,19 @@ pub struct AcknowledgeDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct PromiseDocument {
-    /// The client whose request must succeed.
+    /// The client whose request for SSIS packages must succeed for the promise to hold.
     pub client: Field<String>,
     /// The request of the client that must be allowed: "list-msdb", "load-msdb", "save-msdb",
     /// "list-file-system", "load-file-system" or "save-file-system".
     pub can: Field<String>,
-    /// The package that the client loads, saves or looks for in a list.
+    /// The SSIS package that the client must be able to load, save or find in a list.
     pub package: Field<String>,
     /// The resource that must be in the state that the key `is` gives. Use this or `group`.
     pub resource: Field<String>,
     /// The role that must be in the state that the key `is` gives. Use this or `resource`.
     pub group: Field<String>,
-    /// The required state, as `[expect]` writes it, or "as-intended": SSIS is Online with the intended
-    /// configuration.
+    /// The state that the role or resource must be in, spelled as in a scenario's `[expect]`, or
+    /// "as-intended": SSIS is Online with the intended configuration.
     pub is: Field<String>,
     /// How soon after the last fault the promise must hold. Default: once the cluster is stable.
     pub within: Field<Quantity>,

@@ -15,7 +15,7 @@ pub struct LessonDocument {
     pub title: Field<String>,
     /// A summary of what the lesson teaches.
     pub about: Field<String>,
-    /// The ids of the documented statements that the lesson teaches, such as `seed:059`.
+    /// The ids of the statements in Microsoft's documentation that the lesson teaches, such as `seed:059`.
     pub sources: Vec<Located<String>>,
     /// The terms that the lesson defines before it uses them.
     pub term: Vec<Located<TermDocument>>,
@@ -56,12 +56,12 @@ pub struct QuestionDocument {
     /// The path of a file of recorded delegation cases to use instead of a scenario, relative to the lesson
     /// file.
     pub table: Field<String>,
-    /// The id of the recorded delegation case that the question is about.
+    /// The id of the recorded Kerberos delegation test case that the question is about.
     pub case: Field<String>,
     /// The path of an estate with one chain of service calls to use instead of a scenario, relative to the
     /// lesson file.
     pub estate: Field<String>,
-    /// TOML text whose keys override those of the question's estate.
+    /// TOML text whose keys override those of the estate file that the question is simulated on.
     pub change: Field<String>,
     /// The client whose last request the question asks about.
     pub client: Field<String>,
@@ -71,7 +71,7 @@ pub struct QuestionDocument {
     pub at: Field<Quantity>,
     /// The names of the nodes, roles and resources that the timeline shows with the answer.
     pub watch: Vec<Located<String>>,
-    /// The ids of the documented rules that the explanation is based on.
+    /// The ids of the documented Windows and SQL Server behaviors that the answer's explanation is based on.
     pub rules: Vec<Located<String>>,
     /// The answers from which the learner chooses.
     pub choice: Vec<Located<ChoiceDocument>>,
@@ -81,10 +81,11 @@ pub struct QuestionDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ChoiceDocument {
-    /// The answer as the learner sees it.
+    /// The text of the multiple-choice answer, as the learner sees it.
     pub text: Field<String>,
-    /// The simulation result that makes this answer right, in the words that a simulation reports.
+    /// The simulation result that makes this multiple-choice answer the right one, spelled as the simulator
+    /// reports it.
     pub means: Field<String>,
-    /// The explanation that is shown if this answer is right.
+    /// The explanation that the learner sees if this multiple-choice answer is the right one.
     pub because: Field<String>,
 }

@@ -34,10 +34,11 @@ pub struct CaseDocument {
     pub kdc: Field<KdcDocument>,
     /// The Kerberos double hop that the test case attempts.
     pub hop: Field<HopDocument>,
-    /// The observed results, by the name of the KDC.
+    /// The results that were observed for this test case, by the name of the Kerberos KDC that was tested.
     pub observed: Entries<ObservedDocument>,
-    /// The result that Microsoft's specifications give for Windows.
-    pub windows: Field<WindowsDocument>,
+    /// The result that a Kerberos delegation test case should have on Windows, according to Microsoft's
+    /// specifications.
+    pub windows: Field<SpecifiedResultDocument>,
 }
 
 /// The settings of the Kerberos key distribution center (KDC) in a test case.
@@ -78,7 +79,7 @@ pub struct AccountDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct HopDocument {
-    /// The user who connects to the front service.
+    /// The user who connects to the first server of the double hop.
     pub user: Field<String>,
     /// The account of the front service, which is the first server in the double hop.
     pub front_account: Field<String>,
@@ -86,24 +87,26 @@ pub struct HopDocument {
     pub front_spn: Field<String>,
     /// The account of the back service, which is the second server in the double hop.
     pub back_account: Field<String>,
-    /// The service principal name (SPN) for which the front service requests a ticket to the back service.
+    /// The service principal name (SPN) for which the first server of the double hop requests a ticket to the
+    /// second.
     pub back_spn: Field<String>,
     /// The protocol of the first hop: `kerberos` or `ntlm`.
     pub client_auth: Field<String>,
     /// Whether the user asks for a forwardable TGT.
     pub client_forwardable: Field<bool>,
-    /// Whether the user asks for a forwardable ticket to the front service.
+    /// Whether the user asks for a forwardable Kerberos ticket to the first server of the double hop.
     pub evidence_forwardable: Field<bool>,
-    /// The delegation method that the front service uses.
+    /// The Kerberos delegation method that the first server of the double hop uses.
     pub method: Field<String>,
-    /// The accounts with whose keys the front service can decrypt Kerberos tickets.
+    /// The accounts with whose keys the first server of the double hop can decrypt Kerberos tickets.
     pub front_keys: Field<Vec<Located<String>>>,
-    /// The account whose ticket-granting ticket the front service uses for delegation requests (S4U).
+    /// The account whose ticket-granting ticket the first server of the double hop uses for delegation
+    /// requests (S4U).
     pub s4u_account: Field<String>,
     /// The service name in the Kerberos S4U2Self request, by which a service gets a ticket to itself for a
     /// user.
     pub s4u2self_spn: Field<String>,
-    /// Whether the request sets the flag for resource-based constrained delegation.
+    /// Whether the first server's Kerberos request sets the flag for resource-based constrained delegation.
     pub rbcd_bit: Field<bool>,
 }
 
@@ -113,15 +116,16 @@ pub struct HopDocument {
 pub struct ObservedDocument {
     /// Whether the double hop worked: `ok` or `fail`.
     pub outcome: Field<String>,
-    /// The delegation mechanism that the front service used.
+    /// The Kerberos delegation mechanism that the first server of the double hop used.
     pub mechanism: Field<String>,
     /// The Kerberos exchange that failed.
     pub failed_step: Field<String>,
     /// The error of the failed exchange.
     pub error: Field<ErrorDocument>,
-    /// The user name that the back service found in its ticket.
+    /// The user name that the second server of the double hop found in its Kerberos ticket.
     pub sql_sees: Field<String>,
-    /// The flags of the last Kerberos ticket. They are not used, because `steps` has them too.
+    /// The flags of the last Kerberos ticket issued in the test case. They are not used, because the recorded
+    /// exchanges in `steps` have them too.
     pub final_flags: Field<AnyValue>,
     /// The Kerberos exchanges, in order.
     pub steps: Vec<Located<StepDocument>>,
@@ -137,11 +141,12 @@ pub struct ErrorDocument {
     pub code: Field<AnyValue>,
     /// The name of the Kerberos error, such as `KDC_ERR_BADOPTION`.
     pub name: Field<String>,
-    /// The numeric NTSTATUS code. It is accepted but not used.
+    /// The numeric NTSTATUS code that came with the Kerberos error. The key is accepted but not used.
     pub ntstatus: Field<AnyValue>,
-    /// The name of the NTSTATUS code. It is not used, because Samba rarely sends one.
+    /// The name of the NTSTATUS code that came with the Kerberos error. It is not used, because Samba's KDC
+    /// rarely sends one.
     pub ntstatus_name: Field<AnyValue>,
-    /// The error message. It is accepted but not used.
+    /// The message text of the recorded Kerberos error. The key is accepted but not used.
     pub text: Field<AnyValue>,
 }
 
@@ -155,13 +160,15 @@ pub struct StepDocument {
     pub result: Field<String>,
     /// The Kerberos ticket that was issued in this exchange.
     pub ticket: Field<TicketDocument>,
-    /// The error of the exchange. It is not used, because the case has it too.
+    /// The error that this Kerberos exchange returned. It is not used, because the test case's result has it
+    /// too.
     pub error: Field<AnyValue>,
     /// The account whose key decrypted the ticket. It is accepted but not used.
     pub opened_with: Field<AnyValue>,
-    /// The user that the ticket was issued for. It is accepted but not used.
+    /// The user that the recorded Kerberos ticket was issued for. The key is accepted but not used.
     pub client: Field<AnyValue>,
-    /// The flags of the decrypted ticket. They are not used, because the exchange that issued it has them.
+    /// The flags of the Kerberos ticket that this exchange decrypted. They are not used, because the exchange
+    /// that issued the ticket has them too.
     pub flags: Field<AnyValue>,
 }
 
@@ -169,10 +176,10 @@ pub struct StepDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct TicketDocument {
-    /// The service that the ticket is for. It is accepted but not used.
+    /// The service that the recorded Kerberos ticket is for. The key is accepted but not used.
     #[serde(rename = "for")]
     pub service: Field<AnyValue>,
-    /// The user that the ticket was issued for. It is accepted but not used.
+    /// The user that the recorded Kerberos ticket was issued for. The key is accepted but not used.
     pub client: Field<AnyValue>,
     /// The ticket flags, such as forwardable.
     pub flags: Vec<Located<String>>,
@@ -180,30 +187,38 @@ pub struct TicketDocument {
     pub enctype: Field<String>,
 }
 
-/// The result that Microsoft's specifications give for Windows.
+/// The result that a Kerberos delegation test case should have on Windows, according to Microsoft's
+/// specifications.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct WindowsDocument {
+pub struct SpecifiedResultDocument {
     /// Whether the double hop works: `ok`, `fail` or `unknown`.
     pub outcome: Field<String>,
-    /// The Kerberos exchange that fails.
+    /// The Kerberos exchange at which the double hop should fail on Windows.
     pub failed_step: Field<String>,
     /// The name of the Kerberos error.
     pub error: Field<String>,
-    /// Whether the specifications determine the error code. Default: true.
+    /// Whether Microsoft's specifications say exactly which Kerberos error Windows returns. Default: true.
     pub error_code_established: Field<bool>,
     /// The NTSTATUS code that comes with the error.
     pub ntstatus: Field<String>,
-    /// The user name that the back service finds in its ticket.
+    /// The user name that the second server of the double hop should find in its Kerberos ticket.
     pub sql_sees: Field<String>,
     /// Whether the ticket from S4U2Self is forwardable.
     pub s4u2self_forwardable: Field<bool>,
-    /// The encryption type of the last ticket.
+    /// The encryption type that the last Kerberos ticket of the double hop should have on Windows.
     pub enctype: Field<String>,
-    /// The specification sections that the result is based on. They are accepted but not used.
+    /// The sections of Microsoft's specifications from which the Windows result is derived. The key is
+    /// accepted but not used.
     pub basis: Field<AnyValue>,
     /// The reason why the result on Windows is unknown. It is accepted but not used.
     pub why: Field<AnyValue>,
-    /// Whether the observed results agree with the specified one. It is accepted but not used.
+    /// Whether the results observed on the tested KDCs agree with the one that Microsoft specifies for
+    /// Windows. The key is accepted but not used.
     pub agrees: Field<AnyValue>,
 }
+
+/// Former name of [`SpecifiedResultDocument`].
+#[deprecated(note = "renamed: `SpecifiedResultDocument`")]
+#[doc(hidden)]
+pub use self::SpecifiedResultDocument as WindowsDocument;

@@ -44,8 +44,8 @@ pub struct ScenarioDocument {
     pub lesson: LessonDocument,
 }
 
-/// Adds `change` to the schema. The derive skips it, because it is removed from the tree before
-/// deserialization.
+/// Adds the key `change` (a scenario's overrides of its estate) to the JSON Schema. The derive skips that
+/// key, because it is removed from the parsed TOML before deserialization.
 fn add_change_property(schema: &mut Schema) {
     if let Some(properties) = schema.get_mut("properties").and_then(|properties| properties.as_object_mut()) {
         properties.insert(
@@ -56,22 +56,23 @@ fn add_change_property(schema: &mut Schema) {
 }
 
 impl ExpectDocument {
-    /// Returns the source location of each expectation, in the order in which they are evaluated.
-    pub(crate) fn expectation_places(&self) -> Vec<Place> {
-        fn item_places<T>(list: &[Located<T>]) -> impl Iterator<Item = Place> {
+    /// Returns the source location of each expected result of a scenario, in the order in which they are
+    /// evaluated.
+    pub(crate) fn expectation_locations(&self) -> Vec<Place> {
+        fn list_item_locations<T>(list: &[Located<T>]) -> impl Iterator<Item = Place> {
             list.iter().map(|item| item.place)
         }
         self.last
             .0
             .iter()
             .map(|(name, _)| name.place)
-            .chain(item_places(&self.by))
-            .chain(item_places(&self.never))
-            .chain(item_places(&self.client))
-            .chain(item_places(&self.outage))
-            .chain(item_places(&self.event))
+            .chain(list_item_locations(&self.by))
+            .chain(list_item_locations(&self.never))
+            .chain(list_item_locations(&self.client))
+            .chain(list_item_locations(&self.outage))
+            .chain(list_item_locations(&self.event))
             .chain(self.votes.first().map(|first| first.place))
-            .chain(item_places(&self.replica))
+            .chain(list_item_locations(&self.replica))
             .chain(self.data_loss.place().or(self.estimated_data_loss.place()))
             .chain(self.promises.place())
             .collect()
@@ -141,7 +142,7 @@ pub struct ScriptDocument {
     /// The fault, command or request, such as `node-power-off`. Required.
     #[serde(rename = "do")]
     pub verb: Field<String>,
-    /// The name or path of the object that the verb applies to.
+    /// The name or path of the node, role, resource or other object that the script step acts on.
     pub target: Field<String>,
     /// The destination node (`move`, `drain`, `failover`).
     pub to: Field<String>,
@@ -168,9 +169,10 @@ pub struct ScriptDocument {
     pub lasts: Field<Quantity>,
     /// The package store: "msdb" or "file-system" (`client-list`, `client-load`, `client-save`).
     pub store: Field<String>,
-    /// The two sides of the link, each a node, a site or a list of them (`network-cut`, `network-heal`).
+    /// The two sides between which the network is cut or restored, each a node, a site or a list of them
+    /// (`network-cut`, `network-heal`).
     pub between: Field<Vec<Located<Side>>>,
-    /// The network that the verb is limited to (`network-cut`, `network-heal`).
+    /// The only cluster network that the step cuts or restores (`network-cut`, `network-heal`).
     pub on: Field<String>,
     /// Whether drained roles return: "no", "immediate" or "policy" (`resume`). Default: the assumption
     /// `resume-failback`.
@@ -193,12 +195,12 @@ pub struct ScriptDocument {
 pub struct ChoiceDocument {
     /// The position of this random choice among all random choices of the simulation, from 0.
     pub number: Field<u32>,
-    /// The kind of choice: "placement", "tie-breaker-vote", "online-time", "offline-time", "node-boot",
-    /// "heartbeat-phase", "failover", "restart" or "manual-restart". The entry is ignored if the run makes
-    /// another kind of choice at that number.
+    /// The kind of random choice: "placement", "tie-breaker-vote", "online-time", "offline-time",
+    /// "node-boot", "heartbeat-phase", "failover", "restart" or "manual-restart". The entry is ignored if the
+    /// simulation makes another kind of choice at the position `number`.
     pub what: Field<String>,
-    /// The outcome of the random choice. For a placement or vote, the option, from 0. For a time,
-    /// milliseconds. For an exponential time, its quantile in millionths.
+    /// The outcome to force on the random choice. For the choice of a node or vote, the index of the option,
+    /// from 0. For a time, milliseconds. For an exponentially distributed time, its quantile in millionths.
     pub takes: Field<u32>,
 }
 
@@ -214,15 +216,16 @@ pub struct ExpectDocument {
     #[serde(rename = "final")]
     pub last: Entries<String>,
     /// The expected states of nodes, roles and resources that must begin at, or hold at, a given time.
-    pub by: Vec<Located<ByDocument>>,
+    pub by: Vec<Located<TimedStateDocument>>,
     /// The states that nodes, roles and resources must never have for longer than an instant.
-    pub never: Vec<Located<NeverDocument>>,
+    pub never: Vec<Located<ForbiddenStateDocument>>,
     /// The expected answers to client requests of the script.
     pub client: Vec<Located<ClientExpectDocument>>,
     /// The expected interruptions of resources.
     pub outage: Vec<Located<OutageDocument>>,
-    /// Whether the estate's promises that cover the script's faults are all "kept", or one is "broken". Their
-    /// time limits count from the last fault. The expectation fails if no promise covers the script.
+    /// Whether the estate's availability requirements (`[[promise]]`) for the script's faults are all "kept",
+    /// or one is "broken". Their time limits count from the last fault. The expectation fails if no promise
+    /// applies to those faults.
     pub promises: Field<String>,
     /// Windows events or SQL Server messages that a node must log.
     pub event: Vec<Located<EventDocument>>,
@@ -230,8 +233,8 @@ pub struct ExpectDocument {
     pub votes: Vec<Located<String>>,
     /// The expected states of availability group replicas.
     pub replica: Vec<Located<ReplicaExpectDocument>>,
-    /// The worst data loss of any failover that happens, or that an availability group waits for at the end:
-    /// "none", "possible" or "unknown".
+    /// The worst expected data loss of any availability group failover, including one that is still pending
+    /// when the simulation ends: "none", "possible" or "unknown".
     pub data_loss: Field<String>,
     /// The expected estimate of the data that a failover may lose, in s. It must match exactly.
     pub estimated_data_loss: Field<Quantity>,
@@ -257,7 +260,8 @@ pub struct ReplicaExpectDocument {
 /// (`within`).
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct ByDocument {
+#[schemars(rename = "ByDocument")]
+pub struct TimedStateDocument {
     /// The node, role or resource to check.
     pub object: Field<String>,
     /// The expected state, such as `Online@N2`.
@@ -266,19 +270,30 @@ pub struct ByDocument {
     pub at: Field<Quantity>,
     /// The time at which the state must hold.
     pub within: Field<Quantity>,
-    /// The time by which the expected state may begin before or after `at`.
+    /// The tolerance for `at`: how much earlier or later the expected state may begin.
     pub tolerance: Field<Quantity>,
 }
+
+/// Former name of [`TimedStateDocument`].
+#[deprecated(note = "renamed: `TimedStateDocument`")]
+#[doc(hidden)]
+pub use self::TimedStateDocument as ByDocument;
 
 /// A state that a node, role or resource must never have for longer than an instant.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct NeverDocument {
+#[schemars(rename = "NeverDocument")]
+pub struct ForbiddenStateDocument {
     /// The node, role or resource to check.
     pub object: Field<String>,
     /// The state that must not occur, such as `Failed`.
     pub state: Field<String>,
 }
+
+/// Former name of [`ForbiddenStateDocument`].
+#[deprecated(note = "renamed: `ForbiddenStateDocument`")]
+#[doc(hidden)]
+pub use self::ForbiddenStateDocument as NeverDocument;
 
 /// The expected answer to a client request of the script.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
@@ -288,8 +303,8 @@ pub struct ClientExpectDocument {
     pub at: Field<Quantity>,
     /// The client that makes the request.
     pub client: Field<String>,
-    /// The package store, "msdb" or "file-system", which selects among requests made at the same time. If
-    /// several match, the first counts.
+    /// The SSIS package store, "msdb" or "file-system", of the client request to check, if the client makes
+    /// several at the same time. If several match, the first counts.
     pub store: Field<String>,
     /// The expected answer: "allowed", "denied-double-hop", "denied-dcom", "denied-permission",
     /// "unavailable", "wrong-store" or "missing-package".
@@ -307,9 +322,10 @@ pub struct ClientExpectDocument {
 pub struct OutageDocument {
     /// The resource that is interrupted.
     pub object: Field<String>,
-    /// The exact time at which the outage begins. Without `from` there must be no outage at all.
+    /// The exact time at which the resource's outage must begin. Default: there must be no outage at all.
     pub from: Field<Quantity>,
-    /// The exact time at which the outage ends. Without `to` it must last to the end.
+    /// The exact time at which the resource's outage must end. Default: the outage must last to the end of
+    /// the simulation.
     pub to: Field<Quantity>,
 }
 

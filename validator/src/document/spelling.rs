@@ -4,13 +4,13 @@
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::model::verb::VERBS;
 
-use super::keys::{Key, KeyInfo, NOT_SET, StringKind, TableKind, ValueType, table_header};
+use super::keys::{Key, KeyInfo, NOT_SET_SENTINEL, StringKind, TableKind, ValueType, table_header};
 use crate::source::Located;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::keywords::{self, Synonyms, find_keyword};
 use crate::words::{accounts, lists, names, releases, resource_types, times};
 
-const START_AND_STOP_MODES: Synonyms = &[
+const NODE_START_STOP_MODES: Synonyms = &[
     &["normal"],
     &["force-quorum", "FixQuorum", "fq"],
     &["prevent-quorum", "pq"],
@@ -76,34 +76,34 @@ fn normalize_scenario_value(key: &str, value: &mut Tree) {
         "package" => normalize_value(Key::RunPackage.row(), value),
         "from" | "estate" => normalize_value(Key::FileFrom.row(), value),
         "store" => normalize_keyword(value, &[&["msdb"], &["file-system"]]),
-        "how" => normalize_keyword(value, START_AND_STOP_MODES),
+        "how" => normalize_keyword(value, NODE_START_STOP_MODES),
         "failback" => {
             normalize_keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]]);
         }
-        "property" => normalize_string(value, &keywords::property_to_key),
-        "validate" => flat_map_items(value, &split_list),
+        "property" => map_string_value(value, &keywords::property_to_key),
+        "validate" => flat_map_list_items(value, &split_list),
         _ => {}
     }
 }
 
-/// Normalizes the value of an estate key, according to its row in the key table.
+/// Normalizes the spelling of an estate key's value, according to the value type in the key's metadata.
 pub(crate) fn normalize_value(row: &KeyInfo, value: &mut Tree) {
     match row.value_type {
         _ if value.text().is_some_and(|text| find_keyword(text, row.unnormalized_keywords).is_some()) => {}
-        ValueType::Text(meaning) => normalize_text(meaning, value),
-        ValueType::Set(meaning) | ValueType::Sequence(meaning) => normalize_list(meaning, value),
+        ValueType::Text(meaning) => normalize_by_string_kind(meaning, value),
+        ValueType::UnorderedList(meaning) | ValueType::OrderedList(meaning) => normalize_list(meaning, value),
         ValueType::NamedEnum(synonyms) => normalize_keyword(value, synonyms),
         ValueType::NumericEnum(codes) => {
-            normalize_word(value, &|written| {
+            normalize_unquoted_keyword(value, &|written| {
                 codes.iter().find_map(|(_, words)| find_keyword(written, words).map(|_| words[0]))
             });
             if codes.iter().all(|(_, words)| words[0].parse::<u32>().is_ok()) {
                 normalize_number(value);
             }
         }
-        ValueType::HourOfDay => normalize_hour(value),
-        _ if row.not_set_meaning.is_some() && value.node == Node::Integer(-1) => {
-            value.node = Node::Integer(NOT_SET.into());
+        ValueType::HourOfDay => normalize_hour_of_day(value),
+        _ if row.sentinel_meaning.is_some() && value.node == Node::Integer(-1) => {
+            value.node = Node::Integer(NOT_SET_SENTINEL.into());
         }
         ValueType::Time(..)
             if value.text().is_some_and(|text| text.starts_with(|c: char| c.is_ascii_digit())) =>
@@ -114,56 +114,58 @@ pub(crate) fn normalize_value(row: &KeyInfo, value: &mut Tree) {
     }
 }
 
-fn normalize_text(meaning: StringKind, value: &mut Tree) {
+fn normalize_by_string_kind(meaning: StringKind, value: &mut Tree) {
     match meaning {
-        StringKind::ResourceType => normalize_word(value, &resource_types::display_name),
+        StringKind::ResourceType => normalize_unquoted_keyword(value, &resource_types::display_name),
         StringKind::WindowsRelease => {
-            normalize_word(value, &|written| Some(releases::windows(written)?.name()))
+            normalize_unquoted_keyword(value, &|written| Some(releases::windows(written)?.name()));
         }
         StringKind::SqlRelease => {
-            normalize_word(value, &|written| Some(releases::sql_server(written)?.literals().name));
+            normalize_unquoted_keyword(value, &|written| {
+                Some(releases::sql_server(written)?.ssis_names().name)
+            });
         }
-        StringKind::Verb => normalize_word(value, &|written| {
+        StringKind::ScriptVerb => normalize_unquoted_keyword(value, &|written| {
             VERBS.iter().map(|verb| verb.name).find(|verb| keywords::same_word(verb, written))
         }),
-        StringKind::Account => normalize_string(value, &accounts::normalize_account),
-        StringKind::Instance => normalize_string(value, &|written| names::instance(written).to_owned()),
-        StringKind::NetworkName => normalize_string(value, &|written| names::computer(written).to_owned()),
-        StringKind::Package => normalize_string(value, &|written| names::package(written).to_owned()),
+        StringKind::Account => map_string_value(value, &accounts::normalize_account),
+        StringKind::SqlInstance => map_string_value(value, &|written| names::instance(written).to_owned()),
+        StringKind::NetworkName => map_string_value(value, &|written| names::computer(written).to_owned()),
+        StringKind::Package => map_string_value(value, &|written| names::package(written).to_owned()),
         StringKind::Path | StringKind::RegistryFile | StringKind::ConfigurationFile => {
-            normalize_string(value, &|written| names::path(written).to_owned());
+            map_string_value(value, &|written| names::path(written).to_owned());
         }
-        StringKind::Service => normalize_string(value, &|written| written.trim().to_owned()),
+        StringKind::Service => map_string_value(value, &|written| written.trim().to_owned()),
         _ => {}
     }
 }
 
 fn normalize_list(meaning: StringKind, value: &mut Tree) {
     match meaning {
-        StringKind::Account => flat_map_items(value, &|written| {
+        StringKind::Account => flat_map_list_items(value, &|written| {
             accounts::split_accounts(written).into_iter().map(accounts::normalize_account).collect()
         }),
         StringKind::Package => {
             normalize_to_list(value);
-            flat_map_items(value, &|written| vec![names::package(written).to_owned()]);
+            flat_map_list_items(value, &|written| vec![names::package(written).to_owned()]);
         }
-        StringKind::FolderRight => flat_map_items(value, &split_rights),
-        StringKind::AccountFlag => flat_map_items(value, &parse_account_flags),
-        StringKind::Volume | StringKind::Endpoint => flat_map_items(value, &split_list),
+        StringKind::FolderRight => flat_map_list_items(value, &split_folder_rights),
+        StringKind::AccountFlag => flat_map_list_items(value, &parse_account_flags),
+        StringKind::Volume | StringKind::HostEndpoint => flat_map_list_items(value, &split_list),
         // The name of a registry key may hold a comma.
         StringKind::RegistryKey => {}
         _ => normalize_to_list(value),
     }
 }
 
-fn normalize_string(value: &mut Tree, normalize: &dyn Fn(&str) -> String) {
+fn map_string_value(value: &mut Tree, normalize: &dyn Fn(&str) -> String) {
     if let Node::String(written) = &mut value.node {
         *written = normalize(written);
     }
 }
 
 /// Normalizes a keyword, which may have been written without quotes: `2012`, `13.0`, `true`.
-fn normalize_word(value: &mut Tree, normalize: &dyn Fn(&str) -> Option<&'static str>) {
+fn normalize_unquoted_keyword(value: &mut Tree, normalize: &dyn Fn(&str) -> Option<&'static str>) {
     let normalized = match &value.node {
         Node::String(written) => normalize(written).filter(|normalized| normalized != written),
         Node::Integer(number) => normalize(&number.to_string()),
@@ -177,7 +179,7 @@ fn normalize_word(value: &mut Tree, normalize: &dyn Fn(&str) -> Option<&'static 
 }
 
 fn normalize_keyword(value: &mut Tree, synonyms: Synonyms) {
-    normalize_word(value, &|written| keywords::canonical_keyword(written, synonyms));
+    normalize_unquoted_keyword(value, &|written| keywords::canonical_keyword(written, synonyms));
 }
 
 fn normalize_number(value: &mut Tree) {
@@ -187,20 +189,23 @@ fn normalize_number(value: &mut Tree) {
 }
 
 /// Normalizes an hour of the day. PowerShell shows -1 ("no window") as 4294967295.
-fn normalize_hour(value: &mut Tree) {
-    const HOUR: u64 = 3_600_000;
+fn normalize_hour_of_day(value: &mut Tree) {
+    const MILLIS_PER_HOUR: u64 = 3_600_000;
     normalize_number(value);
     match value.text().and_then(times::time_of_day) {
-        Some(time) if time.0 % HOUR == 0 => value.node = Node::Integer((time.0 / HOUR).cast_signed()),
-        _ if value.node == Node::Integer(NOT_SET.into()) => value.node = Node::Integer(-1),
+        Some(time) if time.0 % MILLIS_PER_HOUR == 0 => {
+            value.node = Node::Integer((time.0 / MILLIS_PER_HOUR).cast_signed());
+        }
+        _ if value.node == Node::Integer(NOT_SET_SENTINEL.into()) => value.node = Node::Integer(-1),
         _ => {}
     }
 }
 
-/// Splits a single string into a list. Items that are already in a list keep their commas.
+/// Turns a value that is one comma-separated string into a list. A value that is a list already is not split
+/// further.
 fn normalize_to_list(value: &mut Tree) {
     if value.text().is_some() {
-        flat_map_items(value, &split_list);
+        flat_map_list_items(value, &split_list);
     }
 }
 
@@ -210,7 +215,7 @@ fn split_list(written: &str) -> Vec<String> {
 
 /// Replaces each item of a list by the items that `normalize` returns for it. A scalar counts as a list of
 /// one.
-fn flat_map_items(value: &mut Tree, normalize: &dyn Fn(&str) -> Vec<String>) {
+fn flat_map_list_items(value: &mut Tree, normalize: &dyn Fn(&str) -> Vec<String>) {
     let written = match &mut value.node {
         Node::Array(items) => std::mem::take(items),
         Node::String(_) | Node::Integer(_) => vec![value.clone()],
@@ -233,7 +238,7 @@ fn flat_map_items(value: &mut Tree, normalize: &dyn Fn(&str) -> Vec<String>) {
 
 /// Splits folder rights as `Get-Acl` (`Modify, Synchronize`) or `icacls` (`(OI)(CI)(M)`) print them. Flags
 /// that do not affect access to packages are dropped.
-fn split_rights(written: &str) -> Vec<String> {
+fn split_folder_rights(written: &str) -> Vec<String> {
     let mut rights = split_list(&written.replace(['(', ')'], ","));
     rights.retain(|right| find_keyword(right, &["Synchronize", "OI", "CI", "I"]).is_none());
     rights
@@ -250,7 +255,7 @@ fn parse_account_flags(written: &str) -> Vec<String> {
             .map(|(name, _)| (*name).to_owned())
             .collect();
     }
-    /// The property names under which `Get-ADUser` shows these flags.
+    /// The property names under which `Get-ADUser` shows the userAccountControl flags.
     const AD_USER_PROPERTIES: Synonyms =
         &[&["NOT_DELEGATED", "AccountNotDelegated"], &["DONT_EXPIRE_PASSWORD", "PasswordNeverExpires"]];
     let standard_name = |flag: &str| {

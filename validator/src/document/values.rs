@@ -92,8 +92,8 @@ pub enum TimeDistribution {
 pub use self::TimeDistribution as Spread;
 
 impl TimeDistribution {
-    /// Converts the value to a start or stop time: a plain duration is fixed, and a bare number is
-    /// milliseconds.
+    /// Converts the value to the time that a resource needs to start or stop: a plain duration is fixed, and
+    /// a bare number is milliseconds.
     pub fn timing(&self) -> Option<Timing> {
         self.to_timing_with_unit(Unit::Milliseconds)
     }

@@ -5,22 +5,27 @@ use super::{Grade, Severity};
 /// The metadata that a finding inherits from its rule.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct FindingDefaults {
-    pub(crate) code: &'static str,
+    pub(crate) rule_code: &'static str,
     pub(crate) severity: Severity,
-    pub(crate) grade: Grade,
-    pub(crate) sources: &'static [&'static str],
+    pub(crate) evidence_grade: Grade,
+    pub(crate) documentation_ids: &'static [&'static str],
 }
 
 impl FindingDefaults {
     const fn syntax_rule(code: &'static str, severity: Severity) -> FindingDefaults {
-        FindingDefaults { code, severity, grade: Grade::Documented, sources: &["format"] }
+        FindingDefaults {
+            rule_code: code,
+            severity,
+            evidence_grade: Grade::Documented,
+            documentation_ids: &["format"],
+        }
     }
 }
 
 pub(crate) const SYN001: FindingDefaults = FindingDefaults::syntax_rule("SYN001", Severity::Error);
 pub(crate) const SYN002: FindingDefaults = FindingDefaults::syntax_rule("SYN002", Severity::Error);
 pub(crate) const SYN003: FindingDefaults = FindingDefaults {
-    sources: &["format", "wsfc:W-HP-02"],
+    documentation_ids: &["format", "wsfc:W-HP-02"],
     ..FindingDefaults::syntax_rule("SYN003", Severity::Error)
 };
 pub(crate) const SYN004: FindingDefaults = FindingDefaults::syntax_rule("SYN004", Severity::Error);
@@ -30,7 +35,7 @@ pub(crate) const SYN007: FindingDefaults = FindingDefaults::syntax_rule("SYN007"
 pub(crate) const SYN008: FindingDefaults = FindingDefaults::syntax_rule("SYN008", Severity::Error);
 pub(crate) const SYN010: FindingDefaults = FindingDefaults::syntax_rule("SYN010", Severity::Error);
 pub(crate) const SYN011: FindingDefaults = FindingDefaults {
-    sources: &["wsfc:W-START-01", "wsfc:W-START-09", "wsfc:W-PLC-11", "wsfc:W-PLC-12"],
+    documentation_ids: &["wsfc:W-START-01", "wsfc:W-START-09", "wsfc:W-PLC-11", "wsfc:W-PLC-12"],
     ..FindingDefaults::syntax_rule("SYN011", Severity::Warning)
 };
 pub(crate) const SYN012: FindingDefaults = FindingDefaults::syntax_rule("SYN012", Severity::Warning);
@@ -45,6 +50,6 @@ const SYNTAX_RULES: [FindingDefaults; 11] =
 ///
 /// If `code` is not one of the rules that are reported while files are parsed.
 pub(crate) fn syntax_rule_defaults(code: &str) -> FindingDefaults {
-    let known = SYNTAX_RULES.into_iter().find(|known| known.code.eq_ignore_ascii_case(code));
+    let known = SYNTAX_RULES.into_iter().find(|known| known.rule_code.eq_ignore_ascii_case(code));
     known.expect("readers report under codes of their own")
 }

@@ -25,55 +25,63 @@ type RuleAndFile = (&'static str, Option<SourceId>);
 
 /// Collects the findings of one validation, without duplicates and with a limit per rule and file.
 #[derive(Debug, Default)]
-pub struct Ledger {
+pub struct FindingCollector {
     kept_findings: Vec<Finding>,
-    seen_hashes: HashSet<u64>,
-    counts: BTreeMap<RuleAndFile, FindingCounts>,
-    /// The most recent finding that will be dropped. It is stored because the caller may still modify it.
-    last_dropped: Option<(RuleAndFile, Finding)>,
-    name_comparisons: usize,
+    seen_finding_hashes: HashSet<u64>,
+    counts_by_rule_and_file: BTreeMap<RuleAndFile, FindingCounts>,
+    /// The most recent finding that exceeded the limit for its rule and file. It is stored until the next
+    /// one, because the caller may still modify it.
+    last_dropped_finding: Option<(RuleAndFile, Finding)>,
+    name_comparison_count: usize,
 }
 
-/// The numbers of kept and dropped findings for one rule and file.
+/// Former name of [`FindingCollector`].
+#[deprecated(note = "renamed: `FindingCollector`")]
+#[doc(hidden)]
+pub use self::FindingCollector as Ledger;
+
+/// How many findings of one rule in one file were kept, and how many were dropped for exceeding the limit.
 #[derive(Debug, Default)]
 struct FindingCounts {
     kept_count: usize,
     dropped_count: usize,
-    /// The first dropped finding, with the highest severity among the dropped ones.
-    first_dropped: Option<Finding>,
+    /// The first finding that exceeded the limit for its rule and file, raised to the highest severity of all
+    /// that did.
+    first_dropped_finding: Option<Finding>,
 }
 
-impl Ledger {
+impl FindingCollector {
     /// Adds a finding and returns it for further changes. Duplicates are dropped, and findings past the limit
     /// are only counted.
     pub fn push(&mut self, mut finding: Finding) -> &mut Finding {
-        self.flush_last_dropped();
+        self.count_last_dropped_finding();
         truncate_message(&mut finding.message);
         truncate_message(&mut finding.object);
         let key = (finding.code, finding.place.map(|place| place.source));
-        let known = !self.seen_hashes.insert(finding_hash(&finding));
-        let count = self.counts.entry(key).or_default();
+        let known = !self.seen_finding_hashes.insert(finding_hash(&finding));
+        let count = self.counts_by_rule_and_file.entry(key).or_default();
         if !known && count.kept_count < MAX_FINDINGS {
             count.kept_count += 1;
             self.kept_findings.push(finding);
             return self.kept_findings.last_mut().expect("one was just pushed");
         }
         count.dropped_count += usize::from(!known);
-        let (_, last_dropped) = self.last_dropped.insert((key, finding));
+        let (_, last_dropped) = self.last_dropped_finding.insert((key, finding));
         last_dropped
     }
 
-    /// Records that `times` findings similar to `like` were dropped before they were built.
-    pub(crate) fn count_dropped(&mut self, like: Finding, times: usize) {
+    /// Records that `times` findings of the same rule and file as `like` exceeded the limit, and so were
+    /// never built.
+    pub(crate) fn record_dropped_findings(&mut self, like: Finding, times: usize) {
         let key = (like.code, like.place.map(|place| place.source));
-        self.flush_last_dropped();
-        let count = self.counts.entry(key).or_default();
+        self.count_last_dropped_finding();
+        let count = self.counts_by_rule_and_file.entry(key).or_default();
         count.dropped_count = count.dropped_count.max(times);
-        self.last_dropped = Some((key, like));
+        self.last_dropped_finding = Some((key, like));
     }
 
-    /// Finds the most similar known name. Skips the search if the finding will be dropped or the comparison
-    /// limit is reached.
+    /// Finds the known name that is most similar to a misspelled one. Skips the search if the finding would
+    /// be dropped anyway, or too many names have been compared already.
     pub(crate) fn suggest_name<'n>(
         &mut self,
         code: &'static str,
@@ -81,55 +89,65 @@ impl Ledger {
         known: impl Iterator<Item = &'n str> + Clone,
     ) -> Option<&'n str> {
         let is_full = |count: &FindingCounts| count.kept_count >= MAX_FINDINGS;
-        if self.counts.get(&(code, Some(name.place.source))).is_some_and(is_full) {
+        if self.counts_by_rule_and_file.get(&(code, Some(name.place.source))).is_some_and(is_full) {
             return None;
         }
-        let compared = self.name_comparisons + known.clone().count();
+        let compared = self.name_comparison_count + known.clone().count();
         if compared > MAX_NAME_COMPARISONS {
             return None;
         }
-        self.name_comparisons = compared;
+        self.name_comparison_count = compared;
         nearest(name.value, known)
     }
 
-    /// Whether any finding satisfies `test`. The first dropped finding of each rule and file is included.
+    /// Whether any finding satisfies `test`. Of those dropped for exceeding the limit per rule and file, the
+    /// first is tested too.
     pub(crate) fn any_finding(&self, test: impl Fn(&Finding) -> bool) -> bool {
-        let last_dropped = self.last_dropped.iter().map(|(_, finding)| finding);
-        let counted = self.counts.values().filter_map(|count| count.first_dropped.as_ref());
+        let last_dropped = self.last_dropped_finding.iter().map(|(_, finding)| finding);
+        let counted =
+            self.counts_by_rule_and_file.values().filter_map(|count| count.first_dropped_finding.as_ref());
         self.kept_findings.iter().chain(last_dropped).chain(counted).any(test)
     }
 
-    /// Iterates over the kept findings and the most recent dropped one.
-    pub(crate) fn iter_kept(&self) -> impl Iterator<Item = &Finding> {
-        self.kept_findings.iter().chain(self.last_dropped.iter().map(|(_, finding)| finding))
+    /// Iterates over the findings within the limit per rule and file, and the most recent one that exceeded
+    /// it.
+    pub(crate) fn iter_kept_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.kept_findings.iter().chain(self.last_dropped_finding.iter().map(|(_, finding)| finding))
     }
 
     /// Returns the kept findings, plus a summary for each rule and file that exceeded the limit.
     pub(crate) fn into_findings(mut self) -> Vec<Finding> {
-        self.flush_last_dropped();
-        let more = self.counts.into_values().filter(|count| count.dropped_count > 0).filter_map(|count| {
-            let first = count.first_dropped?;
-            let message = match count.dropped_count {
-                1 => "1 more finding of this rule in this file is not listed".to_owned(),
-                more => format!("{more} more findings of this rule in this file are not listed"),
-            };
-            Some(Finding { message, help: None, related: Vec::new(), ..first })
-        });
+        self.count_last_dropped_finding();
+        let more =
+            self.counts_by_rule_and_file.into_values().filter(|count| count.dropped_count > 0).filter_map(
+                |count| {
+                    let first = count.first_dropped_finding?;
+                    let message = match count.dropped_count {
+                        1 => "1 more finding of this rule in this file is not listed".to_owned(),
+                        more => format!("{more} more findings of this rule in this file are not listed"),
+                    };
+                    Some(Finding { message, help: None, related: Vec::new(), ..first })
+                },
+            );
         self.kept_findings.extend(more);
         self.kept_findings.iter_mut().filter_map(|finding| finding.help.as_mut()).for_each(truncate_message);
         self.kept_findings
     }
 
-    /// Folds the most recent dropped finding into the counts, now that the caller can no longer modify it.
-    fn flush_last_dropped(&mut self) {
-        let Some((key, finding)) = self.last_dropped.take() else { return };
-        let count = self.counts.entry(key).or_default();
+    /// Counts the most recent finding that exceeded the limit as dropped, now that the caller can no longer
+    /// modify it.
+    fn count_last_dropped_finding(&mut self) {
+        let Some((key, finding)) = self.last_dropped_finding.take() else { return };
+        let count = self.counts_by_rule_and_file.entry(key).or_default();
         if count.dropped_count == 0 {
             return;
         }
-        let worst =
-            count.first_dropped.as_ref().map_or(Severity::Info, |first| first.severity).max(finding.severity);
-        count.first_dropped.get_or_insert(finding).severity = worst;
+        let worst = count
+            .first_dropped_finding
+            .as_ref()
+            .map_or(Severity::Info, |first| first.severity)
+            .max(finding.severity);
+        count.first_dropped_finding.get_or_insert(finding).severity = worst;
     }
 }
 
@@ -163,7 +181,7 @@ mod tests {
     #[test]
     fn beyond_the_limit_findings_are_counted_once_each_and_keep_their_worst_severity() {
         let source = Sources::default().add("x", "");
-        let mut ledger = Ledger::default();
+        let mut ledger = FindingCollector::default();
         for round in 0..3 {
             for number in 0..1_000 {
                 let place = Place::new(source, number..number);
@@ -184,7 +202,7 @@ mod tests {
     fn each_file_has_a_limit_of_its_own_and_texts_are_cut() {
         let mut sources = Sources::default();
         let (a, b) = (sources.add("a", ""), sources.add("b", ""));
-        let mut ledger = Ledger::default();
+        let mut ledger = FindingCollector::default();
         for number in 0..150 {
             ledger.push(test_finding(Place::new(a, number..number), "m"));
             ledger.push(test_finding(Place::new(b, number..number), &"ä".repeat(10_000)));

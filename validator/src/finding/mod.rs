@@ -9,7 +9,7 @@ use callboard_sim::model::estate::Estate;
 
 use crate::source::{Located, Place, Sources};
 use codes::FindingDefaults;
-use ledger::Ledger;
+use ledger::FindingCollector;
 use suggestion::edit::Edit;
 
 /// The severity of a finding.
@@ -57,7 +57,8 @@ pub enum Grade {
 }
 
 impl Grade {
-    /// Returns the evidence grade's lowercase name, which all output formats use.
+    /// Returns the lowercase name of this strength of evidence, such as `documented`, which all output
+    /// formats use.
     pub fn name(self) -> &'static str {
         match self {
             Grade::Documented => "documented",
@@ -86,7 +87,7 @@ pub struct Finding {
     pub help: Option<String>,
     /// Related source locations, each with a label.
     pub related: Vec<(Place, String)>,
-    /// The strength of the evidence for this finding.
+    /// The strength of the evidence that the finding is right, from documented by Microsoft to assumed.
     pub grade: Grade,
     /// The ids of the documentation that supports the finding.
     pub sources: Vec<&'static str>,
@@ -105,15 +106,15 @@ impl Finding {
         message: String,
     ) -> Self {
         Finding {
-            code: code.code,
+            code: code.rule_code,
             severity: code.severity,
             message,
             object,
             place,
             help: None,
             related: Vec::new(),
-            grade: code.grade,
-            sources: code.sources.to_vec(),
+            grade: code.evidence_grade,
+            sources: code.documentation_ids.to_vec(),
             acknowledged: None,
             suggestion: Vec::new(),
         }
@@ -127,8 +128,8 @@ impl Finding {
 
     /// Adds a related source location with a label. Locations past a fixed limit are dropped.
     pub fn add_related(&mut self, place: impl Into<Option<Place>>, label: impl Into<String>) -> &mut Self {
-        const MAX_RELATED: usize = 32;
-        if let Some(place) = place.into().filter(|_| self.related.len() < MAX_RELATED) {
+        const MAX_RELATED_LOCATIONS: usize = 32;
+        if let Some(place) = place.into().filter(|_| self.related.len() < MAX_RELATED_LOCATIONS) {
             self.related.push((place, label.into()));
         }
         self
@@ -153,7 +154,7 @@ impl Finding {
         self
     }
 
-    /// Overrides the rule's default evidence grade.
+    /// Overrides the rule's default for how strong the evidence behind the finding is.
     pub fn grade(&mut self, grade: Grade) -> &mut Self {
         self.grade = grade;
         self
@@ -194,7 +195,7 @@ pub struct NotChecked {
     pub code: &'static str,
     /// The name of the object that was not checked.
     pub object: String,
-    /// The kind of reason why the rule was skipped.
+    /// The category of the reason why the rule was skipped, such as not applicable or missing data.
     pub why: SkipReason,
     /// The reason why the rule was skipped, as a message for the user.
     pub detail: String,
@@ -203,18 +204,18 @@ pub struct NotChecked {
 /// The sink into which one rule reports its findings.
 #[derive(Debug)]
 pub struct Findings<'a> {
-    rule: FindingDefaults,
-    ledger: &'a mut Ledger,
-    not_checked: &'a mut Vec<NotChecked>,
+    rule_defaults: FindingDefaults,
+    collector: &'a mut FindingCollector,
+    skipped_checks: &'a mut Vec<NotChecked>,
 }
 
 impl<'a> Findings<'a> {
     pub(crate) fn new(
         rule: FindingDefaults,
-        found: &'a mut Ledger,
+        found: &'a mut FindingCollector,
         not_checked: &'a mut Vec<NotChecked>,
     ) -> Self {
-        Findings { rule, ledger: found, not_checked }
+        Findings { rule_defaults: rule, collector: found, skipped_checks: not_checked }
     }
 
     /// Reports a finding about `object`, and returns it so that help and labels can be added.
@@ -224,7 +225,12 @@ impl<'a> Findings<'a> {
         place: impl Into<Option<Place>>,
         message: impl Into<String>,
     ) -> &mut Finding {
-        self.ledger.push(Finding::with_defaults(self.rule, object.into(), place.into(), message.into()))
+        self.collector.push(Finding::with_defaults(
+            self.rule_defaults,
+            object.into(),
+            place.into(),
+            message.into(),
+        ))
     }
 
     /// Returns the known name that is most similar to an unknown one, for a "did you mean" hint.
@@ -233,13 +239,13 @@ impl<'a> Findings<'a> {
         name: &Located<String>,
         known: impl Iterator<Item = &'n str> + Clone,
     ) -> Option<&'n str> {
-        self.ledger.suggest_name(self.rule.code, name.as_ref(), known)
+        self.collector.suggest_name(self.rule_defaults.rule_code, name.as_ref(), known)
     }
 
     /// Records that the rule was skipped for `object`, and why.
     pub fn not_checked(&mut self, object: impl Into<String>, why: SkipReason, detail: impl Into<String>) {
-        self.not_checked.push(NotChecked {
-            code: self.rule.code,
+        self.skipped_checks.push(NotChecked {
+            code: self.rule_defaults.rule_code,
             object: object.into(),
             why,
             detail: detail.into(),
@@ -256,8 +262,8 @@ pub struct Report {
     pub not_checked: Vec<NotChecked>,
     /// The files that were read.
     pub sources: Sources,
-    /// The name of the profile of expected SSIS names that the rules used, if it is not the default for the
-    /// SQL Server release.
+    /// The name of the profile (the expected SSIS service name and registry key) that the rules checked
+    /// against, if it is not the default for the SQL Server release.
     pub profile: Option<&'static str>,
     /// The simulator's model of the cluster, if the input could be converted to one.
     pub estate: Option<Box<Estate>>,
@@ -269,14 +275,14 @@ pub struct Report {
 }
 
 impl Report {
-    /// Returns the model in which chains of service calls can be analyzed, whether or not the estate has a
-    /// cluster.
-    pub fn estate_for_calls(&self) -> Option<&Estate> {
+    /// Returns the simulator's model for analyzing calls from clients through services: `estate`, or
+    /// `without_cluster` if the file describes no cluster.
+    pub fn model_for_call_analysis(&self) -> Option<&Estate> {
         self.estate.as_deref().or(self.without_cluster.as_deref())
     }
 
     /// Returns the errors and warnings that are new compared with an earlier report on the same cluster.
-    pub(crate) fn findings_since(&self, earlier: &Report) -> Vec<Finding> {
+    pub(crate) fn new_findings_since(&self, earlier: &Report) -> Vec<Finding> {
         fn comparison_key(finding: &Finding) -> (&str, &str, Severity) {
             (finding.code, &finding.object, finding.severity)
         }

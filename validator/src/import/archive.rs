@@ -54,10 +54,10 @@ pub(super) fn visit_entries(
             MAX_ARCHIVE_SIZE / MIB
         ));
     }
-    let mut walk = ArchiveWalker { visitor, entry_count: 0, unpacked_size: 0, visited_count: 0 };
+    let mut walk = ArchiveWalker { visitor, entry_count: 0, unpacked_size: 0, visited_file_count: 0 };
     walk.visit_archive(name, &bytes, 1)
         .map_err(|(ArchiveError::Unreadable(why) | ArchiveError::OverLimit(why))| why)?;
-    if walk.visited_count == 0 {
+    if walk.visited_file_count == 0 {
         return Err(format!("the ZIP archive has no file of these types: {}", EXPORT_EXTENSIONS.join(", ")));
     }
     Ok(())
@@ -75,7 +75,7 @@ struct ArchiveWalker<'a> {
     visitor: EntryVisitor<'a>,
     entry_count: usize,
     unpacked_size: u64,
-    visited_count: usize,
+    visited_file_count: usize,
 }
 
 impl ArchiveWalker<'_> {
@@ -95,13 +95,13 @@ impl ArchiveWalker<'_> {
                     if has_zip_signature(&bytes) {
                         return self.visit_archive(&name, &bytes, depth + 1);
                     }
-                    self.visited_count += 1;
+                    self.visited_file_count += 1;
                     (self.visitor)(&name, Ok(&UnpackedFile(&bytes)));
                     Ok(())
                 });
             match result {
                 Err(ArchiveError::Unreadable(why)) => {
-                    self.visited_count += 1;
+                    self.visited_file_count += 1;
                     (self.visitor)(&name, Err(why));
                 }
                 other => other?,
@@ -251,10 +251,14 @@ mod tests {
     #[test]
     fn an_archive_may_unpack_to_four_gib_with_the_enclosing_ones() {
         let after = |unpacked_size: u64| {
-            let mut walker =
-                ArchiveWalker { visitor: &mut |_, _| {}, entry_count: 0, unpacked_size, visited_count: 0 };
+            let mut walker = ArchiveWalker {
+                visitor: &mut |_, _| {},
+                entry_count: 0,
+                unpacked_size,
+                visited_file_count: 0,
+            };
             let result = walker.visit_archive("a.zip", &small_archive(), 2);
-            (matches!(result, Err(ArchiveError::OverLimit(_))), walker.visited_count)
+            (matches!(result, Err(ArchiveError::OverLimit(_))), walker.visited_file_count)
         };
         // The archive declares three bytes.
         assert_eq!(after((4 << 30) - 3), (false, 1));

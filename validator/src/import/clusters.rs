@@ -36,11 +36,11 @@ pub(super) fn select_cluster(exports: &mut Vec<ParsedExport>, wanted: Option<&st
             ));
         }
     }
-    let sets = NodeSets::new(exports);
-    if sets.clusters.len() > 1 {
+    let sets = NodesByCluster::new(exports);
+    if sets.cluster_descriptions.len() > 1 {
         let chosen = wanted.and_then(|name| sets.find_cluster_of_node(&name)).ok_or_else(|| {
             ambiguous_cluster_message(
-                sets.clusters.values(),
+                sets.cluster_descriptions.values(),
                 "one by a node, with `callboard import --cluster NODE`",
             )
         })?;
@@ -67,9 +67,9 @@ fn all_records(exports: &[ParsedExport]) -> impl Iterator<Item = &ExportRecord> 
 fn split_into_listings(export: &ParsedExport) -> impl Iterator<Item = &[ExportRecord]> {
     let mut rest = &export.records[..];
     std::iter::from_fn(move || {
-        let (number, mut cluster) = (rest.first()?.listing_line, None);
+        let (number, mut cluster) = (rest.first()?.listing_start_line, None);
         let belongs = |record: &&ExportRecord| {
-            record.listing_line == number
+            record.listing_start_line == number
                 && record
                     .cluster_name()
                     .is_none_or(|name| same_name(cluster.get_or_insert(name.to_owned()), name))
@@ -80,8 +80,8 @@ fn split_into_listings(export: &ParsedExport) -> impl Iterator<Item = &[ExportRe
     })
 }
 
-/// Keeps only the tables and lists of the wanted cluster. One that identifies no cluster belongs to the one
-/// above it, and a file that identifies none is kept whole.
+/// Keeps only the printed tables and lists that describe the wanted cluster. A table or list that names no
+/// cluster belongs to the same cluster as the one above it, and a file that names none is kept whole.
 fn retain_cluster_listings<T: PartialEq + Clone>(
     exports: &mut Vec<ParsedExport>,
     wanted: &T,
@@ -118,15 +118,15 @@ fn node_and_cluster_names(listing: &[ExportRecord]) -> impl Iterator<Item = Stri
 }
 
 /// A partition of node names into clusters: nodes that appear in the same table or list are in the same set.
-struct NodeSets {
+struct NodesByCluster {
     index_by_name: BTreeMap<String, usize>,
-    sets: UnionFind<usize>,
+    node_partition: UnionFind<usize>,
     /// The sets of nodes that are certainly clusters, each with a description that names up to two nodes.
-    clusters: BTreeMap<usize, String>,
+    cluster_descriptions: BTreeMap<usize, String>,
 }
 
-impl NodeSets {
-    fn new(exports: &[ParsedExport]) -> NodeSets {
+impl NodesByCluster {
+    fn new(exports: &[ParsedExport]) -> NodesByCluster {
         let all_listings: Vec<&[ExportRecord]> = exports.iter().flat_map(split_into_listings).collect();
         let names: BTreeSet<String> =
             all_listings.iter().flat_map(|listing| node_and_cluster_names(listing)).collect();
@@ -141,7 +141,7 @@ impl NodeSets {
         let mut clusters = BTreeMap::new();
         let mut has_node_listing = false;
         for listing in all_listings {
-            let unfiltered = || listing.iter().filter(|record| !record.is_partial);
+            let unfiltered = || listing.iter().filter(|record| !record.is_from_partial_listing);
             let nodes: BTreeMap<String, &str> =
                 unfiltered().filter_map(node_name_of).map(|name| (folded(name), name)).collect();
             // A single node may have been picked out, or added since, unless it owns the core group among
@@ -164,10 +164,11 @@ impl NodeSets {
         if !has_node_listing {
             clusters.clear();
         }
-        NodeSets { index_by_name: index, sets, clusters }
+        NodesByCluster { index_by_name: index, node_partition: sets, cluster_descriptions: clusters }
     }
 
     fn find_cluster_of_node(&self, name: &str) -> Option<usize> {
-        Some(self.sets.find(*self.index_by_name.get(name)?)).filter(|set| self.clusters.contains_key(set))
+        Some(self.node_partition.find(*self.index_by_name.get(name)?))
+            .filter(|set| self.cluster_descriptions.contains_key(set))
     }
 }

@@ -10,7 +10,7 @@ use callboard_sim::world::ResourceState;
 use super::estate::ESTATE;
 use super::inventory::{Fact, FactValue, Inventory};
 use super::notes::Notes;
-use super::read::log::{LogHistory, RoleMove, TransitionDirection};
+use super::read::log::{LoggedTimesAndMoves, RoleMove, TransitionDirection};
 use super::record::ObjectKind;
 use crate::check;
 use crate::finding::Severity;
@@ -18,15 +18,19 @@ use crate::source::files::MemoryFiles;
 use crate::syntax::to_toml_string;
 use crate::words::names::{folded, same_name};
 
-/// The tolerance for comparing a simulated time with a recorded one: one second or 20 %, as in
-/// `docs/observed.md`.
+/// The smallest tolerance for comparing a simulated time with a logged one. The tolerance is one second or 20
+/// %, as in `docs/observed.md`.
 const MIN_TOLERANCE_MS: u64 = 1_000;
 
-pub(super) fn add_measured_times(history: &LogHistory, inventory: &mut Inventory, notes: &mut Notes) {
-    for ((name, direction), measured) in &history.durations {
+pub(super) fn add_measured_times(
+    history: &LoggedTimesAndMoves,
+    inventory: &mut Inventory,
+    notes: &mut Notes,
+) {
+    for ((name, direction), measured) in &history.start_and_stop_durations {
         let (at, value) = (
             format!("{}:{}", measured.file, measured.line),
-            FactValue::Times(measured.shortest, measured.longest),
+            FactValue::Times(measured.shortest_ms, measured.longest_ms),
         );
         let key = match direction {
             TransitionDirection::Online => "online-time",
@@ -40,7 +44,7 @@ pub(super) fn add_measured_times(history: &LogHistory, inventory: &mut Inventory
                     .insert(key.to_owned(), Fact { value, at });
             }
             None => {
-                notes.push_skipped(
+                notes.push_skipped_input(
                     &at,
                     format!("`{key} = {value}` of `{name}`, which no file lists as a resource"),
                 );
@@ -51,7 +55,7 @@ pub(super) fn add_measured_times(history: &LogHistory, inventory: &mut Inventory
 
 /// Generates a scenario file for each role move in the cluster logs, and returns the file names.
 pub(super) fn add_scenarios(
-    history: &LogHistory,
+    history: &LoggedTimesAndMoves,
     files: &mut MemoryFiles,
     notes: &mut Notes,
 ) -> BTreeSet<String> {
@@ -64,14 +68,15 @@ pub(super) fn add_scenarios(
         match estate.as_ref().and_then(|estate| build_move_scenario(role_move, estate, &name, files)) {
             Some(text) => {
                 // Several logs can record the same move, which needs only one scenario.
-                let identity = [&role_move.role, &role_move.from, &role_move.to].map(|name| folded(name));
+                let identity =
+                    [&role_move.role, &role_move.from_node, &role_move.to_node].map(|name| folded(name));
                 scenarios_by_stem.entry(stem).or_default().insert(identity, text);
             }
-            None => notes.push_skipped(
+            None => notes.push_skipped_input(
                 &format!("{}:{}", role_move.file, role_move.line),
                 format!(
                     "the move of `{}` to {}; it needs that node's log, and an estate that has both",
-                    role_move.role, role_move.to
+                    role_move.role, role_move.to_node
                 ),
             ),
         }
@@ -108,12 +113,12 @@ fn build_move_scenario(
     let title = format!(
         "{} goes from {} to {} as on {}",
         role_move.role,
-        role_move.from,
-        role_move.to,
+        role_move.from_node,
+        role_move.to_node,
         role_move.time.strftime("%Y-%m-%d %H:%M")
     );
     let [title, group, from, to, source] =
-        [&title, &role_move.role, &role_move.from, &role_move.to, &role_move.file]
+        [&title, &role_move.role, &role_move.from_node, &role_move.to_node, &role_move.file]
             .map(|text| to_toml_string(text));
     let mut text = format!(
         "# Recorded in {source}, line {}.\ntitle = {title}\nestate = \"{ESTATE}\"\n\n[[change.group]]\nname = {group}\nowner-node = {from}\n",
@@ -130,7 +135,7 @@ fn build_move_scenario(
             to_toml_string(&member.name)
         );
     }
-    let step = if role_move.is_node_down {
+    let step = if role_move.is_caused_by_node_down {
         format!("\"node-power-off\"\ntarget = {from}")
     } else {
         format!("\"move\"\ntarget = {group}\nto = {to}")
@@ -163,7 +168,7 @@ fn build_move_scenario(
         FactValue::List(errors.into_iter().collect())
     );
     for (resource, _, end) in starts {
-        let (after, state) = (end.abs_diff(first), to_toml_string(&format!("Online@{}", role_move.to)));
+        let (after, state) = (end.abs_diff(first), to_toml_string(&format!("Online@{}", role_move.to_node)));
         text += &format!(
             "    {{ object = {}, state = {state}, at = \"{}ms\", tolerance = \"{}ms\" }},\n",
             to_toml_string(resource),

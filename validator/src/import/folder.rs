@@ -16,7 +16,7 @@ use crate::words::names::same_name;
 
 /// The name of the file that stores the state of the previous import.
 pub const LAST_IMPORT: &str = "last-import.state";
-const STATE_SCHEMA: &str = "import-state/1";
+const STATE_FILE_SCHEMA: &str = "import-state/1";
 
 /// A function that reads a file of the output folder by name, and returns `None` if it does not exist.
 pub type OutputFolderReader<'a> = &'a dyn Fn(&str) -> Result<Option<Vec<u8>>, String>;
@@ -26,7 +26,7 @@ pub type OutputFolderReader<'a> = &'a dyn Fn(&str) -> Result<Option<Vec<u8>>, St
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct LastImport {
     schema: String,
-    /// All cluster objects that the previous import knew, with their facts.
+    /// All cluster objects that the previous import knew, with their property values.
     things: Vec<InventoryObject>,
     pub(super) names: Vec<NameIndexEntry>,
     listed: BTreeSet<ObjectKind>,
@@ -45,7 +45,7 @@ impl LastImport {
         let last = decode(bytes)
             .ok()
             .and_then(|file| serde_json::from_str::<LastImport>(&file.text).ok())
-            .filter(|last| last.schema == STATE_SCHEMA);
+            .filter(|last| last.schema == STATE_FILE_SCHEMA);
         last.ok_or_else(|| format!("`{LAST_IMPORT}` is damaged or of a later version; without it, everything in the estate counts as written by hand"))
     }
 
@@ -93,7 +93,7 @@ impl LastImport {
         Err(format!("the files describe {new}, but the folder holds {old}; choose another folder with -o"))
     }
 
-    /// Completes the inventory with the facts of the previous import.
+    /// Adds the cluster objects and property values of the previous import to those of the new exports.
     pub(super) fn add_previous_facts(&self, inventory: &mut Inventory, notes: &mut Notes) {
         let newest = inventory
             .objects_of_kind(ObjectKind::Node)
@@ -104,11 +104,11 @@ impl LastImport {
             && let Some(time) = node.facts.get(COLLECTION_TIME)
         {
             let text = "this file is older than one that was imported before, and replaces its values; import both together";
-            notes.push_doubt(&time.at, text.to_owned());
+            notes.push_unreliable_data_finding(&time.at, text.to_owned());
         }
         inventory.merge_previous_objects(&self.things);
-        inventory.listed_kinds.extend(&self.listed);
-        inventory.complete_kinds.extend(&self.complete);
+        inventory.listed_object_kinds.extend(&self.listed);
+        inventory.fully_listed_kinds.extend(&self.complete);
     }
 
     /// Merges the user's edits into the generated files, and adds the state file for the next import.
@@ -121,11 +121,11 @@ impl LastImport {
         notes: &mut Notes,
     ) -> Result<(), String> {
         let this = LastImport {
-            schema: STATE_SCHEMA.to_owned(),
+            schema: STATE_FILE_SCHEMA.to_owned(),
             things: inventory.to_objects(),
-            names: names.into_entries_for(inventory),
-            listed: inventory.listed_kinds.clone(),
-            complete: inventory.complete_kinds.clone(),
+            names: names.into_entries_in_inventory(inventory),
+            listed: inventory.listed_object_kinds.clone(),
+            complete: inventory.fully_listed_kinds.clone(),
             files: files
                 .0
                 .iter()
@@ -175,7 +175,7 @@ fn merge_estate_file(
     let (mut text, disagreements) =
         update::merge_three_way(last, &edited, &String::from_utf8_lossy(generated.0.get(ESTATE)?))?;
     leftovers::restore_comments(last, &edited, &mut text);
-    let removals = leftovers::comment_out_dangling(generated, &edited, &mut text);
+    let removals = leftovers::comment_out_dangling_references(generated, &edited, &mut text);
     let removed: BTreeSet<&String> =
         removals.iter().filter_map(|removal| removal.table_name.as_ref()).collect();
     for update::MergeConflict { object_name: name, key, message: text } in disagreements {

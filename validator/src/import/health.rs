@@ -19,7 +19,7 @@ const HEALTHY_STATES: [(ObjectKind, &str, &str, &[&str]); 6] = [
     (ObjectKind::Group, "role", "State", &["Online", "Offline", "PartialOnline"]),
 ];
 
-/// Returns the folded names of the roles that have a failed resource.
+/// Returns the lowercase names of the roles that have a failed resource.
 fn roles_with_failed_resource(inventory: &Inventory) -> BTreeSet<String> {
     inventory
         .objects_of_kind(ObjectKind::Resource)
@@ -60,14 +60,14 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
                     format!("{noun} `{}` is {state_text}", object.names.join("` in `")),
                 );
                 if reason.is_none() && is_recorded_in_estate(&explained_roles, object, key, state) {
-                    notes.recorded_in_estate.extend(notes.findings.last().cloned());
+                    notes.findings_also_in_estate.extend(notes.findings.last().cloned());
                 }
             }
         }
     }
     for node in inventory.objects_of_kind(ObjectKind::Node) {
         if node.list_fact("RestartPending").is_some_and(|reasons| !reasons.is_empty()) {
-            notes.pending_restarts.push(node.name().to_owned());
+            notes.nodes_awaiting_restart.push(node.name().to_owned());
             notes.push_finding(
                 &node.facts["RestartPending"].at,
                 format!("node `{}` waits for a restart", node.name()),

@@ -1,4 +1,5 @@
-//! The merged facts about one cluster, under the key names of an estate, each with its source line.
+//! The objects and property values of one cluster, merged from all exports. Each value is stored under its
+//! estate key, with the line that it came from.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -72,8 +73,8 @@ pub(super) struct InventoryObject {
     pub(super) names: Vec<String>,
     /// The place in the exports that first mentions the object, as `file:line`.
     pub(super) at: String,
-    /// The object's property values by estate key. Values that only serve to derive keys are stored under
-    /// their capitalized Windows property name.
+    /// The object's property values by estate key. Values that only serve to derive estate keys are stored
+    /// under their capitalized Windows property name.
     pub(super) facts: BTreeMap<String, Fact>,
 }
 
@@ -123,9 +124,9 @@ impl InventoryObject {
 pub(super) struct Inventory {
     objects: BTreeMap<(ObjectKind, Vec<String>), InventoryObject>,
     /// The kinds of object that some export lists, as opposed to only referring to them.
-    pub(super) listed_kinds: BTreeSet<ObjectKind>,
+    pub(super) listed_object_kinds: BTreeSet<ObjectKind>,
     /// The kinds of object for which some export is known to list every one.
-    pub(super) complete_kinds: BTreeSet<ObjectKind>,
+    pub(super) fully_listed_kinds: BTreeSet<ObjectKind>,
 }
 
 fn object_key(kind: ObjectKind, names: &[&str]) -> (ObjectKind, Vec<String>) {
@@ -188,8 +189,9 @@ impl Inventory {
         self.objects.values().cloned().collect()
     }
 
-    /// Returns the parts of the cluster for which the inventory is complete.
-    pub(super) fn coverage(&self) -> ExportCoverage {
+    /// Returns the parts of the cluster, such as all roles or one node's services, that the exports list
+    /// completely.
+    pub(super) fn export_coverage(&self) -> ExportCoverage {
         let nodes_with = |key| -> BTreeSet<String> {
             self.objects_of_kind(ObjectKind::Node)
                 .into_iter()
@@ -198,7 +200,7 @@ impl Inventory {
                 .collect()
         };
         ExportCoverage {
-            complete_kinds: self.complete_kinds.clone(),
+            fully_listed_kinds: self.fully_listed_kinds.clone(),
             nodes_with_all_services: nodes_with(HAS_ALL_SERVICES),
             nodes_with_all_registry_entries: nodes_with(HAS_ALL_REGISTRY_ENTRIES),
             nodes_with_all_files: (self
@@ -207,7 +209,7 @@ impl Inventory {
                 .filter(|file| file.has_fact("Exists"))
                 .map(|file| folded(file.parent_name())))
             .collect(),
-            availability_groups: self
+            groups_with_all_replicas: self
                 .objects_of_kind(ObjectKind::Replica)
                 .iter()
                 .map(|replica| folded(replica.parent_name()))
@@ -220,9 +222,10 @@ impl Inventory {
         }
     }
 
-    /// Adds the facts of the previous import, except those that the new files replace or show to be removed.
+    /// Adds the objects and property values of the previous import, except those that the new files replace
+    /// or show to be removed.
     pub(super) fn merge_previous_objects(&mut self, earlier: &[InventoryObject]) {
-        let coverage = self.coverage();
+        let coverage = self.export_coverage();
         for old in earlier {
             let names: Vec<&str> = old.names.iter().map(String::as_str).collect();
             let is_given_copy = old.kind == ObjectKind::File && !old.has_fact("Exists");
@@ -244,7 +247,7 @@ impl Inventory {
 /// The parts of a cluster that the exports list completely, so that an object missing from them has been
 /// removed.
 pub(super) struct ExportCoverage {
-    complete_kinds: BTreeSet<ObjectKind>,
+    fully_listed_kinds: BTreeSet<ObjectKind>,
     /// The lowercase names of the nodes whose services are all known.
     nodes_with_all_services: BTreeSet<String>,
     nodes_with_all_registry_entries: BTreeSet<String>,
@@ -252,7 +255,7 @@ pub(super) struct ExportCoverage {
     /// The lowercase names of the disks whose volumes an export lists.
     disks_with_all_volumes: BTreeSet<String>,
     /// The lowercase names of the availability groups whose replicas an export lists.
-    availability_groups: BTreeSet<String>,
+    groups_with_all_replicas: BTreeSet<String>,
 }
 
 impl ExportCoverage {
@@ -266,30 +269,33 @@ impl ExportCoverage {
                     && names.iter().any(|name| name.ends_with("ServiceConfigFile"))
             }
             ObjectKind::File => {
-                self.complete_kinds.contains(&kind)
+                self.fully_listed_kinds.contains(&kind)
                     && (has_parent_in(&self.nodes_with_all_registry_entries)
                         || has_parent_in(&self.nodes_with_all_files))
             }
             ObjectKind::Volume => {
-                self.complete_kinds.contains(&kind) && has_parent_in(&self.disks_with_all_volumes)
+                self.fully_listed_kinds.contains(&kind) && has_parent_in(&self.disks_with_all_volumes)
             }
-            ObjectKind::Replica => has_parent_in(&self.availability_groups),
+            ObjectKind::Replica => has_parent_in(&self.groups_with_all_replicas),
             // A node's file has only the accounts that its own services use.
             ObjectKind::Account => false,
-            _ => self.complete_kinds.contains(&kind),
+            _ => self.fully_listed_kinds.contains(&kind),
         }
     }
 }
 
-/// The name of the node fact that holds the time at which `collect.ps1` last ran there, in Unix seconds.
+/// The name of the imported node property that holds the time at which `collect.ps1` last ran there, in Unix
+/// seconds.
 pub(super) const COLLECTION_TIME: &str = "Collected";
-/// The name of the fact that marks a node whose services are all known.
+/// The name of the imported property that marks a node whose services are all known.
 pub(super) const HAS_ALL_SERVICES: &str = "AllServices";
-/// The name of the fact that marks a node whose SSIS registry entries are all known.
+/// The name of the imported property that marks a node whose SSIS registry entries are all known.
 pub(super) const HAS_ALL_REGISTRY_ENTRIES: &str = "AllEntries";
-/// The name of the account fact that lists the SPNs which `setspn -X` also found on another account.
+/// The name of the imported account property that lists the SPNs which `setspn -X` also found on another
+/// account.
 pub(super) const DUPLICATE_SPNS: &str = "DuplicateSpns";
-/// The name of the fact that marks a resource as a Cluster Shared Volume.
+/// The name of the imported property that marks a resource as a Cluster Shared Volume.
 pub(super) const IS_SHARED_VOLUME: &str = "IsClusterSharedVolume";
-/// The name of the fact that marks an object whose unlisted properties have their default values.
+/// The name of the imported property that marks an object whose unlisted properties have their default
+/// values.
 pub(super) const OMITS_DEFAULTS: &str = "Defaults";

@@ -1,5 +1,5 @@
-//! Maps Windows properties to estate keys. Only the properties in the key table or in `AUXILIARY_PROPERTIES`
-//! are copied, which excludes secrets.
+//! Maps Windows properties to estate keys. Only properties that have an estate key or are in
+//! `AUXILIARY_PROPERTIES` are copied, which excludes secrets.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -7,19 +7,22 @@ use std::sync::LazyLock;
 use super::inventory::{DUPLICATE_SPNS, FactValue};
 use super::record::{ObjectKind, PropertyValue, lowercase_alphanumerics};
 use super::states::{self, EnumMembers};
-use crate::document::keys::{self, DefaultValue, ExportSource, Key, KeyInfo, NOT_SET, StringKind, TableKind};
+use crate::document::keys::{
+    self, DefaultValue, ExportSource, Key, KeyInfo, NOT_SET_SENTINEL, StringKind, TableKind,
+};
 use crate::words::{keywords, names, resource_types};
 
 /// The syntax of a Windows property's value in an export.
 #[derive(Clone, Copy)]
 pub(super) enum ValueSyntax {
     Number,
-    /// A number or a keyword, as defined by a row of the table of estate keys.
+    /// A number or a keyword, in the syntax that the property's estate key accepts.
     NumberOrKeyword(&'static KeyInfo),
     /// A member of a Windows enumeration, which is stored by its name.
     EnumMember(EnumMembers),
     Text,
-    /// Text where an empty value means "none" rather than "not available in this release".
+    /// A property value that is text, where an empty value means "none" rather than "not available in this
+    /// release of Windows".
     TextOrNone,
     /// The name or id of another cluster object.
     ObjectName(ObjectKind),
@@ -31,7 +34,7 @@ pub(super) enum ValueSyntax {
 use ValueSyntax::*;
 
 /// Windows properties that are not estate keys but are used to derive some. The names are separated by
-/// spaces, and `column=Fact` stores a property under another name.
+/// spaces, and `column=Name` stores a property under another name.
 const AUXILIARY_PROPERTIES: &[(ObjectKind, ValueSyntax, &str)] = &[
     (ObjectKind::Cluster, Number, "ClusterFunctionalLevel"),
     (ObjectKind::Cluster, Text, "Domain BuildNumber QuorumType"),
@@ -80,7 +83,7 @@ const AUXILIARY_PROPERTIES: &[(ObjectKind, ValueSyntax, &str)] = &[
 /// from several properties.
 fn object_kind_of_key(row: &KeyInfo) -> Option<ObjectKind> {
     Some(match row.table {
-        _ if row.read_by == Some(ExportSource::Volumes) => ObjectKind::Volume,
+        _ if row.export_source == Some(ExportSource::Volumes) => ObjectKind::Volume,
         TableKind::Cluster => ObjectKind::Cluster,
         TableKind::Network => ObjectKind::Network,
         TableKind::Node => ObjectKind::Node,
@@ -106,8 +109,8 @@ fn value_syntax_of_key(row: &'static KeyInfo) -> ValueSyntax {
             TextOrNone
         }
         keys::ValueType::Text(_) => Text,
-        keys::ValueType::Set(_) => Set,
-        keys::ValueType::Sequence(_) => Sequence,
+        keys::ValueType::UnorderedList(_) => Set,
+        keys::ValueType::OrderedList(_) => Sequence,
         _ => NumberOrKeyword(row),
     }
 }
@@ -200,7 +203,7 @@ fn parse_number_or_keyword(row: &KeyInfo, text: &str) -> Result<FactValue, Inval
     }
     let stored =
         parse_number(text).or_else(|| row.value_type.enum_code(text).map(i64::from)).ok_or(InvalidValue)?;
-    Ok(if row.omitted_value.map(i64::from) == Some(stored) {
+    Ok(if row.value_omitted_on_import.map(i64::from) == Some(stored) {
         FactValue::LeftOut
     } else {
         FactValue::Number(stored)
@@ -236,7 +239,7 @@ pub(super) fn parse_number(text: &str) -> Option<i64> {
     match text.trim().to_lowercase().as_str() {
         "true" | "wahr" | "yes" => Some(1),
         "false" | "falsch" | "no" => Some(0),
-        "-1" => Some(NOT_SET.into()),
+        "-1" => Some(NOT_SET_SENTINEL.into()),
         text => match text.strip_prefix("0x") {
             Some(digits) => u32::from_str_radix(digits, 16),
             None => strip_digit_grouping(text).parse(),

@@ -16,7 +16,7 @@ use crate::source::files::MemoryFiles;
 const DANGLING_REFERENCE_CODES: [&str; 3] = ["SYN005", "SYN006", "CLU001"];
 /// The limit on passes that comment out dangling references. Removing one table can break another.
 const MAX_CLEANUP_ROUNDS: usize = 16;
-const MAX_VALUE_LINES: usize = 200;
+const MAX_LINES_PER_VALUE: usize = 200;
 const ORPHANED_COMMENTS_HEADER: &str = "# Comments on things that the exports no longer have:";
 
 /// Iterates over the byte ranges of the comments in a TOML text.
@@ -81,7 +81,7 @@ impl CommentedOutItem {
 
 /// Comments out the keys and tables of the merged estate that refer to objects which no longer exist. An
 /// error that the generated estate in `files` or the user's `edited` one already has is left alone.
-pub(super) fn comment_out_dangling(
+pub(super) fn comment_out_dangling_references(
     files: &MemoryFiles,
     edited: &str,
     merged: &mut String,
@@ -149,8 +149,8 @@ fn parse_table_header(line: &str) -> Option<&str> {
     Some(line.trim_start().strip_prefix('[')?.split(']').next()?.trim_start_matches('[').trim())
 }
 
-/// Returns the lines to remove for an error in the line `at`: its key, or its whole table if that can't do
-/// without the key.
+/// Returns the lines of the estate to comment out for an error in the line `at`: those of its key, or of the
+/// whole TOML table if the key is required.
 fn lines_to_remove(lines: &[String], at: usize) -> Option<Range<usize>> {
     let start = lines.get(..=at)?.iter().rposition(|line| {
         !is_blank_or_comment(line) && (line.contains('=') || parse_table_header(line).is_some())
@@ -159,7 +159,7 @@ fn lines_to_remove(lines: &[String], at: usize) -> Option<Range<usize>> {
     if parse_table_header(&lines[start]).is_none()
         && !["group", "resource", "availability-group"].contains(&key)
     {
-        let ends = start + 1..=lines.len().min(start + MAX_VALUE_LINES);
+        let ends = start + 1..=lines.len().min(start + MAX_LINES_PER_VALUE);
         return ends
             .into_iter()
             .find(|end| lines[start..*end].join("\n").parse::<toml::Table>().is_ok())

@@ -80,7 +80,7 @@ pub struct Imported {
     /// The name of the cluster.
     pub cluster: Option<String>,
     /// The names of the imported cluster's nodes.
-    pub nodes: Vec<String>,
+    pub node_names: Vec<String>,
     /// The numbers of nodes, roles, resources and accounts, in this order.
     pub counts: [usize; 4],
     /// The name and format of each file that was read.
@@ -122,7 +122,7 @@ pub fn is_export(files: &dyn Files, name: &str, origin: Origin) -> bool {
 fn read_exports(
     files: &dyn Files,
     names: &[(String, Origin)],
-    history: &mut read::log::LogHistory,
+    history: &mut read::log::LoggedTimesAndMoves,
     notes: &mut Notes,
 ) -> Result<Vec<ParsedExport>, ImportError> {
     let mut exports = Vec::new();
@@ -133,7 +133,7 @@ fn read_exports(
                 .and_then(|entry| read::read_export(entry, name, Origin::Named, history))
             {
                 Ok(export) => exports.push(export),
-                Err(why) => notes.push_doubt(name, format!("it was not read: {why}")),
+                Err(why) => notes.push_unreliable_data_finding(name, format!("it was not read: {why}")),
             })
         } else {
             read::read_export(files, name, *origin, history).map(|export| exports.push(export))
@@ -143,7 +143,7 @@ fn read_exports(
             Err(why) if *origin == Origin::Typed => return Err(ImportError::Unreadable(name.clone(), why)),
             Err(why) => {
                 exports.truncate(count);
-                notes.push_doubt(name, format!("it was not read: {why}"));
+                notes.push_unreliable_data_finding(name, format!("it was not read: {why}"));
             }
         }
     }
@@ -158,10 +158,10 @@ pub fn import(
     options: &Options,
     read_output_file: OutputFolderReader<'_>,
 ) -> Result<Imported, ImportError> {
-    let (mut notes, mut history) = (Notes::default(), read::log::LogHistory::default());
+    let (mut notes, mut history) = (Notes::default(), read::log::LoggedTimesAndMoves::default());
     let mut exports = read_exports(files, names, &mut history, &mut notes)?;
     clusters::select_cluster(&mut exports, options.cluster.as_deref()).map_err(ImportError::Refused)?;
-    exports.sort_by_key(|export| Reverse(export.time));
+    exports.sort_by_key(|export| Reverse(export.export_time));
     let last = LastImport::load(read_output_file).map_err(ImportError::Refused)?;
     let name_index = names::ObjectNameIndex::new(&exports, &last.names);
     let mut inventory = merge::merge_exports(&exports, &name_index, options.node.as_deref(), &mut notes);
@@ -208,7 +208,7 @@ pub fn import(
     } else {
         files.0.clear();
     }
-    let is_recognized = exports.iter().any(|export| export.is_recognized);
+    let is_recognized = exports.iter().any(|export| export.has_known_format);
     let formats = exports.into_iter().map(|export| (export.name, export.format)).collect();
     let nodes =
         inventory.objects_of_kind(ObjectKind::Node).iter().map(|node| node.name().to_owned()).collect();
@@ -216,7 +216,7 @@ pub fn import(
         files,
         scenarios,
         cluster,
-        nodes,
+        node_names: nodes,
         counts,
         formats,
         unknown,
@@ -226,8 +226,8 @@ pub fn import(
     })
 }
 
-/// Whether the exports have enough to generate an estate. A log or a node's own files only add to an existing
-/// one.
+/// Whether the exports have enough to generate an estate. A log or a node's own files can only add to an
+/// existing estate.
 fn describes_cluster(inventory: &Inventory, exports: &[ParsedExport]) -> bool {
     let has_any = |kind| !inventory.objects_of_kind(kind).is_empty();
     let is_described = |kind| {
@@ -240,5 +240,5 @@ fn describes_cluster(inventory: &Inventory, exports: &[ParsedExport]) -> bool {
             .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))
         || [ObjectKind::Node, ObjectKind::Network, ObjectKind::Interface]
             .into_iter()
-            .any(|kind| inventory.listed_kinds.contains(&kind) || has_any(kind) && is_described(kind))
+            .any(|kind| inventory.listed_object_kinds.contains(&kind) || has_any(kind) && is_described(kind))
 }

@@ -67,7 +67,7 @@ impl ObjectNameIndex {
     }
 
     /// Returns the id-to-name entries to save for the next import: those whose objects are in the inventory.
-    pub(super) fn into_entries_for(self, inventory: &Inventory) -> Vec<NameIndexEntry> {
+    pub(super) fn into_entries_in_inventory(self, inventory: &Inventory) -> Vec<NameIndexEntry> {
         self.0.into_iter().filter(|((kind, _), name)| inventory.get(*kind, &[name]).is_some()).collect()
     }
 

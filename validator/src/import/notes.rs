@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 pub struct Note {
     /// The location in an export that the message is about, as `file:line` or `file`.
     pub place: String,
-    /// The message for the user.
+    /// The text of the import's message to the user.
     pub text: String,
 }
 
@@ -19,15 +19,15 @@ pub struct Notes {
     /// The findings that make the estate unreliable: unread files or rows, and files that disagree.
     pub doubts: Vec<Note>,
     /// The findings about states that the estate also records, so that validating it reports them again.
-    pub recorded_in_estate: Vec<Note>,
-    /// Decisions and assumptions that the import made.
+    pub findings_also_in_estate: Vec<Note>,
+    /// Messages that tell the user which decisions and assumptions the import made.
     pub remarks: Vec<String>,
     /// The assumptions that the import made where no export states a value.
     pub assumptions: Vec<String>,
     /// The lines and values of the exports that were not carried over into the estate.
     pub not_understood: Vec<Note>,
     /// The nodes that wait for a restart.
-    pub pending_restarts: Vec<String>,
+    pub nodes_awaiting_restart: Vec<String>,
 }
 
 impl Notes {
@@ -36,7 +36,7 @@ impl Notes {
     }
 
     /// Adds a finding that makes the imported estate unreliable.
-    pub(super) fn push_doubt(&mut self, place: &str, text: String) {
+    pub(super) fn push_unreliable_data_finding(&mut self, place: &str, text: String) {
         self.push_finding(place, text);
         self.doubts.extend(self.findings.last().cloned());
     }
@@ -46,14 +46,14 @@ impl Notes {
         self.assumptions.push(text);
     }
 
-    /// Returns the findings that validating the estate would not reproduce.
+    /// Returns the import's findings, except those that validating the generated estate would report again.
     pub fn findings_not_in_estate(&self) -> Vec<Note> {
         let stated: BTreeSet<(&str, &str)> =
-            self.recorded_in_estate.iter().map(|note| (&*note.place, &*note.text)).collect();
+            self.findings_also_in_estate.iter().map(|note| (&*note.place, &*note.text)).collect();
         self.findings.iter().filter(|note| !stated.contains(&(&*note.place, &*note.text))).cloned().collect()
     }
 
-    pub(super) fn push_skipped(&mut self, place: &str, text: String) {
+    pub(super) fn push_skipped_input(&mut self, place: &str, text: String) {
         self.not_understood.push(Note { place: place.to_owned(), text });
     }
 }

@@ -5,7 +5,7 @@ use super::record::{ExportRecord, ObjectKind, lowercase_alphanumerics};
 use super::states::is_valid_state_for;
 use crate::words::names::computer;
 
-/// Properties that only the cluster's own object has.
+/// Properties that only the output of `Get-Cluster` has, and not that for nodes, roles or resources.
 const CLUSTER_COLUMNS: [&str; 9] = [
     "quorumresource",
     "quorumtype",
@@ -55,7 +55,7 @@ impl ExportRecord {
     pub(super) fn infer_kind(&self) -> Option<ObjectKind> {
         self.kind.or_else(|| self.infer_kind_from_columns()).or_else(|| match self.get("name") {
             Some(_) => self.infer_kind_of_named_object(),
-            None => self.hint_among(&[ObjectKind::Cluster]),
+            None => self.command_output_kind_if_in(&[ObjectKind::Cluster]),
         })
     }
 
@@ -67,8 +67,8 @@ impl ExportRecord {
         columns.iter().all(|column| self.get(column).is_some())
     }
 
-    fn hint_among(&self, kinds: &[ObjectKind]) -> Option<ObjectKind> {
-        self.kind_hint.filter(|hint| kinds.contains(hint))
+    fn command_output_kind_if_in(&self, kinds: &[ObjectKind]) -> Option<ObjectKind> {
+        self.command_output_kind.filter(|hint| kinds.contains(hint))
     }
 
     fn has_valid_state_for(&self, kind: ObjectKind) -> bool {
@@ -86,7 +86,7 @@ impl ExportRecord {
                 ObjectKind::Replica
             }
             () if self.has_all_columns(&["object", "ownernodes"]) => self
-                .hint_among(&[ObjectKind::PreferredOwners, ObjectKind::PossibleOwners])
+                .command_output_kind_if_in(&[ObjectKind::PreferredOwners, ObjectKind::PossibleOwners])
                 .unwrap_or(ObjectKind::Owners),
             () if self.has_all_columns(&["resource", "dependencyexpression"]) => ObjectKind::Dependency,
             () if self.has_all_columns(&["name", "value"]) => ObjectKind::Parameter,
@@ -102,7 +102,7 @@ impl ExportRecord {
         let has_only =
             |kind| self.properties.iter().all(|property| kind_has_property(kind, &property.normalized_name));
         Some(match () {
-            () if self.kind_hint == Some(ObjectKind::SharedVolume) => ObjectKind::SharedVolume,
+            () if self.command_output_kind == Some(ObjectKind::SharedVolume) => ObjectKind::SharedVolume,
             () if self.is_resource() => ObjectKind::Resource,
             () if self.has_any_column(&[
                 "grouptype",
@@ -113,14 +113,14 @@ impl ExportRecord {
             {
                 ObjectKind::Group
             }
-            () if self.has_any_column(&["ownernode"]) => {
-                self.hint_among(&[ObjectKind::Resource, ObjectKind::Other]).unwrap_or(ObjectKind::Group)
-            }
+            () if self.has_any_column(&["ownernode"]) => self
+                .command_output_kind_if_in(&[ObjectKind::Resource, ObjectKind::Other])
+                .unwrap_or(ObjectKind::Group),
             () if self.has_any_column(&["parentname"]) => ObjectKind::FaultDomain,
             () if self.has_any_column(&["nodeweight", "dynamicweight", "drainstatus"]) => ObjectKind::Node,
             () if self.has_valid_state_for(ObjectKind::Node)
                 && (self.get_text("type") == Some("Node")
-                    || is_numbered && self.kind_hint != Some(ObjectKind::Other)) =>
+                    || is_numbered && self.command_output_kind != Some(ObjectKind::Other)) =>
             {
                 ObjectKind::Node
             }
@@ -133,14 +133,14 @@ impl ExportRecord {
             () if self.has_any_column(&["groupnames"]) => ObjectKind::GroupSet,
             () if self.has_any_column(&["ruletype"]) => ObjectKind::AffinityRule,
             () if self.has_any_column(&["resource"]) => ObjectKind::Checkpoint,
-            () if self.kind_hint.is_none()
+            () if self.command_output_kind.is_none()
                 && self.has_any_column(&["node"])
                 && self.has_valid_state_for(ObjectKind::SharedVolume)
                 && has_only(ObjectKind::SharedVolume) =>
             {
                 ObjectKind::SharedVolume
             }
-            () => return self.kind_hint,
+            () => return self.command_output_kind,
         })
     }
 
@@ -155,7 +155,7 @@ impl ExportRecord {
             self.has_any_column(&["resourcetype"]),
             self.has_any_column(&["ownernode"])
                 || self.has_valid_state_for(ObjectKind::Resource)
-                || self.kind_hint == Some(ObjectKind::Resource),
+                || self.command_output_kind == Some(ObjectKind::Resource),
         ];
         has_owner_group
             || self.has_any_column(&["restartaction", "restartthreshold", "iscoreresource"])

@@ -1,4 +1,5 @@
-//! The common output of all readers: objects with properties, each with its line number.
+//! The common output of the parsers for all export formats: objects with properties, each with its line
+//! number.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::states::is_state_name;
 
-/// The number of unread items listed for each file; further ones are only counted.
+/// The limit on the unreadable lines and values that are listed for each export file; further ones are only
+/// counted.
 const MAX_SKIPPED_ITEMS: usize = 50_000;
 
 /// The kind of cluster object that a record of an export describes.
@@ -41,7 +43,7 @@ pub(super) enum ObjectKind {
     Account,
     /// An object of a kind that an estate can't represent, such as a virtual machine.
     Other,
-    /// A Cluster Shared Volume. The inventory has it as a resource.
+    /// A Cluster Shared Volume, which the import treats as a resource.
     SharedVolume,
 }
 
@@ -93,7 +95,7 @@ pub(super) enum PropertyValue {
     Text(String),
     List(Vec<String>),
     /// A value that the export has truncated, or replaced by its .NET type name.
-    Lost,
+    Unreadable,
 }
 
 impl PropertyValue {
@@ -111,7 +113,7 @@ impl PropertyValue {
             })
         });
         if is_cut || is_type || text.starts_with('{') && !text.ends_with('}') {
-            PropertyValue::Lost
+            PropertyValue::Unreadable
         } else {
             PropertyValue::Text(text.to_owned())
         }
@@ -129,7 +131,7 @@ impl PropertyValue {
                 Some(items.map(str::trim).filter(|item| !item.is_empty()).map(str::to_owned).collect())
             }
             PropertyValue::List(items) => Some(items.clone()),
-            PropertyValue::Lost => None,
+            PropertyValue::Unreadable => None,
         }
     }
 }
@@ -150,14 +152,14 @@ pub(super) struct ExportRecord {
     /// The kind of object, if the export states it explicitly.
     pub(super) kind: Option<ObjectKind>,
     /// The kind of object that the command above the record prints.
-    pub(super) kind_hint: Option<ObjectKind>,
+    pub(super) command_output_kind: Option<ObjectKind>,
     /// The `-Cluster` argument of the command that printed the record.
     pub(super) cluster_argument: Option<String>,
     /// Whether the record comes from filtered output or is nested in another object, so that others of its
     /// kind may be missing.
-    pub(super) is_partial: bool,
+    pub(super) is_from_partial_listing: bool,
     /// The first line of the console table or list that contains the record. 0 in any other format.
-    pub(super) listing_line: usize,
+    pub(super) listing_start_line: usize,
     pub(super) line: usize,
     pub(super) properties: Vec<RecordProperty>,
 }
@@ -291,21 +293,21 @@ pub(super) struct ParsedExport {
     pub(super) name: String,
     /// The name of the file's format, for display.
     pub(super) format: &'static str,
-    pub(super) is_recognized: bool,
+    pub(super) has_known_format: bool,
     pub(super) records: Vec<ExportRecord>,
     /// The kinds of object for which the file lists every one in the cluster.
-    pub(super) complete_kinds: BTreeSet<ObjectKind>,
+    pub(super) fully_listed_kinds: BTreeSet<ObjectKind>,
     /// Whether a property that is missing from the file has its default value.
     pub(super) omits_defaults: bool,
     /// The time of the export, if the file states it.
-    pub(super) time: Option<jiff::Timestamp>,
+    pub(super) export_time: Option<jiff::Timestamp>,
     /// The findings about the export file, each with its line number.
     pub(super) findings: Vec<(usize, String)>,
-    /// The items that were not understood, each with its line. The texts never quote a value, which could be
-    /// a secret.
+    /// The lines and values of the export that could not be parsed, each as a line number and a message. The
+    /// messages never quote a value, which could be a secret.
     pub(super) skipped_items: Vec<(usize, String)>,
-    /// The number of unreadable items that were only counted, because the list of them was full.
-    pub(super) unlisted_skipped_count: usize,
+    /// The number of unreadable lines and values that were only counted, because `skipped_items` was full.
+    pub(super) skipped_overflow_count: usize,
     /// The line numbers of table rows that could not be read, which make their tables incomplete.
     pub(super) unreadable_row_lines: Vec<usize>,
     /// The line and the object kind of the table or list in which the file ends too early, if any.
@@ -323,19 +325,19 @@ impl ParsedExport {
         if !other.format.is_empty() {
             self.format = other.format;
         }
-        self.complete_kinds.extend(other.complete_kinds);
+        self.fully_listed_kinds.extend(other.fully_listed_kinds);
         self.findings.extend(other.findings);
-        other.skipped_items.into_iter().for_each(|(line, what)| self.push_skipped(line, what));
-        self.unlisted_skipped_count += other.unlisted_skipped_count;
+        other.skipped_items.into_iter().for_each(|(line, what)| self.push_skipped_item(line, what));
+        self.skipped_overflow_count += other.skipped_overflow_count;
         self.unreadable_row_lines.extend(other.unreadable_row_lines);
         self.truncated_listing = other.truncated_listing;
     }
 
-    pub(super) fn push_skipped(&mut self, line: usize, what: impl Into<String>) {
+    pub(super) fn push_skipped_item(&mut self, line: usize, what: impl Into<String>) {
         if self.skipped_items.len() < MAX_SKIPPED_ITEMS {
             self.skipped_items.push((line, what.into()));
         } else {
-            self.unlisted_skipped_count += 1;
+            self.skipped_overflow_count += 1;
         }
     }
 
@@ -343,7 +345,7 @@ impl ParsedExport {
     /// remark.
     pub(super) fn push_skipped_row(&mut self, line: usize, is_row: bool, what: &str) {
         self.unreadable_row_lines.extend(is_row.then_some(line));
-        self.push_skipped(line, what);
+        self.push_skipped_item(line, what);
     }
 }
 

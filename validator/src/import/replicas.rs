@@ -1,4 +1,4 @@
-//! Derives the facts about availability groups from the rows of the replica query or of `Get-DbaAgReplica`.
+//! Derives the settings of availability groups from the result rows of `query.sql` or of `Get-DbaAgReplica`.
 //!
 //! A row is one database of one replica. The primary sees the state of every replica, a secondary only its
 //! own.
@@ -14,10 +14,10 @@ use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
 use crate::words::names::folded;
 
-/// The names of the facts that hold a replica's availability mode and failover mode, as spelled in the
-/// export.
+/// The names of the imported properties that hold a replica's availability mode and failover mode, as spelled
+/// in the export.
 pub(super) const MODE_FACTS: [&str; 2] = ["Availability", "Failover"];
-/// The name of the fact that holds the primary replica of an availability group.
+/// The name of the imported property that holds the primary replica of an availability group.
 pub(super) const PRIMARY_FACT: &str = "Primary";
 
 /// The largest number of replicas that any release allows in one group (`ag:AG-02`).
@@ -31,20 +31,20 @@ const AVAILABILITY_GROUP_KEYS: [&str; 4] = [
     "failure-condition-level",
 ];
 
-/// One row of the replica query, which describes one database on one replica.
+/// One result row of the T-SQL query for availability replicas, which describes one database on one replica.
 struct ReplicaRow<'a> {
     record: &'a ExportRecord,
-    origin: String,
+    source_place: String,
     replica: &'a str,
 }
 
 /// The rows that one SQL Server instance returned for one availability group.
-struct InstanceResult<'a> {
-    group: &'a str,
+struct InstanceQueryResult<'a> {
+    availability_group: &'a str,
     /// The query rows of each replica, by its lowercase name.
     rows_by_replica: BTreeMap<String, Vec<ReplicaRow<'a>>>,
     /// The lowercase replica and database names of the rows so far, to detect where the next result begins.
-    seen_rows: BTreeSet<(String, String)>,
+    seen_replica_databases: BTreeSet<(String, String)>,
 }
 
 /// Parses a keyword in its T-SQL or PowerShell spelling.
@@ -58,7 +58,7 @@ fn first_cell_value<'a>(record: &'a ExportRecord, columns: &[&str]) -> Option<&'
 }
 
 impl<'a> ReplicaRow<'a> {
-    fn modes(&self) -> [Option<&'a str>; 2] {
+    fn availability_and_failover_mode(&self) -> [Option<&'a str>; 2] {
         [["availabilitymodedesc", "availabilitymode"], ["failovermodedesc", "failovermode"]]
             .map(|columns| first_cell_value(self.record, &columns))
     }
@@ -80,7 +80,7 @@ impl<'a> ReplicaRow<'a> {
             .ok()
     }
 
-    fn reported_state(&self) -> Option<SynchronizationState> {
+    fn reported_synchronization_state(&self) -> Option<SynchronizationState> {
         match lowercase_alphanumerics(first_cell_value(
             self.record,
             &["synchronizationstatedesc", "rollupsynchronizationstate"],
@@ -95,8 +95,9 @@ impl<'a> ReplicaRow<'a> {
     /// Returns a database's synchronization state. If the row has none, derives it from the failover
     /// readiness of a synchronous replica, which any instance reports.
     fn synchronization_state(&self) -> Option<SynchronizationState> {
-        self.reported_state().or_else(|| {
-            let (_, mode) = parse_keyword(self.modes()[0]?, AvailabilityMode::NAMED)?;
+        self.reported_synchronization_state().or_else(|| {
+            let (_, mode) =
+                parse_keyword(self.availability_and_failover_mode()[0]?, AvailabilityMode::NAMED)?;
             let is_ready = parse_number(first_cell_value(self.record, &["isfailoverready"])?)? != 0;
             let state = if is_ready {
                 SynchronizationState::Synchronized
@@ -108,7 +109,7 @@ impl<'a> ReplicaRow<'a> {
     }
 }
 
-impl<'a> InstanceResult<'a> {
+impl<'a> InstanceQueryResult<'a> {
     fn rows(&self) -> impl Iterator<Item = &ReplicaRow<'a>> {
         self.rows_by_replica.values().flatten()
     }
@@ -127,7 +128,7 @@ impl<'a> InstanceResult<'a> {
         let first = self.first_row().record;
         let has_roles = ["roledesc", "role"].iter().any(|column| first.get(column).is_some());
         let has_known_modes = |row: &ReplicaRow<'_>| {
-            let [availability, failover] = row.modes();
+            let [availability, failover] = row.availability_and_failover_mode();
             availability.and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED)).is_some()
                 && failover.and_then(|mode| parse_keyword(mode, FailoverMode::NAMED)).is_some()
         };
@@ -152,7 +153,7 @@ impl<'a> InstanceResult<'a> {
 
     /// Returns the synchronization state of a replica's least synchronized database. `None` if a missing row
     /// or state could hide one that is not SYNCHRONIZED.
-    fn worst_state(&self, rows: &[ReplicaRow<'_>]) -> Option<SynchronizationState> {
+    fn worst_synchronization_state(&self, rows: &[ReplicaRow<'_>]) -> Option<SynchronizationState> {
         let is_in =
             |state: &SynchronizationState| rows.iter().any(|row| row.synchronization_state() == Some(*state));
         let is_whole = || {
@@ -184,16 +185,17 @@ pub(super) fn add_availability_groups(
 ) {
     for mut views in results_by_group(exports, notes).into_values() {
         views.retain(|view| {
-            let finding =
-                |why: &str| format!("the replicas of `{}` are not imported from here: {why}", view.group);
+            let finding = |why: &str| {
+                format!("the replicas of `{}` are not imported from here: {why}", view.availability_group)
+            };
             view.rejection_reason()
-                .inspect(|why| notes.push_finding(&view.first_row().origin, finding(why)))
+                .inspect(|why| notes.push_finding(&view.first_row().source_place, finding(why)))
                 .is_none()
         });
         views.sort_by_key(|view| view.primary_rows().is_none());
         if !views.is_empty() {
             add_availability_group(&views, inventory);
-            report_disagreements(&views, notes);
+            report_conflicting_results(&views, notes);
         }
     }
 }
@@ -201,8 +203,8 @@ pub(super) fn add_availability_groups(
 fn results_by_group<'a>(
     exports: &'a [ParsedExport],
     notes: &mut Notes,
-) -> BTreeMap<String, Vec<InstanceResult<'a>>> {
-    let mut all: BTreeMap<String, Vec<InstanceResult<'a>>> = BTreeMap::new();
+) -> BTreeMap<String, Vec<InstanceQueryResult<'a>>> {
+    let mut all: BTreeMap<String, Vec<InstanceQueryResult<'a>>> = BTreeMap::new();
     for export in exports {
         let mut in_this_file = BTreeSet::new();
         for record in export.records.iter().filter(|record| record.infer_kind() == Some(ObjectKind::Replica))
@@ -214,10 +216,11 @@ fn results_by_group<'a>(
             };
             let [Some(group), Some(replica)] = columns.map(|column| first_cell_value(record, &[column]))
             else {
-                let is_cut = columns.iter().any(|column| record.get(column) == Some(&PropertyValue::Lost));
+                let is_cut =
+                    columns.iter().any(|column| record.get(column) == Some(&PropertyValue::Unreadable));
                 let why = if is_cut { "is cut" } else { "is missing" };
                 if in_this_file.insert(String::new()) {
-                    notes.push_doubt(
+                    notes.push_unreliable_data_finding(
                         &at,
                         format!(
                             "the name of a replica or of its availability group {why}; save the result as CSV"
@@ -226,37 +229,37 @@ fn results_by_group<'a>(
                 }
                 continue;
             };
-            let row = ReplicaRow { record, origin: at, replica };
+            let row = ReplicaRow { record, source_place: at, replica };
             let key = (folded(replica), row.database().map(folded).unwrap_or_default());
             let views = all.entry(folded(group)).or_default();
             // A row that comes again begins the result of another instance.
             if in_this_file.insert(folded(group))
-                || views.last().is_some_and(|view| view.seen_rows.contains(&key))
+                || views.last().is_some_and(|view| view.seen_replica_databases.contains(&key))
             {
-                views.push(InstanceResult {
-                    group,
+                views.push(InstanceQueryResult {
+                    availability_group: group,
                     rows_by_replica: BTreeMap::new(),
-                    seen_rows: BTreeSet::new(),
+                    seen_replica_databases: BTreeSet::new(),
                 });
             }
             let view = views.last_mut().expect("the first row of a file begins a view");
             view.rows_by_replica.entry(key.0.clone()).or_default().push(row);
-            view.seen_rows.insert(key);
+            view.seen_replica_databases.insert(key);
         }
     }
     all
 }
 
-/// Adds one availability group and its replicas to the inventory. The first query result takes precedence,
-/// and is the primary's if there is one.
-fn add_availability_group(views: &[InstanceResult<'_>], inventory: &mut Inventory) {
-    let group = views[0].group;
+/// Adds one availability group and its replicas to the imported objects. The first query result takes
+/// precedence, and is that of the primary replica if there is one.
+fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inventory) {
+    let group = views[0].availability_group;
     let mut put = |kind, names: &[&str], key: &str, value, at: &str| {
         let fact = Fact { value, at: at.to_owned() };
         inventory.get_or_insert(kind, names, at).facts.entry(key.to_owned()).or_insert(fact);
     };
     for view in views {
-        let ReplicaRow { record, origin: at, .. } = view.first_row();
+        let ReplicaRow { record, source_place: at, .. } = view.first_row();
         let mut set_group_fact =
             |key: &str, value| put(ObjectKind::AvailabilityGroup, &[group], key, value, at);
         for key in AVAILABILITY_GROUP_KEYS {
@@ -280,25 +283,27 @@ fn add_availability_group(views: &[InstanceResult<'_>], inventory: &mut Inventor
     }
     let replicas: BTreeSet<&String> = views.iter().flat_map(|view| view.rows_by_replica.keys()).collect();
     for replica in replicas {
-        let mut results_with_replica: Vec<(&InstanceResult<'_>, &[ReplicaRow<'_>])> = views
+        let mut results_with_replica: Vec<(&InstanceQueryResult<'_>, &[ReplicaRow<'_>])> = views
             .iter()
             .filter_map(|view| Some((view, view.rows_by_replica.get(replica)?.as_slice())))
             .collect();
         let name = results_with_replica[0].1[0].replica;
         let mut set_replica_fact = |key: &str, value, row: &ReplicaRow<'_>| {
-            put(ObjectKind::Replica, &[group, name], key, value, &row.origin)
+            put(ObjectKind::Replica, &[group, name], key, value, &row.source_place);
         };
         for row in results_with_replica.iter().map(|(_, rows)| &rows[0]) {
-            MODE_FACTS.into_iter().zip(row.modes()).for_each(|(key, mode)| {
-                set_replica_fact(key, FactValue::from_text(mode.unwrap_or_default()), row)
+            MODE_FACTS.into_iter().zip(row.availability_and_failover_mode()).for_each(|(key, mode)| {
+                set_replica_fact(key, FactValue::from_text(mode.unwrap_or_default()), row);
             });
             if let Some(timeout) = first_cell_value(row.record, &["sessiontimeout"]).and_then(parse_number) {
                 set_replica_fact("session-timeout", FactValue::Number(timeout), row);
             }
         }
-        results_with_replica.sort_by_key(|(_, rows)| rows.iter().all(|row| row.reported_state().is_none()));
-        let Some((state, row)) =
-            results_with_replica.iter().find_map(|(view, rows)| Some((view.worst_state(rows)?, &rows[0])))
+        results_with_replica
+            .sort_by_key(|(_, rows)| rows.iter().all(|row| row.reported_synchronization_state().is_none()));
+        let Some((state, row)) = results_with_replica
+            .iter()
+            .find_map(|(view, rows)| Some((view.worst_synchronization_state(rows)?, &rows[0])))
         else {
             continue;
         };
@@ -316,9 +321,11 @@ fn add_availability_group(views: &[InstanceResult<'_>], inventory: &mut Inventor
     }
 }
 
-fn report_disagreements(views: &[InstanceResult<'_>], notes: &mut Notes) {
-    let (best, group) = (&views[0], views[0].group);
-    let modes = |row: &ReplicaRow<'_>| row.modes().map(|mode| mode.map(lowercase_alphanumerics));
+fn report_conflicting_results(views: &[InstanceQueryResult<'_>], notes: &mut Notes) {
+    let (best, group) = (&views[0], views[0].availability_group);
+    let modes = |row: &ReplicaRow<'_>| {
+        row.availability_and_failover_mode().map(|mode| mode.map(lowercase_alphanumerics))
+    };
     for view in &views[1..] {
         for (replica, rows) in &view.rows_by_replica {
             let (row, other) = (&rows[0], best.rows_by_replica.get(replica).map(|rows| &rows[0]));
@@ -328,9 +335,9 @@ fn report_disagreements(views: &[InstanceResult<'_>], notes: &mut Notes) {
                 Some(other) if row.is_primary() && !other.is_primary() => "is not the primary",
                 Some(_) => continue,
             };
-            let at = &other.unwrap_or(best.first_row()).origin;
-            notes.push_doubt(
-                &row.origin,
+            let at = &other.unwrap_or(best.first_row()).source_place;
+            notes.push_unreliable_data_finding(
+                &row.source_place,
                 format!("replica `{}` of `{group}` {difference} at {at}", row.replica),
             );
         }

@@ -36,7 +36,7 @@ pub(super) const INTERFACE_STATES: EnumMembers =
 /// Words that Windows shows in place of Down, and that say why the node is down.
 const NODE_DOWN_REASONS: [&str; 2] = ["Quarantined", "Isolated"];
 
-/// The name of the fact that records why a node is down: Quarantined or Isolated.
+/// The name of the imported property that records why a node is down: Quarantined or Isolated.
 pub(super) const DOWN_REASON: &str = "DownReason";
 
 /// Other spellings and translations of each state, in the form that [`lowercase_alphanumerics`] gives them.

@@ -8,7 +8,7 @@ use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, Value};
 use crate::survey::directory::strip_domain;
 use crate::words::names::folded;
 
-/// The keys that identify a table in an array of tables.
+/// The estate keys that identify one TOML table among those of an array, such as `[[node]]`.
 const IDENTIFYING_KEYS: [&str; 7] =
     ["name", "path", "resource", "key", "to", "availability-group", "replica-server-name"];
 
@@ -169,7 +169,7 @@ fn merge_table_arrays(
                 "",
                 format!("{kind} `{}` stays removed, but the export has it", name(table)),
             )),
-            false => merged.push(clear_position(table.clone())),
+            false => merged.push(clear_document_position(table.clone())),
         }
     }
     merged
@@ -187,11 +187,12 @@ fn table_values(table: &Table) -> Option<toml::Table> {
     DocumentMut::from(table.clone()).to_string().parse().ok()
 }
 
-/// Clears the position of a table from another document, so that it is written after its predecessor.
-fn clear_position(mut table: Table) -> Table {
+/// Clears the position that a TOML table had in another document, so that it is written after the table
+/// before it in this one.
+fn clear_document_position(mut table: Table) -> Table {
     table.set_position(None);
     for list in table.iter_mut().filter_map(|(_, item)| item.as_array_of_tables_mut()) {
-        *list = std::mem::take(list).into_iter().map(clear_position).collect();
+        *list = std::mem::take(list).into_iter().map(clear_document_position).collect();
     }
     table
 }

@@ -6,8 +6,8 @@ use super::observation::{LogFile, Observation};
 use super::read::LogKind;
 use super::timestamp::Timestamp;
 
-/// The largest number of records in a log that counts as an excerpt, whose lines somebody chose because they
-/// matter.
+/// The largest number of records with which a log counts as a hand-picked excerpt, in which every line is
+/// taken to matter.
 const MAX_EXCERPT_RECORDS: usize = 100;
 
 /// The time zone of a log.
@@ -15,7 +15,7 @@ const MAX_EXCERPT_RECORDS: usize = 100;
 pub enum LogTimeZone {
     /// An unknown time zone, as in a cluster.log without its heading: UTC, unless it was made with
     /// `-UseLocalTime`.
-    Unstated,
+    Unknown,
     /// Coordinated Universal Time.
     Utc,
     /// The local time of the node.
@@ -52,9 +52,9 @@ impl TimeZoneHints {
 
     pub(super) fn time_zone_for(&self, kind: LogKind) -> LogTimeZone {
         match kind {
-            LogKind::Cluster => self.cluster_log_zone.unwrap_or(LogTimeZone::Unstated),
+            LogKind::ClusterLog => self.cluster_log_zone.unwrap_or(LogTimeZone::Unknown),
             LogKind::EventsXml => LogTimeZone::Utc,
-            LogKind::ErrorLog | LogKind::Events => LogTimeZone::Local,
+            LogKind::SqlErrorLog | LogKind::Events => LogTimeZone::Local,
         }
     }
 }
@@ -64,34 +64,34 @@ impl TimeZoneHints {
 pub(super) struct Timeline {
     pub(super) observations: Vec<Observation>,
     /// Whether all analyzed logs are short excerpts, whose lines somebody chose because they matter.
-    pub(super) is_excerpt: bool,
+    pub(super) is_short_excerpt: bool,
 }
 
 /// Merges logs into one timeline for each group whose times can be compared.
 pub(super) fn build_timelines(files: Vec<LogFile>) -> Vec<Timeline> {
     let mut offsets = files.iter().filter_map(|file| file.time_zone_hints.utc_offset_minutes);
     let offset = offsets.next().filter(|first| offsets.all(|other| other == *first));
-    let is_excerpt = files.iter().all(|file| file.summary.records <= MAX_EXCERPT_RECORDS);
+    let is_excerpt = files.iter().all(|file| file.summary.record_count <= MAX_EXCERPT_RECORDS);
     let mut by_clock: BTreeMap<(LogTimeZone, bool), Vec<Observation>> = BTreeMap::new();
     for mut file in files {
         let has_dates = assign_sort_keys(&mut file.observations);
         for mut observation in file.observations {
             let clock = match (observation.time_zone, offset) {
                 (LogTimeZone::Local, Some(minutes)) => {
-                    observation.sort_key = observation.sort_key.map(|local| local - minutes * 60_000);
+                    observation.sort_time_ms = observation.sort_time_ms.map(|local| local - minutes * 60_000);
                     LogTimeZone::Utc
                 }
-                (LogTimeZone::Unstated, Some(0)) => LogTimeZone::Utc,
+                (LogTimeZone::Unknown, Some(0)) => LogTimeZone::Utc,
                 (clock, _) => clock,
             };
             // A paste without any time has no clock that could differ.
-            let clock = if observation.sort_key.is_some() { clock } else { LogTimeZone::Unstated };
+            let clock = if observation.sort_time_ms.is_some() { clock } else { LogTimeZone::Unknown };
             by_clock.entry((clock, has_dates)).or_default().push(observation);
         }
     }
     let sorted = |mut observations: Vec<Observation>| {
-        observations.sort_by_key(|observation| observation.sort_key);
-        Timeline { observations, is_excerpt }
+        observations.sort_by_key(|observation| observation.sort_time_ms);
+        Timeline { observations, is_short_excerpt: is_excerpt }
     };
     by_clock.into_values().map(sorted).collect()
 }
@@ -110,11 +110,11 @@ fn assign_sort_keys(observations: &mut [Observation]) -> bool {
     for observation in observations.iter_mut() {
         previous = own_key(observation).or(previous);
         if let Some((key, clock)) = previous {
-            (observation.sort_key, observation.time_zone) = (Some(key), clock);
+            (observation.sort_time_ms, observation.time_zone) = (Some(key), clock);
         }
     }
     // Event exports run newest first, also within one second.
-    if previous < first && observations.iter().all(|candidate| candidate.kind != LogKind::Cluster) {
+    if previous < first && observations.iter().all(|candidate| candidate.log_kind != LogKind::ClusterLog) {
         observations.reverse();
     }
     has_dates

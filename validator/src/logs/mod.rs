@@ -1,4 +1,4 @@
-//! Finds the incidents in cluster.log, SQL Server's error log and event log exports. Begin with [`Logs`].
+//! Finds the incidents in cluster.log, SQL Server's error log and event log exports. Begin with [`LogSet`].
 //!
 //! `read` splits text into records, `signs` matches them against known messages, `clock` puts them in order,
 //! and `incident` groups them and chooses the first cause. Memory is bounded for logs of any length.
@@ -27,7 +27,7 @@ use observation::LogFile;
 
 /// A set of log files that are analyzed together to find incidents.
 #[derive(Debug, Default)]
-pub struct Logs {
+pub struct LogSet {
     files: Vec<LogFile>,
 }
 
@@ -35,34 +35,34 @@ pub struct Logs {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LogSummary {
     /// The number of lines in the log file.
-    pub lines: usize,
+    pub line_count: usize,
     /// The number of entries that are in a known log format.
-    pub records: usize,
+    pub record_count: usize,
     /// Whether the log has the `[=== ... ===]` section headings of cluster.log.
-    pub has_sections: bool,
+    pub has_section_headings: bool,
     /// The line at which the limit on recognized records was reached, if any. Later records are not analyzed.
-    pub truncated_at: Option<usize>,
+    pub truncated_at_line: Option<usize>,
 }
 
 impl LogSummary {
     /// Whether the text is a log, or a piece of one.
     pub fn is_log(self) -> bool {
-        self.records > 0 || self.has_sections
+        self.record_count > 0 || self.has_section_headings
     }
 }
 
 /// The incidents and warnings that were found in a set of logs.
 #[derive(Debug, Default)]
-pub struct Diagnosis {
+pub struct LogDiagnosis {
     /// The failures and failovers that the logs show, oldest first.
     pub incidents: Vec<Incident>,
     /// Records that report trouble but belong to no incident, oldest first.
     pub warnings: Vec<Observation>,
     /// Whether some logs were analyzed separately because the offset between their clocks is unknown.
-    pub has_separate_clocks: bool,
+    pub has_unknown_clock_offsets: bool,
 }
 
-impl Logs {
+impl LogSet {
     /// Reads one log file and adds it to the set. [`Observation::file_index`] numbers the files from 0.
     pub fn read(&mut self, text: &mut dyn BufRead) -> io::Result<LogSummary> {
         let file = LogFile::read(text, self.files.len())?;
@@ -72,14 +72,15 @@ impl Logs {
     }
 
     /// Finds the incidents in all logs that were read.
-    pub fn diagnose(self) -> Diagnosis {
+    pub fn diagnose(self) -> LogDiagnosis {
         let timelines = clock::build_timelines(self.files);
-        let mut diagnosis = Diagnosis { has_separate_clocks: timelines.len() > 1, ..Diagnosis::default() };
+        let mut diagnosis =
+            LogDiagnosis { has_unknown_clock_offsets: timelines.len() > 1, ..LogDiagnosis::default() };
         for timeline in &timelines {
             incident::add_incidents(timeline, &mut diagnosis);
         }
-        if diagnosis.has_separate_clocks {
-            diagnosis.incidents.sort_by_key(|incident| incident.first_observation.sort_key);
+        if diagnosis.has_unknown_clock_offsets {
+            diagnosis.incidents.sort_by_key(|incident| incident.first_cause_observation.sort_time_ms);
         }
         diagnosis
     }

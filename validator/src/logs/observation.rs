@@ -26,25 +26,25 @@ pub struct Observation {
     /// The time zone of the record's timestamp.
     pub time_zone: LogTimeZone,
     /// The kind of log that the record comes from.
-    pub kind: LogKind,
+    pub log_kind: LogKind,
     /// A template that summarizes the record. `{node}`, `{role}`, `{resource}` and `{peer}` stand for the
     /// names in it.
-    pub description: &'static str,
+    pub summary_template: &'static str,
     /// The node, role and resource that the log record mentions.
-    pub names: MentionedNames,
+    pub mentioned_names: MentionedNames,
     /// The node that wrote the record.
-    pub logged_by: Option<String>,
+    pub logging_node: Option<String>,
     pub(super) evidence: Evidence,
     /// The time by which the record is sorted, in milliseconds. A record without a timestamp has that of its
     /// neighbor.
-    pub(super) sort_key: Option<i64>,
+    pub(super) sort_time_ms: Option<i64>,
 }
 
 impl Observation {
     /// Whether the record shows a cause or a failure, rather than an early warning or context.
     pub fn shows_cause_or_failure(&self) -> bool {
         self.evidence.begins_incident()
-            || matches!(self.evidence, Evidence::Suspicion(_) | Evidence::ErrorCode(_))
+            || matches!(self.evidence, Evidence::PossibleCause(_) | Evidence::ErrorCode(_))
     }
 
     /// Returns the Windows error code that a resource reported in this record, unless the record already
@@ -63,18 +63,19 @@ pub(super) struct LogFile {
     pub(super) summary: LogSummary,
     pub(super) observations: Vec<Observation>,
     pub(super) time_zone_hints: TimeZoneHints,
-    index: usize,
+    file_index: usize,
     local_node: Option<String>,
     /// The order of day and month in this log's dates, once an unambiguous date has shown it.
     date_format: Option<DateFormat>,
-    last_kind: Option<LogKind>,
-    /// The number of kept log records that can begin an incident.
-    incident_trigger_count: usize,
+    last_log_kind: Option<LogKind>,
+    /// The number of records kept from this log that can begin an incident, because they point to a cause or
+    /// a failure.
+    incident_start_record_count: usize,
 }
 
 impl LogFile {
     pub(super) fn read(text: &mut dyn BufRead, index: usize) -> io::Result<LogFile> {
-        let mut file = LogFile { index, ..LogFile::default() };
+        let mut file = LogFile { file_index: index, ..LogFile::default() };
         let (mut lines, mut has_sections) = (0, false);
         let mut add = |record| file.add_record(&record);
         let mut reader = RecordReader::new(&mut add);
@@ -84,62 +85,62 @@ impl LogFile {
             reader.push_line(line);
         })?;
         reader.finish();
-        file.summary = LogSummary { lines, has_sections, ..file.summary };
-        file.complete_observations();
+        file.summary = LogSummary { line_count: lines, has_section_headings: has_sections, ..file.summary };
+        file.fill_in_time_and_node();
         Ok(file)
     }
 
     fn add_record(&mut self, record: &LogRecord) {
         // SQL Server writes the number of an error as a record of its own, before the text.
         let is_error_number = record.text.starts_with("Error: ") && record.text.contains("Severity: ");
-        self.summary.records += usize::from(record.kind.is_some() && !is_error_number);
-        self.last_kind = record.kind.or(self.last_kind);
+        self.summary.record_count += usize::from(record.kind.is_some() && !is_error_number);
+        self.last_log_kind = record.kind.or(self.last_log_kind);
         if let Some(format @ (DateFormat::DayFirst | DateFormat::MonthFirst)) =
             record.time.map(|time| time.date_format)
         {
             self.date_format = Some(format);
         }
-        if matches!(record.kind, None | Some(LogKind::ErrorLog)) {
+        if matches!(record.kind, None | Some(LogKind::SqlErrorLog)) {
             self.time_zone_hints.scan_text(&record.text);
             self.local_node = self.local_node.take().or_else(|| parse_local_node(&record.text));
         }
         let by_table =
-            signs::find_signature(record).map(|(sign, names)| (sign.evidence, sign.description, names));
+            signs::find_signature(record).map(|(sign, names)| (sign.evidence, sign.summary_template, names));
         let Some((evidence, description, names)) =
             by_table.or_else(|| resource_error::recognize_resource_error(record))
         else {
             return;
         };
         let begins_incident = evidence.begins_incident();
-        let others = self.observations.len() - self.incident_trigger_count;
-        if begins_incident && self.incident_trigger_count == MAX_OBSERVATIONS {
-            self.summary.truncated_at.get_or_insert(record.line);
+        let others = self.observations.len() - self.incident_start_record_count;
+        if begins_incident && self.incident_start_record_count == MAX_OBSERVATIONS {
+            self.summary.truncated_at_line.get_or_insert(record.line);
         } else if begins_incident || others < MAX_OBSERVATIONS {
-            self.incident_trigger_count += usize::from(begins_incident);
+            self.incident_start_record_count += usize::from(begins_incident);
             self.observations.push(Observation {
-                file_index: self.index,
+                file_index: self.file_index,
                 line: record.line,
                 time: record.time,
-                time_zone: LogTimeZone::Unstated,
-                kind: self.last_kind.unwrap_or(LogKind::Events),
-                description,
-                names,
-                logged_by: record.computer.clone(),
+                time_zone: LogTimeZone::Unknown,
+                log_kind: self.last_log_kind.unwrap_or(LogKind::Events),
+                summary_template: description,
+                mentioned_names: names,
+                logging_node: record.computer.clone(),
                 evidence,
-                sort_key: None,
+                sort_time_ms: None,
             });
         }
     }
 
     /// Fills in the details of each record that only the whole log reveals: the order of day and month, the
     /// time zone and the node.
-    fn complete_observations(&mut self) {
+    fn fill_in_time_and_node(&mut self) {
         for observation in &mut self.observations {
             if let Some((time, format)) = observation.time.as_mut().zip(self.date_format) {
                 time.resolve_ambiguous_date(format);
             }
-            observation.time_zone = self.time_zone_hints.time_zone_for(observation.kind);
-            observation.logged_by = observation.logged_by.take().or_else(|| self.local_node.clone());
+            observation.time_zone = self.time_zone_hints.time_zone_for(observation.log_kind);
+            observation.logging_node = observation.logging_node.take().or_else(|| self.local_node.clone());
         }
     }
 }

@@ -18,7 +18,7 @@ pub struct MentionedNames {
     /// The cluster resource that the log record is about.
     pub resource: Option<String>,
     /// The target node of a move, or the remote address of a connection.
-    pub peer: Option<String>,
+    pub target_node_or_address: Option<String>,
 }
 
 /// The meaning of the variable text between two literal parts of a message pattern.
@@ -27,43 +27,44 @@ enum Placeholder {
     Node,
     Role,
     Resource,
-    Peer,
-    Any,
+    TargetNodeOrAddress,
+    AnyText,
 }
 
 /// A compiled pattern such as `Cluster node {node} was removed`. `{}` stands for any text.
 pub(super) struct MessagePattern {
     /// The literal parts of the pattern, each with the placeholder that follows it.
-    parts: Vec<(Finder<'static>, Option<Placeholder>)>,
+    literals_and_placeholders: Vec<(Finder<'static>, Option<Placeholder>)>,
 }
 
 /// The text of a log record, together with the lowercase form without punctuation that patterns are matched
 /// against.
 pub(super) struct NormalizedText<'a> {
-    original: &'a str,
-    normalized: Vec<u8>,
+    original_text: &'a str,
+    normalized_bytes: Vec<u8>,
 }
 
-fn is_compared_byte(byte: u8) -> bool {
+fn is_significant_for_matching(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'('
 }
 
 impl<'a> NormalizedText<'a> {
     pub(super) fn new(original: &'a str) -> NormalizedText<'a> {
         let mut normalized = original.as_bytes().to_ascii_lowercase();
-        normalized.retain(|byte| is_compared_byte(*byte));
-        NormalizedText { original, normalized }
+        normalized.retain(|byte| is_significant_for_matching(*byte));
+        NormalizedText { original_text: original, normalized_bytes: normalized }
     }
 
     /// Returns the original text between two positions of the normalized text, with the punctuation around
     /// it.
-    fn original_between(&self, start: usize, end: usize) -> &'a str {
+    fn original_text_between(&self, start: usize, end: usize) -> &'a str {
         let offset = |position| {
-            let mut kept = self.original.bytes().enumerate().filter(|(_, byte)| is_compared_byte(*byte));
+            let mut kept =
+                self.original_text.bytes().enumerate().filter(|(_, byte)| is_significant_for_matching(*byte));
             kept.nth(position).map(|(offset, _)| offset)
         };
         let from = start.checked_sub(1).and_then(offset).map_or(0, |last| last + 1);
-        &self.original[from..offset(end).unwrap_or(self.original.len())]
+        &self.original_text[from..offset(end).unwrap_or(self.original_text.len())]
     }
 }
 
@@ -77,31 +78,31 @@ impl MessagePattern {
                 "node" => Placeholder::Node,
                 "role" => Placeholder::Role,
                 "resource" => Placeholder::Resource,
-                "peer" => Placeholder::Peer,
-                _ => Placeholder::Any,
+                "peer" => Placeholder::TargetNodeOrAddress,
+                _ => Placeholder::AnyText,
             });
-            (Finder::new(&NormalizedText::new(literal).normalized).into_owned(), placeholder)
+            (Finder::new(&NormalizedText::new(literal).normalized_bytes).into_owned(), placeholder)
         };
-        MessagePattern { parts: pattern.split_terminator('}').map(part).collect() }
+        MessagePattern { literals_and_placeholders: pattern.split_terminator('}').map(part).collect() }
     }
 
     /// Returns the number of literal characters that a message must contain to match the pattern.
     pub(super) fn literal_length(&self) -> usize {
-        self.parts.iter().map(|(literal, _)| literal.needle().len()).sum()
+        self.literals_and_placeholders.iter().map(|(literal, _)| literal.needle().len()).sum()
     }
 
     /// Matches a log message against the pattern, and returns the names in its placeholders.
     pub(super) fn match_and_extract(&self, text: &NormalizedText<'_>) -> Option<MentionedNames> {
-        let ((first, placeholder), rest) = self.parts.split_first()?;
-        let mut position = first.find(&text.normalized)? + first.needle().len();
+        let ((first, placeholder), rest) = self.literals_and_placeholders.split_first()?;
+        let mut position = first.find(&text.normalized_bytes)? + first.needle().len();
         let (mut names, mut open) = (MentionedNames::default(), *placeholder);
         for (literal, placeholder) in rest {
-            let start = position + literal.find(&text.normalized[position..])?;
-            let gap = text.original_between(position, start);
+            let start = position + literal.find(&text.normalized_bytes[position..])?;
+            let gap = text.original_text_between(position, start);
             names.set_placeholder(open, leading_quoted_text(gap).unwrap_or(gap));
             (position, open) = (start + literal.needle().len(), *placeholder);
         }
-        let tail = text.original_between(position, text.normalized.len());
+        let tail = text.original_text_between(position, text.normalized_bytes.len());
         names.set_placeholder(
             open,
             leading_quoted_text(tail).or_else(|| tail.split_whitespace().next()).unwrap_or_default(),
@@ -109,16 +110,16 @@ impl MessagePattern {
         Some(names)
     }
 
-    /// Assigns the first quoted text of a message to the pattern's first placeholder. Translated and
-    /// shortened events keep that order.
+    /// Assigns the first quoted text of a log message to the pattern's first placeholder. That name also
+    /// comes first in translated and shortened events.
     pub(super) fn extract_first_quoted_name(&self, text: &NormalizedText<'_>) -> MentionedNames {
         let mut names = MentionedNames::default();
         let name = text
-            .original
+            .original_text
             .find(['\'', '"', '\u{201e}'])
-            .and_then(|at| leading_quoted_text(&text.original[at..]));
+            .and_then(|at| leading_quoted_text(&text.original_text[at..]));
         names.set_placeholder(
-            self.parts.first().and_then(|(_, placeholder)| *placeholder),
+            self.literals_and_placeholders.first().and_then(|(_, placeholder)| *placeholder),
             name.unwrap_or_default(),
         );
         names
@@ -130,10 +131,12 @@ impl MentionedNames {
         let (field, name) = match placeholder {
             // cluster.log writes `N1(1)` for a node and `192.0.2.1:~3343~` for an address.
             Some(Placeholder::Node) => (&mut self.node, text.split('(').next()),
-            Some(Placeholder::Peer) => (&mut self.peer, text.split(['(', '~']).next()),
+            Some(Placeholder::TargetNodeOrAddress) => {
+                (&mut self.target_node_or_address, text.split(['(', '~']).next())
+            }
             Some(Placeholder::Role) => (&mut self.role, Some(text)),
             Some(Placeholder::Resource) => (&mut self.resource, Some(text)),
-            Some(Placeholder::Any) | None => return,
+            Some(Placeholder::AnyText) | None => return,
         };
         *field = name.and_then(clean_name);
     }

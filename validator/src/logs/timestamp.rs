@@ -86,7 +86,7 @@ impl<'a> TimestampParser<'a> {
         self.take_digits(2)?.parse().ok()
     }
 
-    fn take_char_of(&mut self, characters: &str) -> Option<char> {
+    fn take_one_of_chars(&mut self, characters: &str) -> Option<char> {
         let next = self.0.chars().next().filter(|next| characters.contains(*next))?;
         self.0 = &self.0[next.len_utf8()..];
         Some(next)
@@ -105,16 +105,16 @@ impl<'a> TimestampParser<'a> {
             }
             None => self.parse_numeric_date()?,
         };
-        self.take_char_of("-T ,\t\u{a0}\u{2013}")?;
+        self.take_one_of_chars("-T ,\t\u{a0}\u{2013}")?;
         self.0 = self.0.trim_start();
         Some(date)
     }
 
     fn parse_numeric_date(&mut self) -> Option<(Date, DateFormat)> {
         let first = self.take_digits(4)?;
-        let separator = self.take_char_of("/-.")?;
+        let separator = self.take_one_of_chars("/-.")?;
         let second = self.take_two_digit_number()?;
-        self.take_char_of("/-.")?;
+        self.take_one_of_chars("/-.")?;
         let third = self.take_digits(4)?;
         if first.len() == 4 {
             let date = Date::new(first.parse().ok()?, second, third.parse().ok()?).ok()?;
@@ -132,13 +132,13 @@ impl<'a> TimestampParser<'a> {
 
     fn parse_time(&mut self) -> Option<Time> {
         let mut hour = self.take_two_digit_number()?;
-        self.take_char_of(":")?;
+        self.take_one_of_chars(":")?;
         let minute = self.take_two_digit_number()?;
-        let second = if self.take_char_of(":").is_some() { self.take_two_digit_number()? } else { 0 };
-        let fraction = self.take_char_of(".").and_then(|_| self.take_digits(9)).unwrap_or_default();
+        let second = if self.take_one_of_chars(":").is_some() { self.take_two_digit_number()? } else { 0 };
+        let fraction = self.take_one_of_chars(".").and_then(|_| self.take_digits(9)).unwrap_or_default();
         let millis =
             fraction.bytes().chain(*b"000").take(3).fold(0, |sum, digit| sum * 10 + i32::from(digit - b'0'));
-        self.take_char_of("Z");
+        self.take_one_of_chars("Z");
         let suffix = self.0.trim_start();
         for (name, offset) in [("AM", 0), ("PM", 12)] {
             if suffix.get(..2).is_some_and(|start| start.eq_ignore_ascii_case(name))

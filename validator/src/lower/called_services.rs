@@ -5,7 +5,9 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, NodeId, ResourceId, ServiceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::{NetworkIdentity, ServiceKind};
-use callboard_sim::model::service_type::{AcceptedProtocols, SERVICE_TYPES, ServiceType, TicketKey};
+use callboard_sim::model::service_type::{
+    AcceptedProtocols, SERVICE_TYPES, ServiceType, TicketDecryptionAccount,
+};
 
 use super::{Lowering, indexes_in_id_order};
 use crate::document::call::CalledServiceDocument;
@@ -47,19 +49,19 @@ impl Lowering<'_, '_> {
             role: None,
             resource: None,
             is_listener: false,
-            identities: vec![ProcessIdentity::COMPUTER],
+            identity_per_node: vec![ProcessIdentity::COMPUTER],
             identity_is_assumed: true,
             accepted_protocols: self
                 .parse_optional_keyword(&document.authentication, &AcceptedProtocols::NAMED),
             port: document.port.value().copied(),
-            instance: document.instance.text().and_then(non_default_instance_name),
+            instance_name: document.instance.text().and_then(non_default_instance_name),
             service_class: service_class.to_owned(),
             use_kernel_mode: document.use_kernel_mode.value().map(|flag| flag.0),
             use_app_pool_credentials: document.use_app_pool_credentials.value().map(|flag| flag.0),
         };
         match (document.computer.0.is_some(), document.resource.located()) {
             (true, None) => {}
-            (false, Some(resource)) => self.fill_in_from_resource(&mut lowered, resource, estate)?,
+            (false, Some(resource)) => self.fill_service_from_resource(&mut lowered, resource, estate)?,
             (true, Some(resource)) => {
                 let message = format!("the service `{name}` has both `computer` and `resource`");
                 self.reader.report("SYN003", name, resource.place, message).help("remove one of them");
@@ -72,8 +74,8 @@ impl Lowering<'_, '_> {
         if let Some(account) =
             document.account.text().or_else(|| self.stand_alone_sql_account(&lowered, estate))
         {
-            (lowered.identities, lowered.identity_is_assumed) =
-                (vec![parse_identity(account, &lowered.host)], false);
+            (lowered.identity_per_node, lowered.identity_is_assumed) =
+                (vec![parse_process_identity(account, &lowered.host)], false);
         }
         Some(lowered)
     }
@@ -92,7 +94,8 @@ impl Lowering<'_, '_> {
         }
         let service_type = self.parse_optional_keyword(&document.kind, &words)?;
         let iis_key_place = document.use_kernel_mode.place().or(document.use_app_pool_credentials.place());
-        if let Some(place) = iis_key_place.filter(|_| service_type.row().ticket_key != TicketKey::KernelMode)
+        if let Some(place) = iis_key_place
+            .filter(|_| service_type.row().ticket_decryption_account != TicketDecryptionAccount::KernelMode)
         {
             let message =
                 format!("this key has no effect on a service of the kind `{}`", service_type.row().name);
@@ -108,7 +111,7 @@ impl Lowering<'_, '_> {
     }
 
     /// Takes the host, the accounts and the endpoint of a clustered service from its resource.
-    fn fill_in_from_resource(
+    fn fill_service_from_resource(
         &mut self,
         service: &mut CalledService,
         name: Located<&String>,
@@ -124,13 +127,14 @@ impl Lowering<'_, '_> {
             );
             return None;
         };
-        let id = self.ids.resources[index];
+        let id = self.model_ids.resources[index];
         let resource = &estate.resources[id];
         let mut host = self.role_host_name(index);
         if let ResourceKind::SqlServer { virtual_server_name, instance_name, tcp_port, .. } = &resource.kind {
             host = Some(virtual_server_name.clone()).filter(|name| !name.is_empty()).or(host);
             service.port = service.port.or(*tcp_port);
-            service.instance = service.instance.take().or_else(|| non_default_instance_name(instance_name));
+            service.instance_name =
+                service.instance_name.take().or_else(|| non_default_instance_name(instance_name));
         }
         let Some(host) = host else {
             let message = format!("the role of `{}` has no network name by which to call it", name.value);
@@ -140,7 +144,7 @@ impl Lowering<'_, '_> {
         };
         service.is_listener = survey.resources[index].kind == ResourceType::AvailabilityGroup;
         let is_sql_server = service.is_listener || matches!(resource.kind, ResourceKind::SqlServer { .. });
-        let instance = service.instance.as_deref();
+        let instance = service.instance_name.as_deref();
         let accounts: Vec<Option<&str>> = estate
             .cluster
             .nodes
@@ -153,14 +157,14 @@ impl Lowering<'_, '_> {
         let identities =
             accounts.iter().zip(estate.cluster.nodes.iter()).map(|(account, node)| {
                 match account.or(shared) {
-                    Some(account) => parse_identity(account, &node.name),
+                    Some(account) => parse_process_identity(account, &node.name),
                     None if is_sql_server => {
-                        ProcessIdentity::NotStated(format!("account of {}", resource.name))
+                        ProcessIdentity::UnknownSqlAccount(format!("account of {}", resource.name))
                     }
                     None => ProcessIdentity::COMPUTER,
                 }
             });
-        service.identities = identities.collect();
+        service.identity_per_node = identities.collect();
         service.identity_is_assumed = !is_sql_server && shared.is_none();
         (service.host, service.role, service.resource) = (host, Some(resource.group), Some(id));
         Some(())
@@ -192,7 +196,7 @@ impl Lowering<'_, '_> {
         estate: &'e Estate,
     ) -> Option<&'e str> {
         if let Some(group) = estate.availability_group(id) {
-            return estate.replicas[estate.possible_replica_on(group, node)?].account.as_deref();
+            return estate.replicas[estate.replica_able_to_run_on(group, node)?].account.as_deref();
         }
         let is_matching_instance =
             |service: &ServiceId| match (&estate.services[*service].kind, &estate.resources[id].kind) {
@@ -212,23 +216,23 @@ impl Lowering<'_, '_> {
         resource_account.or_else(|| self.explicit_service_account(node, service?))
     }
 
-    /// Returns the account in `[[node.service]]` of a called service that is a stand-alone SQL Server on a
-    /// cluster node.
+    /// Returns the service account that `[[node.service]]` states for a `[[service]]` that is a stand-alone
+    /// SQL Server on a cluster node.
     fn stand_alone_sql_account(&self, service: &CalledService, estate: &Estate) -> Option<&str> {
         let is_stand_alone = service.service_type == ServiceType::SqlServer && service.role.is_none();
-        let node = self.ids.nodes[self.survey.node(&service.host).filter(|_| is_stand_alone)?];
-        let wanted = service.instance.as_deref().unwrap_or(DEFAULT_INSTANCE);
+        let node = self.model_ids.nodes[self.survey.node(&service.host).filter(|_| is_stand_alone)?];
+        let wanted = service.instance_name.as_deref().unwrap_or(DEFAULT_INSTANCE);
         let installed = estate.stand_alone_instances_on(node).find(|candidate| {
             matches!(&estate.services[*candidate].kind, ServiceKind::SqlServer { instance } if same_name(instance, wanted))
         })?;
         self.explicit_service_account(node, installed)
     }
 
-    /// Returns the account that the estate file states for a service on a node. The model cannot tell,
-    /// because it fills in a default.
+    /// Returns the account that the estate file states for a service on a node. The simulator's model cannot
+    /// answer this, because it fills in a default account.
     fn explicit_service_account(&self, node: NodeId, service: ServiceId) -> Option<&str> {
-        let node = indexes_in_id_order(&self.ids.nodes)[node.index()];
-        let position = self.ids.services[node].iter().position(|known| *known == service)?;
+        let node = indexes_in_id_order(&self.model_ids.nodes)[node.index()];
+        let position = self.model_ids.services[node].iter().position(|known| *known == service)?;
         self.survey.document.node[node].value.service[position].value.account.text()
     }
 }
@@ -238,11 +242,11 @@ fn non_default_instance_name(name: &str) -> Option<String> {
 }
 
 /// Classifies the account of a process on `computer` as a domain, computer or local identity (`chains:C-02`).
-pub(super) fn parse_identity(written: &str, computer: &str) -> ProcessIdentity {
+pub(super) fn parse_process_identity(written: &str, computer: &str) -> ProcessIdentity {
     let Account { domain, name } = Account::of(written);
     let local_name = written.contains('\\').then(|| written.trim().to_owned());
     if same_name(name, "ApplicationPoolIdentity") || same_name(domain, "IIS APPPOOL") {
-        return ProcessIdentity::Computer { local_name };
+        return ProcessIdentity::ComputerAccount { local_name };
     }
     let is_local_user = !domain.is_empty() && same_name(domain, short_host_name(computer));
     if is_local_user || NetworkIdentity::is_outside_domain(written) {
@@ -250,14 +254,14 @@ pub(super) fn parse_identity(written: &str, computer: &str) -> ProcessIdentity {
         return if is_local_service {
             ProcessIdentity::LocalService
         } else {
-            ProcessIdentity::Local(written.trim().to_owned())
+            ProcessIdentity::LocalUser(written.trim().to_owned())
         };
     }
     match NetworkIdentity::of(written) {
-        NetworkIdentity::Machine => ProcessIdentity::Computer { local_name },
+        NetworkIdentity::Machine => ProcessIdentity::ComputerAccount { local_name },
         NetworkIdentity::Account(name) => {
             let is_netbios_name = local_name.is_some() && !domain.contains('.');
-            ProcessIdentity::Domain { name, domain: is_netbios_name.then(|| domain.to_owned()) }
+            ProcessIdentity::DomainAccount { name, domain: is_netbios_name.then(|| domain.to_owned()) }
         }
     }
 }

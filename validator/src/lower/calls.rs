@@ -10,7 +10,7 @@ use callboard_sim::model::estate::Estate;
 
 use super::Lowering;
 use super::call_limits;
-use super::called_services::parse_identity;
+use super::called_services::parse_process_identity;
 use crate::document::call::CallDocument;
 use crate::document::estate::ClientDocument;
 use crate::reader::names::report_unknown_name;
@@ -35,7 +35,7 @@ const CALL_IDENTITY_KEYWORDS: [(&str, CallIdentityKeyword); 3] = [
 
 /// The clients and services of a call graph, by lowercase name. `None` marks a service whose error has been
 /// reported.
-type OriginsByName = HashMap<String, Option<CallOrigin>>;
+type CallersByName = HashMap<String, Option<CallOrigin>>;
 
 impl Lowering<'_, '_> {
     /// Lowers the clients, services and calls between them. The rest of `estate` must be complete.
@@ -61,7 +61,7 @@ impl Lowering<'_, '_> {
         let calls = survey.document.call.iter().enumerate();
         graph.calls =
             calls.filter_map(|(position, call)| self.lower_call(position, call, &origins)).collect();
-        graph.calls.sort_by_key(|call| (call.from, call.to, call.position));
+        graph.calls.sort_by_key(|call| (call.origin, call.target_service_index, call.index_in_file));
         graph.netbios_name = infer_netbios_name(&graph, estate.domain.dns_name.as_deref());
         call_limits::check_call_limits(&graph, &survey.document.call, self.reader);
         graph
@@ -76,16 +76,16 @@ impl Lowering<'_, '_> {
         Caller {
             name: name.to_owned(),
             computer: computer.to_owned(),
-            user: parse_identity(user, computer),
+            user: parse_process_identity(user, computer),
             is_protected_user: document.groups.iter().any(is_protected),
             credentials: self.lower_credentials(user, document),
         }
     }
 
     /// Indexes clients and services by name, and reports duplicates, because a call's `from` can name either.
-    fn index_clients_and_services(&mut self, graph: &CallGraph) -> OriginsByName {
+    fn index_clients_and_services(&mut self, graph: &CallGraph) -> CallersByName {
         let survey = self.survey;
-        let mut origins = OriginsByName::new();
+        let mut origins = CallersByName::new();
         let clients = survey.calling_clients.iter().map(|client| &client.value.name);
         let names = clients.chain(survey.document.service.iter().map(|service| &service.value.name));
         for name in names.filter_map(Field::located) {
@@ -108,7 +108,7 @@ impl Lowering<'_, '_> {
         &mut self,
         position: usize,
         call: &Located<CallDocument>,
-        origins: &OriginsByName,
+        origins: &CallersByName,
     ) -> Option<Call> {
         let document = &call.value;
         let (Some(from), Some(to)) = (document.from.located(), document.to.located()) else {
@@ -118,22 +118,22 @@ impl Lowering<'_, '_> {
         };
         let (from, to) = (self.resolve_call_origin(from, origins), self.resolve_call_target(to, origins));
         Some(Call {
-            position,
-            host: self.parse_host_name(&document.host),
-            cname_of: self.parse_host_name(&document.cname_of),
-            acts_as: self.parse_call_identity(
+            index_in_file: position,
+            target_host: self.parse_host_name(&document.host),
+            cname_target: self.parse_host_name(&document.cname_of),
+            calling_account: self.parse_call_identity(
                 document,
                 call.place,
                 matches!(from, Some(CallOrigin::Client(_))),
             ),
             authentication: self.parse_optional_keyword(&document.authentication, &Authentication::NAMED),
             include_port_in_spn: self.flag_or_default(&document.include_port_in_spn, false),
-            from: from?,
-            to: to?,
+            origin: from?,
+            target_service_index: to?,
         })
     }
 
-    fn resolve_call_origin(&mut self, name: Located<&String>, origins: &OriginsByName) -> Option<CallOrigin> {
+    fn resolve_call_origin(&mut self, name: Located<&String>, origins: &CallersByName) -> Option<CallOrigin> {
         let survey = self.survey;
         let found = origins.get(&folded(name.value));
         if found.is_none() {
@@ -145,7 +145,7 @@ impl Lowering<'_, '_> {
         *found?
     }
 
-    fn resolve_call_target(&mut self, name: Located<&String>, origins: &OriginsByName) -> Option<usize> {
+    fn resolve_call_target(&mut self, name: Located<&String>, origins: &CallersByName) -> Option<usize> {
         match origins.get(&folded(name.value)) {
             Some(Some(CallOrigin::Service(service))) => Some(*service),
             Some(None) => None,
@@ -169,14 +169,14 @@ impl Lowering<'_, '_> {
         let (code, message, help) = match (word, login) {
             (None, None) => return None,
             (None | Some(CallIdentityKeyword::StoredLogin), Some(login)) if login.contains(['\\', '@']) => {
-                return Some(CallAccount::WindowsLogin(parse_identity(login, "")));
+                return Some(CallAccount::WindowsLogin(parse_process_identity(login, "")));
             }
             (None | Some(CallIdentityKeyword::StoredLogin), Some(login)) => {
                 return Some(CallAccount::SqlLogin(login.to_owned()));
             }
-            (Some(CallIdentityKeyword::Caller), None) => return Some(CallAccount::Caller),
+            (Some(CallIdentityKeyword::Caller), None) => return Some(CallAccount::OriginalCaller),
             (Some(CallIdentityKeyword::Service), None) if !is_from_client => {
-                return Some(CallAccount::Service);
+                return Some(CallAccount::OwnServiceAccount);
             }
             (Some(CallIdentityKeyword::Service), None) => (
                 "SYN003",
@@ -224,11 +224,11 @@ impl Lowering<'_, '_> {
 /// Infers the NetBIOS domain name from the way accounts are written, or else from the first label of the
 /// domain's DNS name.
 fn infer_netbios_name(graph: &CallGraph, dns_name: Option<&str>) -> Option<String> {
-    let identities = graph.services.iter().flat_map(|service| &service.identities);
+    let identities = graph.services.iter().flat_map(|service| &service.identity_per_node);
     let written: Vec<&str> = identities
         .chain(graph.clients.iter().map(|client| &client.user))
         .filter_map(|identity| match identity {
-            ProcessIdentity::Domain { domain, .. } => domain.as_deref(),
+            ProcessIdentity::DomainAccount { domain, .. } => domain.as_deref(),
             _ => None,
         })
         .collect();

@@ -1,4 +1,5 @@
-//! Lowers `[[choice]]` entries, which fix the outcomes of random choices.
+//! Lowers a scenario's `[[choice]]` entries, which force the outcomes of the simulation's random choices,
+//! such as start times.
 
 use callboard_sim::model::decision::{ChoicePoint, Chosen, Decision};
 use callboard_sim::model::time::Millis;
@@ -8,11 +9,14 @@ use crate::reader::Reader;
 use crate::source::Located;
 use crate::syntax::nearest::nearest;
 
-pub(super) fn lower_choices(choices: &[Located<ChoiceDocument>], reader: &mut Reader<'_>) -> Vec<Chosen> {
-    choices.iter().filter_map(|choice| lower_choice(choice, reader)).collect()
+pub(super) fn lower_fixed_random_choices(
+    choices: &[Located<ChoiceDocument>],
+    reader: &mut Reader<'_>,
+) -> Vec<Chosen> {
+    choices.iter().filter_map(|choice| lower_fixed_random_choice(choice, reader)).collect()
 }
 
-fn lower_choice(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Option<Chosen> {
+fn lower_fixed_random_choice(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Option<Chosen> {
     let document = &choice.value;
     let (Some(number), Some(what), Some(takes)) =
         (document.number.value(), document.what.located(), document.takes.value())

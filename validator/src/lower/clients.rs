@@ -13,7 +13,7 @@ use crate::survey::{ResourceType, folded, same_name};
 
 impl Lowering<'_, '_> {
     pub(super) fn lower_clients(&mut self) -> IdVec<ClientId, Client> {
-        let order = indexes_in_id_order(&self.ids.clients);
+        let order = indexes_in_id_order(&self.model_ids.clients);
         let mut network_names: HashMap<String, usize> = HashMap::new();
         for resource in self.survey.resources_of_type(ResourceType::NetworkName) {
             let dns = self.survey.dns_name(resource).unwrap_or_default();
@@ -33,7 +33,7 @@ impl Lowering<'_, '_> {
                     credentials: self.lower_credentials(&facts.user, document),
                     name: facts.name.value,
                     computer: facts.computer,
-                    node: facts.node.map(|node| self.ids.nodes[node]),
+                    node: facts.node.map(|node| self.model_ids.nodes[node]),
                     user: facts.user,
                     connects_to,
                 }
@@ -62,8 +62,8 @@ impl Lowering<'_, '_> {
         let found = (self.survey.node(wanted), network_name);
         // SSIS has no instances, so a name with an instance reaches no service (SSIS030).
         let target = match if instance.is_some() { (None, None) } else { found } {
-            (Some(node), _) => NameTarget::Node(self.ids.nodes[node]),
-            (None, Some(resource)) => NameTarget::NetworkName(self.ids.resources[resource]),
+            (Some(node), _) => NameTarget::Node(self.model_ids.nodes[node]),
+            (None, Some(resource)) => NameTarget::NetworkName(self.model_ids.resources[resource]),
             (None, None) => {
                 if instance.is_none() && !same_name(wanted, computer) {
                     let (message, help) = match host {
@@ -96,7 +96,7 @@ impl Lowering<'_, '_> {
             .find(|name| self.survey.requires(ssis, *name));
         let group = self.survey.resources[ssis].group?;
         let name = required.or_else(|| self.survey.resources_in(group).find(is_name))?;
-        let id = self.ids.resources[name];
+        let id = self.model_ids.resources[name];
         Some(ConnectName { name: self.survey.dns_name(name)?, target: NameTarget::NetworkName(id) })
     }
 }

@@ -110,11 +110,11 @@ impl Lowering<'_, '_> {
                 .duration_or_default(Key::QuarantineDuration, &document.quarantine_duration),
             quorum_arbitration_time_max: arbitration.unwrap_or(windows.quorum_arbitration_time_max()),
             disk_arb_interval: self.disk_arb_interval(),
-            dynamic_quorum: self.is_enabled(Key::DynamicQuorum, &document.dynamic_quorum),
-            drain_on_shutdown: self.is_enabled(Key::DrainOnShutdown, &document.drain_on_shutdown),
+            dynamic_quorum: self.is_flag_key_enabled(Key::DynamicQuorum, &document.dynamic_quorum),
+            drain_on_shutdown: self.is_flag_key_enabled(Key::DrainOnShutdown, &document.drain_on_shutdown),
             shutdown_timeout: self
                 .duration_or_default(Key::ShutdownTimeout, &document.shutdown_timeout_in_minutes),
-            disable_preferred_owner_randomization: self.is_enabled(
+            disable_preferred_owner_randomization: self.is_flag_key_enabled(
                 Key::DisablePreferredOwnerRandomization,
                 &document.disable_group_preferred_owner_randomization,
             ),
@@ -125,9 +125,9 @@ impl Lowering<'_, '_> {
             disk_only,
             node_boot: boot.unwrap_or(DEFAULT_BOOT_TIME),
             enforced_anti_affinity: self
-                .is_enabled(Key::EnforcedAntiAffinity, &document.cluster_enforced_anti_affinity),
+                .is_flag_key_enabled(Key::EnforcedAntiAffinity, &document.cluster_enforced_anti_affinity),
             preferred_site: self.parse_site_name(Key::ClusterPreferredSite, &document.preferred_site),
-            ignore_persistent_state_on_startup: self.is_enabled(
+            ignore_persistent_state_on_startup: self.is_flag_key_enabled(
                 Key::IgnorePersistentStateOnStartup,
                 &document.ignore_persistent_state_on_startup,
             ),
@@ -147,7 +147,7 @@ impl Lowering<'_, '_> {
                 4 | 5 => WindowsVersion::Ws2012,
                 _ => WindowsVersion::Ws2019,
             };
-            self.check_min_release(first, written.place(), &format!("hang-recovery-action = {value}"))
+            self.check_min_windows_release(first, written.place(), &format!("hang-recovery-action = {value}"))
         });
         match stated.unwrap_or(default) {
             0 => HangRecoveryAction::Nothing,
@@ -160,14 +160,14 @@ impl Lowering<'_, '_> {
 
     fn lower_networks(&mut self) -> IdVec<NetworkId, Network> {
         let mut networks = Vec::new();
-        for index in indexes_in_id_order(&self.ids.networks) {
+        for index in indexes_in_id_order(&self.model_ids.networks) {
             let facts = &self.survey.networks[index];
             let stated = self.survey.document.network.get(index);
             let written = stated.map(|network| network.value.role.clone()).unwrap_or_default();
             networks.push(Network {
                 name: facts.name.value.clone(),
                 role: self.variant_or_default(Key::NetworkRole, &written, &NETWORK_ROLES),
-                nodes: facts.nodes.iter().map(|node| self.ids.nodes[*node]).collect(),
+                nodes: facts.nodes.iter().map(|node| self.model_ids.nodes[*node]).collect(),
             });
         }
         networks.into_iter().collect()
@@ -189,7 +189,7 @@ impl Lowering<'_, '_> {
             let help = "without `node-id`, a node's NodeID is its position in the file";
             self.reader.report("SYN006", written.value.to_string(), written.place, message).help(help);
         }
-        node.map(|node| self.ids.nodes[node])
+        node.map(|node| self.model_ids.nodes[node])
     }
 
     fn is_disk_only_quorum(&mut self) -> bool {
@@ -222,7 +222,7 @@ impl Lowering<'_, '_> {
         let stated = self.survey.document.quorum.arbitration_delay.clone();
         self.check_key_supported(Key::ArbitrationDelay, stated.place());
         let delay = self
-            .duration_in_any_release(Key::ArbitrationDelay, &stated)
+            .duration_ignoring_release(Key::ArbitrationDelay, &stated)
             .unwrap_or(default_duration(Key::ArbitrationDelay));
         let written = self.survey.document.quorum.quorum_resource.located()?;
         let Some(resource) = self.survey.resource(written.value) else {
@@ -246,7 +246,7 @@ impl Lowering<'_, '_> {
             WitnessKind::Disk => assumptions.time(Assumption::DiskChallengeWait),
             WitnessKind::FileShare | WitnessKind::Cloud => delay,
         };
-        Some(Witness { resource: self.ids.resources[resource], kind, challenge })
+        Some(Witness { resource: self.model_ids.resources[resource], kind, challenge })
     }
 
     fn lower_witness_share(&self) -> Option<WitnessShare> {
@@ -256,15 +256,15 @@ impl Lowering<'_, '_> {
         let path = path.filter(|_| survey.resources[witness].kind == ResourceType::FileShareWitness)?;
         let host = unc_server_name(path).and_then(|server| survey.find_share_server(&server)).map(|server| {
             match server {
-                ShareServer::Node(node) => WitnessShareHost::Node(self.ids.nodes[node]),
-                ShareServer::AccessPoint(name) => {
+                ShareServer::Node(node) => WitnessShareHost::Node(self.model_ids.nodes[node]),
+                ShareServer::ClientAccessPoint(name) => {
                     // A File Server resource also needs the disk that holds the share.
                     let file_server = survey
                         .resources_of_type(ResourceType::FileServer)
                         .find(|server| survey.requires(*server, name));
-                    WitnessShareHost::Resource(self.ids.resources[file_server.unwrap_or(name)])
+                    WitnessShareHost::Resource(self.model_ids.resources[file_server.unwrap_or(name)])
                 }
-                ShareServer::Cluster | ShareServer::Localhost => WitnessShareHost::WitnessOwner,
+                ShareServer::ClusterName | ShareServer::Localhost => WitnessShareHost::WitnessOwner,
             }
         });
         Some(WitnessShare { path: canonical(path), host })
@@ -276,7 +276,7 @@ impl Lowering<'_, '_> {
             && self.lower_witness_share().is_none_or(|share| share.host.is_none());
         let site = |name: &str| FaultDomain {
             name: name.to_owned(),
-            nodes: survey.nodes_of_site(name).into_iter().map(|node| self.ids.nodes[node]).collect(),
+            nodes: survey.nodes_of_site(name).into_iter().map(|node| self.model_ids.nodes[node]).collect(),
             hosts_witness_share: match is_on_a_file_server {
                 true => survey.witness_site().map(|site| same_name(site, name)),
                 false => Some(false),
@@ -290,7 +290,7 @@ impl Lowering<'_, '_> {
     fn check_quorum_type(&mut self, kind: WitnessKind) {
         if matches!(kind, WitnessKind::Cloud) {
             let place = self.survey.document.quorum.quorum_resource.place();
-            self.check_min_release(WindowsVersion::Ws2016, place, "a cloud witness");
+            self.check_min_windows_release(WindowsVersion::Ws2016, place, "a cloud witness");
         }
         let Some(written) = self.survey.document.quorum.quorum_type.located() else { return };
         let is = |name: &str| same_name(name, written.value);
@@ -315,7 +315,7 @@ impl Lowering<'_, '_> {
 
     fn lower_nodes(&mut self, registry: &InternedRegistry) -> IdVec<NodeId, Node> {
         let (mut nodes, mut subnets) = (Vec::new(), Vec::new());
-        for index in indexes_in_id_order(&self.ids.nodes) {
+        for index in indexes_in_id_order(&self.model_ids.nodes) {
             let survey = self.survey;
             let document = &survey.document.node[index].value;
             let facts = &survey.nodes[index];
@@ -324,7 +324,7 @@ impl Lowering<'_, '_> {
             nodes.push(Node {
                 name: facts.name.value.clone(),
                 number: facts.number,
-                node_weight: self.is_enabled(Key::NodeWeight, &document.node_weight),
+                node_weight: self.is_flag_key_enabled(Key::NodeWeight, &document.node_weight),
                 subnet: intern_subnet(&mut subnets, document.subnet.text().unwrap_or("")),
                 site: self.parse_site_name(Key::NodeSite, &document.site),
                 capacity: survey.capacity_of(index),
@@ -348,7 +348,7 @@ impl Lowering<'_, '_> {
             }
             Some(_) => Access::Denied,
         };
-        indexes_in_id_order(&self.ids.clients).into_iter().map(access).collect()
+        indexes_in_id_order(&self.model_ids.clients).into_iter().map(access).collect()
     }
 
     /// Whether an access list entry matches a client's user or one of its groups.

@@ -19,9 +19,9 @@ use crate::survey::{folded, same_name};
 use crate::words::names::DEFAULT_INSTANCE;
 
 /// Lookup tables for resolving a server name to a SQL Server instance.
-struct InstanceLookup<'a> {
+struct SqlInstanceLookup<'a> {
     resources: &'a IdVec<ResourceId, Resource>,
-    msdb: &'a MsdbStores,
+    msdb_stores: &'a MsdbStores,
     /// The stand-alone SQL Server instances, by node and lowercase instance name.
     stand_alone_instances: HashMap<(NodeId, String), ServiceId>,
     /// The SQL Server failover cluster instances, by lowercase virtual server name.
@@ -30,7 +30,7 @@ struct InstanceLookup<'a> {
     service_network_names: Vec<ResourceId>,
 }
 
-impl<'a> InstanceLookup<'a> {
+impl<'a> SqlInstanceLookup<'a> {
     fn new(
         services: &IdVec<ServiceId, Service>,
         resources: &'a IdVec<ResourceId, Resource>,
@@ -55,9 +55,9 @@ impl<'a> InstanceLookup<'a> {
                 _ => {}
             }
         }
-        InstanceLookup {
+        SqlInstanceLookup {
             resources,
-            msdb,
+            msdb_stores: msdb,
             stand_alone_instances: local,
             clustered_instances: clustered,
             service_network_names,
@@ -74,14 +74,14 @@ impl Lowering<'_, '_> {
         resources: &IdVec<ResourceId, Resource>,
         msdb: &MsdbStores,
     ) -> IdVec<ContentId, ServiceConfig> {
-        let instances = InstanceLookup::new(services, resources, msdb);
-        let files = self.storage.configurations.clone();
-        let mut contents = vec![ServiceConfig::Valid(self.built_in_configuration(&instances))];
+        let instances = SqlInstanceLookup::new(services, resources, msdb);
+        let files = self.interned_storage.ssis_configuration_files.clone();
+        let mut contents = vec![ServiceConfig::Valid(self.default_ssis_configuration(&instances))];
         contents.extend(files.iter().map(|file| self.lower_configuration_file(file, &instances)));
         IdVec::from_vec(contents)
     }
 
-    fn built_in_configuration(&mut self, instances: &InstanceLookup<'_>) -> Configuration {
+    fn default_ssis_configuration(&mut self, instances: &SqlInstanceLookup<'_>) -> Configuration {
         let folders = vec![
             TopLevelFolder {
                 name: "MSDB".to_owned(),
@@ -98,10 +98,12 @@ impl Lowering<'_, '_> {
     fn lower_configuration_file(
         &mut self,
         file: &ConfigurationFile,
-        instances: &InstanceLookup<'_>,
+        instances: &SqlInstanceLookup<'_>,
     ) -> ServiceConfig {
         match &file.configuration {
-            Some(configuration) => ServiceConfig::Valid(self.lower_configuration(configuration, instances)),
+            Some(configuration) => {
+                ServiceConfig::Valid(self.lower_ssis_configuration(configuration, instances))
+            }
             None => {
                 let reason =
                     file.rejected_because().unwrap_or("it is not a service configuration").to_owned();
@@ -110,10 +112,10 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn lower_configuration(
+    fn lower_ssis_configuration(
         &mut self,
         read: &ServiceConfiguration,
-        instances: &InstanceLookup<'_>,
+        instances: &SqlInstanceLookup<'_>,
     ) -> Configuration {
         let folders = read
             .folders
@@ -145,14 +147,16 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn sql_server_store(&self, server_name: &str, instances: &InstanceLookup<'_>) -> FolderStore {
+    fn sql_server_store(&self, server_name: &str, instances: &SqlInstanceLookup<'_>) -> FolderStore {
         let (host, instance) = split_server_name(server_name);
         let instance = instance.unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
         let local =
             [".", "(local)", "localhost", "127.0.0.1", "::1"].iter().any(|here| same_name(here, &host));
         let fixed_target = match (local, self.survey.node(&host)) {
             (true, _) => None,
-            (false, Some(named)) => Some(find_local_instance(instances, self.ids.nodes[named], &instance)),
+            (false, Some(named)) => {
+                Some(find_local_instance(instances, self.model_ids.nodes[named], &instance))
+            }
             (false, None) => Some(find_clustered_instance(instances, &host, server_name, &instance)),
         };
         let on_node =
@@ -180,10 +184,10 @@ impl Lowering<'_, '_> {
     }
 }
 
-fn find_local_instance(instances: &InstanceLookup<'_>, node: NodeId, instance: &str) -> SqlTarget {
+fn find_local_instance(instances: &SqlInstanceLookup<'_>, node: NodeId, instance: &str) -> SqlTarget {
     match instances.stand_alone_instances.get(&(node, folded(instance))) {
         Some(service) => {
-            SqlTarget::Local { service: *service, store: instances.msdb.by_local_service[service] }
+            SqlTarget::Local { service: *service, store: instances.msdb_stores.by_local_service[service] }
         }
         None => SqlTarget::Nothing,
     }
@@ -192,7 +196,7 @@ fn find_local_instance(instances: &InstanceLookup<'_>, node: NodeId, instance: &
 /// Finds a failover cluster instance by host and instance name. If `server_name` has a port, the instance
 /// name is ignored.
 fn find_clustered_instance(
-    instances: &InstanceLookup<'_>,
+    instances: &SqlInstanceLookup<'_>,
     host: &str,
     server_name: &str,
     instance: &str,
@@ -204,7 +208,7 @@ fn find_clustered_instance(
     match instances.clustered_instances.get(&folded(host)).and_then(|named| named.iter().find(is_match)) {
         Some(resource) => SqlTarget::Clustered {
             resource: *resource,
-            store: instances.msdb.by_clustered_instance[resource],
+            store: instances.msdb_stores.by_clustered_instance[resource],
         },
         None => SqlTarget::Nothing,
     }

@@ -14,7 +14,7 @@ use callboard_sim::model::service::NetworkIdentity;
 use super::Lowering;
 use crate::document::estate::{AccountDocument, ClientDocument, DirectoryDocument};
 use crate::source::Located;
-use crate::survey::directory::{AccountNames, strip_domain};
+use crate::survey::directory::{AccountNameResolver, strip_domain};
 use crate::survey::{folded, same_name};
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
@@ -57,7 +57,7 @@ impl Lowering<'_, '_> {
                 ImpersonationLevel::Delegate,
             ),
             credential_guard: self.flag_or_default(&document.credential_guard, false),
-            forwarding: self.keyword_or_default(
+            tgt_forwarding: self.keyword_or_default(
                 &document.forwards_ticket,
                 &TgtForwarding::NAMED,
                 TgtForwarding::IfTrusted,
@@ -68,7 +68,7 @@ impl Lowering<'_, '_> {
 
     /// Returns the service account of a SQL Server failover cluster instance. If the estate states none, it
     /// is the account that has the instance's service principal name.
-    pub(super) fn sql_identity(&self, index: usize, host: &str, instance: &str) -> NetworkIdentity {
+    pub(super) fn sql_service_identity(&self, index: usize, host: &str, instance: &str) -> NetworkIdentity {
         if let Some(account) = self.survey.clustered_sql_account(index, instance) {
             return NetworkIdentity::of(account);
         }
@@ -109,7 +109,7 @@ impl Lowering<'_, '_> {
             account.protected |= users.contains(&folded(&account.name));
         }
         let mut domain = Domain::new(dns_name.filter(|name| !name.is_empty()), stated);
-        domain.policy = self.lower_domain_policy(document);
+        domain.controller_policy = self.lower_domain_policy(document);
         domain
     }
 
@@ -137,7 +137,7 @@ impl Lowering<'_, '_> {
     fn lower_account(
         &mut self,
         document: &Located<AccountDocument>,
-        known: &AccountNames,
+        known: &AccountNameResolver,
         names: &mut HashSet<String>,
     ) -> Option<StatedAccount> {
         let Some((name, wanted)) = document.value.name.located().zip(known.resolve_account(&document.value))
@@ -155,16 +155,18 @@ impl Lowering<'_, '_> {
         }
         let document = &document.value;
         let kind = self.keyword_or_default(&document.kind, &ACCOUNT_KINDS, None);
-        let may_act = trimmed_list(&document.ms_ds_allowed_to_act_on_behalf_of_other_identity);
+        let may_act = trimmed_strings_of_field(&document.ms_ds_allowed_to_act_on_behalf_of_other_identity);
         let is_protected = |group: &String| same_name(group, PROTECTED_USERS);
-        let (protected, groups): (Vec<_>, Vec<_>) =
-            trimmed_list(&document.member_of).iter().map(|group| strip_domain(group)).partition(is_protected);
+        let (protected, groups): (Vec<_>, Vec<_>) = trimmed_strings_of_field(&document.member_of)
+            .iter()
+            .map(|group| strip_domain(group))
+            .partition(is_protected);
         Some(StatedAccount {
             name: wanted,
             kind,
             flags: self.parse_account_flags(&document.user_account_control),
-            spns: document.service_principal_name.value().map(|stated| trimmed_texts(stated)),
-            allowed_to_delegate_to: trimmed_list(&document.ms_ds_allowed_to_delegate_to),
+            spns: document.service_principal_name.value().map(|stated| trimmed_strings(stated)),
+            allowed_to_delegate_to: trimmed_strings_of_field(&document.ms_ds_allowed_to_delegate_to),
             allowed_to_act: may_act.iter().map(|name| known.resolve_name(name)).collect(),
             protected: !protected.is_empty(),
             groups,
@@ -199,10 +201,10 @@ fn encryption_types(field: &Field<u32>) -> Option<EncTypes> {
     field.value().copied().map(EncTypes::from_bits)
 }
 
-fn trimmed_list(field: &Field<Vec<Located<String>>>) -> Vec<String> {
-    field.value().map(|stated| trimmed_texts(stated)).unwrap_or_default()
+fn trimmed_strings_of_field(field: &Field<Vec<Located<String>>>) -> Vec<String> {
+    field.value().map(|stated| trimmed_strings(stated)).unwrap_or_default()
 }
 
-fn trimmed_texts(stated: &[Located<String>]) -> Vec<String> {
+fn trimmed_strings(stated: &[Located<String>]) -> Vec<String> {
     stated.iter().map(|text| text.value.trim().to_owned()).collect()
 }

@@ -33,12 +33,12 @@ impl LoweredExpectations {
 const GROUP_STATES: [&str; 5] = ["Online", "PartialOnline", "Offline", "Failed", "Pending"];
 const RESOURCE_STATES: [&str; 5] = ["Online", "OnlinePending", "Offline", "OfflinePending", "Failed"];
 const NODE_STATES: [&str; 4] = ["Up", "Down", "Paused", "Joining"];
-const CONNECT_RESULTS: [&str; 3] = ["ok", "denied-dcom", "unavailable"];
+const SSIS_CONNECT_RESULTS: [&str; 3] = ["ok", "denied-dcom", "unavailable"];
 
 /// The context for converting the `[expect]` table of a scenario to the simulator's model.
 struct ExpectationLowering<'a, 'r> {
     survey: &'a Survey,
-    ids: &'a ModelIds,
+    model_ids: &'a ModelIds,
     reader: &'a mut Reader<'r>,
     mentioned_times: Vec<SimTime>,
 }
@@ -49,7 +49,7 @@ pub(super) fn lower_expectations(
     ids: &ModelIds,
     reader: &mut Reader<'_>,
 ) -> LoweredExpectations {
-    let mut lowering = ExpectationLowering { survey, ids, reader, mentioned_times: Vec::new() };
+    let mut lowering = ExpectationLowering { survey, model_ids: ids, reader, mentioned_times: Vec::new() };
     let last = document
         .last
         .0
@@ -126,7 +126,7 @@ pub(super) fn parse_state_pattern(
     subject: Subject,
     written: Located<&String>,
 ) -> Option<StatePattern> {
-    ExpectationLowering { survey, ids, reader, mentioned_times: Vec::new() }
+    ExpectationLowering { survey, model_ids: ids, reader, mentioned_times: Vec::new() }
         .parse_state_pattern(subject, written)
 }
 
@@ -153,18 +153,18 @@ impl ExpectationLowering<'_, '_> {
             self.report_missing_keys(what, place, "an `object` and a `state`");
             return None;
         };
-        let subject = self.resolve_subject(name)?;
+        let subject = self.resolve_node_role_or_resource(name)?;
         let pattern = self.parse_state_pattern(subject, state)?;
         let text = format!("{what}: {} is {}", name.value, state.value);
         Some(StateExpectation { subject, pattern, text })
     }
 
     /// Finds a resource, role or node by name, in that order of preference.
-    fn resolve_subject(&mut self, name: Located<&String>) -> Option<Subject> {
+    fn resolve_node_role_or_resource(&mut self, name: Located<&String>) -> Option<Subject> {
         let resource =
-            self.survey.resource(name.value).map(|index| Subject::Resource(self.ids.resources[index]));
-        let group = self.survey.group(name.value).map(|index| Subject::Group(self.ids.groups[index]));
-        let node = self.survey.node(name.value).map(|index| Subject::Node(self.ids.nodes[index]));
+            self.survey.resource(name.value).map(|index| Subject::Resource(self.model_ids.resources[index]));
+        let group = self.survey.group(name.value).map(|index| Subject::Group(self.model_ids.groups[index]));
+        let node = self.survey.node(name.value).map(|index| Subject::Node(self.model_ids.nodes[index]));
         let found = resource.or(group).or(node);
         if found.is_none() {
             let survey = self.survey;
@@ -237,7 +237,7 @@ impl ExpectationLowering<'_, '_> {
                     let names = self.survey.nodes.iter().map(|node| node.name.value.as_str());
                     report_unknown_name(self.reader, "node", Located::new(&name, written.place), names);
                 }
-                Some(self.ids.nodes[index?])
+                Some(self.model_ids.nodes[index?])
             }
         };
         let configuration = self.parse_configuration_status(configuration, written)?;
@@ -264,7 +264,7 @@ impl ExpectationLowering<'_, '_> {
 
     fn is_ssis(&self, subject: Subject) -> bool {
         let ssis = self.survey.ssis_resources();
-        ssis.into_iter().any(|resource| subject == Subject::Resource(self.ids.resources[resource]))
+        ssis.into_iter().any(|resource| subject == Subject::Resource(self.model_ids.resources[resource]))
     }
 
     fn parse_configuration_status(
@@ -292,7 +292,7 @@ impl ExpectationLowering<'_, '_> {
 
     fn lower_timed_expectation(
         &mut self,
-        by: &Located<crate::document::scenario::ByDocument>,
+        by: &Located<crate::document::scenario::TimedStateDocument>,
     ) -> Option<TimedExpectation> {
         let at = parse_sim_time(self.reader, &by.value.at);
         let within = parse_sim_time(self.reader, &by.value.within);
@@ -353,7 +353,7 @@ impl ExpectationLowering<'_, '_> {
             .collect();
         let verdict = self.parse_keyword(verdict, &known)?;
         let connect = match document.connect.located() {
-            Some(connect) => Some(self.parse_keyword(connect, &CONNECT_RESULTS)?),
+            Some(connect) => Some(self.parse_keyword(connect, &SSIS_CONNECT_RESULTS)?),
             None => None,
         };
         let errors: Vec<&str> = KrbError::all().map(KrbError::name).collect();
@@ -367,7 +367,7 @@ impl ExpectationLowering<'_, '_> {
         let kdc_text = kdc.as_ref().map_or(String::new(), |kdc| format!(", KDC {kdc}"));
         Some(ClientExpectation {
             at,
-            client: self.ids.clients[index?],
+            client: self.model_ids.clients[index?],
             store,
             verdict: verdict.clone(),
             connect,
@@ -416,7 +416,7 @@ impl ExpectationLowering<'_, '_> {
             (Some(from), None) => format!("outage: {} from {from} on", name.value),
         };
         Some(OutageExpectation {
-            resource: self.ids.resources[index?],
+            resource: self.model_ids.resources[index?],
             interval: from.map(|from| (from, to)),
             text,
         })

@@ -12,7 +12,8 @@ use crate::source::Located;
 use crate::survey::script::parse_sim_time;
 use crate::survey::{Survey, same_name};
 
-/// Lowers an expected Windows event, and adds its times to `moments`.
+/// Converts a Windows event that a scenario expects to the simulator's model, and adds the times that bound
+/// it to `moments`.
 pub(super) fn lower_event_expectation(
     written: &Located<EventDocument>,
     survey: &Survey,

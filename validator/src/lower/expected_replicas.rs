@@ -96,5 +96,9 @@ pub(super) fn lower_data_loss_expectation(
     });
     let loss = parse_sql_keyword(reader, &document.data_loss, &named).or(estimate.map(|_| possible.name()))?;
     let about = estimate.map(|time| format!(", about {}", time.human_readable())).unwrap_or_default();
-    Some(DataLossExpectation { category: loss, estimate, text: format!("data loss: {loss}{about}") })
+    Some(DataLossExpectation {
+        loss_category: loss,
+        estimated_loss: estimate,
+        text: format!("data loss: {loss}{about}"),
+    })
 }

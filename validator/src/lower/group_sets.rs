@@ -7,7 +7,7 @@ use callboard_sim::model::ids::*;
 use petgraph::algo::kosaraju_scc;
 use petgraph::graph::{DiGraph, NodeIndex};
 
-use super::{Lowering, assign_ids_by, indexes_in_id_order};
+use super::{Lowering, assign_ids_by_sort_key, indexes_in_id_order};
 use crate::document::estate::GroupSetDocument;
 use crate::document::keys::Key;
 use crate::reader::names::report_unknown_name;
@@ -60,7 +60,7 @@ impl Lowering<'_, '_> {
             self.check_unique_name("group set", &set.value.name, set.place, &names);
         }
         let name = |index: usize| documents[index].value.name.text().unwrap_or("").trim().to_lowercase();
-        let ids: Vec<GroupSetId> = assign_ids_by(documents.len(), name);
+        let ids: Vec<GroupSetId> = assign_ids_by_sort_key(documents.len(), name);
         let order = indexes_in_id_order(&ids);
         let sets: IdVec<GroupSetId, GroupSet> = order
             .into_iter()
@@ -118,7 +118,7 @@ impl Lowering<'_, '_> {
         let mut groups = Vec::new();
         for name in names {
             match self.survey.group(&name.value) {
-                Some(group) => groups.push(self.ids.groups[group]),
+                Some(group) => groups.push(self.model_ids.groups[group]),
                 None => {
                     let names = self.survey.groups.iter().map(|group| group.name.value.as_str());
                     report_unknown_name(self.reader, "role", name.as_ref(), names);
@@ -208,7 +208,7 @@ impl Lowering<'_, '_> {
             }
             let kind = self.keyword_or_default(&rule.value.kind, &AFFINITY_KINDS, AffinityKind::SameNode);
             let groups = self.resolve_roles(&rule.value.groups);
-            if known && self.is_enabled(Key::AffinityRuleEnabled, &rule.value.enabled) {
+            if known && self.is_flag_key_enabled(Key::AffinityRuleEnabled, &rule.value.enabled) {
                 rules.push(AffinityRule { kind, groups });
             }
         }

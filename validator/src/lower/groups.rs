@@ -13,7 +13,7 @@ use callboard_sim::model::version::WindowsVersion;
 use super::rows::default_duration;
 use super::{Lowering, indexes_in_id_order};
 use crate::document::estate::GroupDocument;
-use crate::document::keys::{Key, NOT_SET};
+use crate::document::keys::{Key, NOT_SET_SENTINEL};
 use crate::document::values::Quantity;
 use crate::reader::names::report_unknown_name;
 use crate::source::Place;
@@ -41,7 +41,8 @@ const AVAILABLE_STORAGE_NAMES: [&str; 16] = [
     "사용 가능한 저장소",
 ];
 
-const PRIORITIES: [Priority; 4] = [Priority::NoAutoStart, Priority::Low, Priority::Medium, Priority::High];
+const ROLE_PRIORITIES: [Priority; 4] =
+    [Priority::NoAutoStart, Priority::Low, Priority::Medium, Priority::High];
 const COLD_START_SETTINGS: [ColdStartSetting; 3] =
     [ColdStartSetting::Always, ColdStartSetting::DoNotStart, ColdStartSetting::Allowed];
 
@@ -52,7 +53,7 @@ impl Lowering<'_, '_> {
         resources: &IdVec<ResourceId, Resource>,
         sets: &IdVec<GroupSetId, GroupSet>,
     ) -> IdVec<GroupId, Group> {
-        let order = indexes_in_id_order(&self.ids.groups);
+        let order = indexes_in_id_order(&self.model_ids.groups);
         let mut set_of: HashMap<GroupId, GroupSetId> = HashMap::new();
         for (id, set) in sets.pairs() {
             for group in &set.groups {
@@ -74,7 +75,7 @@ impl Lowering<'_, '_> {
         let facts = &survey.groups[index];
         let first_up = cluster.nodes.find(|node| node.starts_up).unwrap_or(NodeId::from_index(0));
         let mut members: Vec<ResourceId> =
-            facts.members.iter().map(|member| self.ids.resources[*member]).collect();
+            facts.members.iter().map(|member| self.model_ids.resources[*member]).collect();
         members.sort();
         let was_online = members.is_empty()
             || members
@@ -86,12 +87,12 @@ impl Lowering<'_, '_> {
         self.check_owner_is_up(index, cluster);
         Group {
             name: facts.name.value.clone(),
-            owner_node: facts.owner.map_or(first_up, |owner| self.ids.nodes[owner]),
-            preferred_owners: facts.preferred.iter().map(|node| self.ids.nodes[*node]).collect(),
+            owner_node: facts.owner.map_or(first_up, |owner| self.model_ids.nodes[owner]),
+            preferred_owners: facts.preferred.iter().map(|node| self.model_ids.nodes[*node]).collect(),
             failover_threshold: Some(
                 self.number_or_default(Key::FailoverThreshold, &document.failover_threshold),
             )
-            .filter(|count| *count != NOT_SET),
+            .filter(|count| *count != NOT_SET_SENTINEL),
             failover_period: self.duration_or_default(Key::FailoverPeriod, &document.failover_period),
             virtual_machine: members.iter().any(is_machine),
             resources: members,
@@ -100,7 +101,7 @@ impl Lowering<'_, '_> {
                 .iter()
                 .any(|name| same_name(name, &facts.name.value)),
             resiliency_period: self.lower_resiliency_period(document),
-            priority: self.variant_or_default(Key::Priority, &document.priority, &PRIORITIES),
+            priority: self.variant_or_default(Key::Priority, &document.priority, &ROLE_PRIORITIES),
             persistent_state: self.flag_or_default(&document.persistent_state, was_online),
             cold_start_setting: self.variant_or_default(
                 Key::ColdStartSetting,
@@ -114,7 +115,7 @@ impl Lowering<'_, '_> {
             failback: self.lower_failback_window(document),
             anti_affinity_class_names: classes.iter().map(|name| folded(&name.value)).collect(),
             preferred_site: self.parse_site_name(Key::RolePreferredSite, &document.preferred_site),
-            set: set_of.get(&self.ids.groups[index]).copied(),
+            set: set_of.get(&self.model_ids.groups[index]).copied(),
         }
     }
 
@@ -144,14 +145,14 @@ impl Lowering<'_, '_> {
                 names,
             );
         }
-        node.map(|node| self.ids.nodes[node])
+        node.map(|node| self.model_ids.nodes[node])
     }
 
     /// Returns when the role may fail back, or `None` if never. A time window needs both hours
     /// (`wsfc:W-FB-03`).
     fn lower_failback_window(&mut self, document: &GroupDocument) -> Option<FailbackWindow> {
-        let start = Self::parse_window_hour(&document.failback_window_start);
-        let end = Self::parse_window_hour(&document.failback_window_end);
+        let start = Self::parse_failback_hour(&document.failback_window_start);
+        let end = Self::parse_failback_hour(&document.failback_window_end);
         let allowed =
             self.variant_or_default(Key::AutoFailbackType, &document.auto_failback_type, &[false, true]);
         let window = match (start, end) {
@@ -163,7 +164,7 @@ impl Lowering<'_, '_> {
 
     /// Returns the start or end hour of a failback window, from 0 to 23. Any other value means no window,
     /// which rule CLU006 reports.
-    fn parse_window_hour(field: &Field<i64>) -> Option<u8> {
+    fn parse_failback_hour(field: &Field<i64>) -> Option<u8> {
         field.value().and_then(|hour| u8::try_from(*hour).ok()).filter(|hour| *hour < 24)
     }
 
@@ -176,7 +177,7 @@ impl Lowering<'_, '_> {
 
     /// Whether the estate's Windows Server release is at least `first`. If not, warns at the location
     /// `stated` that the feature `what` has no effect.
-    pub(super) fn check_min_release(
+    pub(super) fn check_min_windows_release(
         &mut self,
         first: WindowsVersion,
         stated: Option<Place>,
@@ -198,7 +199,7 @@ impl Lowering<'_, '_> {
         let any_up = cluster.nodes.iter().any(|node| node.starts_up);
         if let Some(owner) = facts.owner
             && any_up
-            && !cluster.nodes[self.ids.nodes[owner]].starts_up
+            && !cluster.nodes[self.model_ids.nodes[owner]].starts_up
         {
             let message = format!(
                 "`{}` is owned by `{}`, which is down",

@@ -1,11 +1,11 @@
 //! Lowers the health checks of resources: intervals, timeouts and `sp_server_diagnostics` results.
 
-use callboard_sim::model::resource::{Components, SqlHealth};
+use callboard_sim::model::resource::{DiagnosticsComponentErrors, SqlHealth};
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::SqlVersion;
 
 use super::Lowering;
-use super::resources::INFINITE;
+use super::resources::INFINITE_DURATION;
 use crate::document::estate::{ResourceDocument, ResourceTypeDocument};
 use crate::document::keys::Key;
 use crate::document::values::Quantity;
@@ -65,7 +65,9 @@ impl<'a> Lowering<'a, '_> {
 
     fn poll_interval_or_default(&mut self, key: Key, field: &Field<Quantity>, of_type: Millis) -> Millis {
         match field.value() {
-            Some(value) if *value != INFINITE => self.explicit_duration(key, field).unwrap_or(of_type),
+            Some(value) if *value != INFINITE_DURATION => {
+                self.explicit_duration(key, field).unwrap_or(of_type)
+            }
             _ => of_type,
         }
     }
@@ -81,20 +83,23 @@ impl<'a> Lowering<'a, '_> {
             failure_condition_level: self
                 .u8_or_default(Key::FailureConditionLevel, &document.failure_condition_level)
                 .min(highest_level),
-            components: self.lower_component_errors(document),
+            components: self.lower_diagnostics_errors(document),
         }
     }
 
     /// Returns the SQL Server components for which `sp_server_diagnostics` reports an error.
-    pub(super) fn lower_component_errors(&mut self, document: &ResourceDocument) -> Components {
+    pub(super) fn lower_diagnostics_errors(
+        &mut self,
+        document: &ResourceDocument,
+    ) -> DiagnosticsComponentErrors {
         // These two components never cause a failure, so their values are only validated.
         for field in [&document.io_subsystem_state, &document.events_state] {
-            self.is_error_state(field);
+            self.is_diagnostics_error(field);
         }
-        Components {
-            system: self.is_error_state(&document.system_state),
-            resource: self.is_error_state(&document.resource_state),
-            query_processing: self.is_error_state(&document.query_processing_state),
+        DiagnosticsComponentErrors {
+            system: self.is_diagnostics_error(&document.system_state),
+            resource: self.is_diagnostics_error(&document.resource_state),
+            query_processing: self.is_diagnostics_error(&document.query_processing_state),
         }
     }
 
@@ -117,7 +122,7 @@ impl<'a> Lowering<'a, '_> {
         false
     }
 
-    fn is_error_state(&mut self, field: &Field<String>) -> bool {
+    fn is_diagnostics_error(&mut self, field: &Field<String>) -> bool {
         self.keyword_or_default(field, &[("clean", false), ("warning", false), ("error", true)], false)
     }
 

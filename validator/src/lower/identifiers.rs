@@ -7,24 +7,26 @@ use callboard_sim::model::ids::*;
 use callboard_sim::model::resource::{ConfigurationDefect, IdentifierKind, Resource, SharedIdentifier};
 
 use super::Lowering;
-use crate::survey::identifiers::{AddressError, NameHolder, UniqueIdentifierKind};
+use crate::survey::identifiers::{AddressError, ComputerNameOwner, UniqueIdentifierKind};
 
 impl Lowering<'_, '_> {
     /// Marks the resources that have invalid or duplicate addresses, DNS names or volumes.
     pub(super) fn add_identifier_problems(&self, resources: &mut IdVec<ResourceId, Resource>) {
         let problems = self.survey.identifier_problems();
         for (address, flaw) in &problems.invalid_addresses {
-            resources[self.ids.resources[*address]].defect = Some(match flaw {
-                AddressError::Malformed | AddressError::Reserved => ConfigurationDefect::InvalidAddress,
+            resources[self.model_ids.resources[*address]].configuration_defect = Some(match flaw {
+                AddressError::Malformed | AddressError::ReservedAddress => {
+                    ConfigurationDefect::InvalidAddress
+                }
                 AddressError::MalformedMask => ConfigurationDefect::InvalidSubnetMask,
                 AddressError::NotAHostInSubnet { .. } | AddressError::OutsideClientNetworks => {
                     ConfigurationDefect::AddressOutsideNetwork
                 }
             });
         }
-        for clash in &problems.duplicates {
+        for clash in &problems.duplicate_identifiers {
             let mut users: Vec<ResourceId> =
-                clash.resources.iter().map(|user| self.ids.resources[*user]).collect();
+                clash.resources.iter().map(|user| self.model_ids.resources[*user]).collect();
             users.sort_unstable();
             let users: Arc<[ResourceId]> = users.into();
             let kind = match clash.kind {
@@ -34,9 +36,13 @@ impl Lowering<'_, '_> {
             };
             for user in users.iter() {
                 let resource = &mut resources[*user];
-                match clash.reserved_by {
-                    Some(NameHolder::Node(_)) => resource.defect = Some(ConfigurationDefect::NameOfNode),
-                    Some(NameHolder::Cluster) => resource.defect = Some(ConfigurationDefect::NameOfCluster),
+                match clash.existing_name_owner {
+                    Some(ComputerNameOwner::Node(_)) => {
+                        resource.configuration_defect = Some(ConfigurationDefect::NameOfNode);
+                    }
+                    Some(ComputerNameOwner::Cluster) => {
+                        resource.configuration_defect = Some(ConfigurationDefect::NameOfCluster);
+                    }
                     None => {
                         resource
                             .shared_identifiers

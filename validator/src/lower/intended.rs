@@ -17,12 +17,12 @@ use crate::syntax::field::Field;
 impl Lowering<'_, '_> {
     pub(super) fn lower_intended_configurations(&mut self, msdb: &MsdbStores) -> Vec<IntendedConfig> {
         let mut ssis = self.survey.ssis_resources();
-        ssis.sort_by_key(|resource| self.ids.resources[*resource]);
+        ssis.sort_by_key(|resource| self.model_ids.resources[*resource]);
         ssis.into_iter().map(|resource| self.lower_intended_configuration(resource, msdb)).collect()
     }
 
-    /// Returns the intended SQL Server of unclustered SSIS services. Without an SSIS resource, `server-name`
-    /// is the only usable key of `[ssis.intended]`.
+    /// Returns the SQL Server whose msdb unclustered SSIS services should use. Without an SSIS resource,
+    /// `server-name` is the only usable key of `[ssis.intended]`.
     pub(super) fn lower_stand_alone_sql_target(&mut self, msdb: &MsdbStores) -> Option<SqlTarget> {
         if !self.survey.ssis_resources().is_empty() {
             return None;
@@ -38,7 +38,7 @@ impl Lowering<'_, '_> {
             self.reader.report("SYN003", written.value, written.place, format!("`{}` is not checked, because no resource runs SSIS", written.value))
    .severity(Severity::Info).help("for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate");
         }
-        let resource = self.ids.resources[sql?];
+        let resource = self.model_ids.resources[sql?];
         Some(SqlTarget::Clustered { resource, store: msdb.by_clustered_instance[&resource] })
     }
 
@@ -55,11 +55,11 @@ impl Lowering<'_, '_> {
         let configuration_file = configuration_file.and_then(|path| match self.resolve_file_path(&path) {
             ResolvedPath::Shared(file) => Some(file),
             ResolvedPath::PerNode(_) => {
-                self.report_not_shared(&stated.configuration_file);
+                self.report_path_not_shared(&stated.configuration_file);
                 None
             }
         });
-        let sql = self.survey.sql_server_for_ssis(ssis).map(|sql| self.ids.resources[sql]);
+        let sql = self.survey.sql_server_for_ssis(ssis).map(|sql| self.model_ids.resources[sql]);
         if let (Some(resource), None) = (self.survey.sql_server_for_ssis(ssis), stated.server_name.text()) {
             derivation.push(format!("msdb of {}", self.survey.resources[resource].name.value));
         }
@@ -72,13 +72,13 @@ impl Lowering<'_, '_> {
         let store = store.and_then(|path| match self.resolve_folder_path(&path) {
             Some(ResolvedPath::Shared(store)) => Some(store),
             _ => {
-                self.report_not_shared(&stated.store_path);
+                self.report_path_not_shared(&stated.store_path);
                 None
             }
         });
-        self.check_server_name(&stated.server_name);
+        self.check_sql_server_name(&stated.server_name);
         IntendedConfig {
-            resource: self.ids.resources[ssis],
+            resource: self.model_ids.resources[ssis],
             configuration_file,
             sql: sql.map(|resource| SqlTarget::Clustered {
                 resource,
@@ -93,8 +93,9 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Reports an intended path that is not on shared storage, and so differs between nodes.
-    fn report_not_shared(&mut self, field: &Field<String>) {
+    /// Reports that the configuration file or package folder in `[ssis.intended]` is not on shared storage,
+    /// so that each node would have its own.
+    fn report_path_not_shared(&mut self, field: &Field<String>) {
         if let Some(written) = field.located() {
             let message = format!("`{}` is not on shared storage, so each node has its own", written.value);
             self.reader
@@ -103,7 +104,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn check_server_name(&mut self, field: &Field<String>) {
+    fn check_sql_server_name(&mut self, field: &Field<String>) {
         let Some(written) = field.located() else { return };
         let servers = self.survey.sql_servers();
         if self.survey.find_sql_server(written.value).is_none() {
@@ -117,8 +118,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Derives the intended configuration file: one on a disk of the role, or else any shared one that a
-    /// node's registry names.
+    /// Derives the configuration file that SSIS should use if the estate states none: one on a disk of its
+    /// role, or else any shared one that a node's registry names.
     fn derive_configuration_file(&self, ssis: usize) -> Option<&FileFacts> {
         let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let shared = self.survey.shared_configuration_files(ssis);
@@ -128,8 +129,8 @@ impl Lowering<'_, '_> {
         named.or(on_own_disk).or(shared.first().copied())
     }
 
-    /// Derives the intended package folder: `Packages` on a disk of the role, the only folder there, or the
-    /// first `StorePath`.
+    /// Derives the package folder that SSIS should use if the estate states none: `Packages` on a disk of its
+    /// role, the only folder there, or the first `StorePath` of its configuration file.
     fn derive_package_folder(&self, ssis: usize) -> Option<String> {
         let own_disk = |folder: &&FolderFacts| matches!(folder.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let folders: Vec<&FolderFacts> = self.survey.folders.iter().filter(own_disk).collect();

@@ -19,7 +19,7 @@ pub struct Lesson {
     pub title: String,
     /// A summary of what the lesson teaches.
     pub about: String,
-    /// The ids of the documented statements that the lesson teaches, such as `seed:059`.
+    /// The ids of the statements in Microsoft's documentation that the lesson teaches, such as `seed:059`.
     pub sources: Vec<String>,
     /// The glossary as (term, definition), in order of first use.
     pub terms: Vec<(String, String)>,
@@ -48,11 +48,11 @@ pub type Step = LessonStep;
 pub struct Question {
     /// The wording of the question.
     pub text: String,
-    /// The simulation to run, and the result that the question asks for.
+    /// The simulation that answers the question, and which of its results the question asks for.
     pub asks: QuestionKind,
     /// The names of the nodes, roles and resources that the timeline shows with the answer.
     pub watch: Vec<String>,
-    /// The ids of the documented rules that the explanation is based on.
+    /// The ids of the documented Windows and SQL Server behaviors that the answer's explanation is based on.
     pub rules: Vec<String>,
     /// The answers to choose from. There are at least two.
     pub choices: Vec<Choice>,
@@ -63,16 +63,16 @@ pub struct Question {
 pub enum QuestionKind {
     /// A question about the result of a client's last request in a scenario.
     Client {
-        /// The path of the scenario file.
+        /// The path of the scenario file that is simulated to answer the lesson's question.
         scenario: String,
         /// The name of the client whose request the question is about.
         client: String,
     },
     /// A question about the state of a node, role or resource in a scenario.
     State {
-        /// The path of the scenario file.
+        /// The path of the scenario file that is simulated to answer the lesson's question.
         scenario: String,
-        /// The name of the node, role or resource.
+        /// The name of the node, role or resource whose state the question asks about.
         object: String,
         /// The simulated time at which the state is read. `None` means the end of the simulation.
         at: Option<SimTime>,
@@ -80,12 +80,13 @@ pub enum QuestionKind {
     /// A question about the identity that the second server sees after a Kerberos double hop, as decided by
     /// the domain controller alone.
     Arrival {
-        /// The path of the file with the recorded delegation cases.
+        /// The path of the file with recorded Kerberos delegation test cases.
         table: String,
-        /// The id of the delegation case in the file of recorded cases.
+        /// The id of the test case in the file of recorded Kerberos delegation tests.
         case: String,
     },
-    /// A question about whether the only chain of service calls in an estate succeeds.
+    /// A question about whether a client's call, passed on from service to service, succeeds. The estate must
+    /// describe exactly one such chain of calls.
     Chain {
         /// The path of the estate file that describes the chain of calls.
         estate: String,
@@ -102,11 +103,11 @@ pub use self::QuestionKind as Asks;
 /// One possible answer to a lesson's multiple-choice question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Choice {
-    /// The answer as the learner sees it.
+    /// The text of the multiple-choice answer, as the learner sees it.
     pub text: String,
-    /// The simulation result that makes this answer right.
+    /// The simulation result that makes this multiple-choice answer the right one.
     pub means: String,
-    /// The explanation that is shown if this answer is right.
+    /// The explanation that the learner sees if this multiple-choice answer is the right one.
     pub because: Option<String>,
 }
 
@@ -134,7 +135,7 @@ pub(crate) fn find_lesson_errors(name: &str, place: Place, tree: Tree) -> Vec<Co
 fn lower_lesson(name: &str, file_place: Place, tree: Tree, complaints: &mut Vec<Complaint>) -> Lesson {
     let (document, wrong) = decode::<LessonDocument>(tree);
     complaints.extend(wrong);
-    let mut reader = LessonReader { file_name: name, complaints };
+    let mut reader = LessonReader { file_name: name, errors: complaints };
     let terms = document.term.iter().map(|term| {
         let name = reader.required_text(&term.value.name, term.place, "name");
         (name, reader.required_text(&term.value.says, term.place, "says"))
@@ -158,13 +159,13 @@ fn to_strings(located: &[Located<String>]) -> Vec<String> {
 
 struct LessonReader<'a> {
     file_name: &'a str,
-    complaints: &'a mut Vec<Complaint>,
+    errors: &'a mut Vec<Complaint>,
 }
 
 impl LessonReader<'_> {
     fn report_error(&mut self, code: &'static str, place: Place, message: &str) {
         let message = message.to_owned();
-        self.complaints.push(Complaint { code, place, message, help: None, times: 1 });
+        self.errors.push(Complaint { code, place, message, help: None, times: 1 });
     }
 
     fn required_text(&mut self, field: &Field<String>, place: Place, key: &str) -> String {

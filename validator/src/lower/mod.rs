@@ -47,8 +47,8 @@ use crate::survey::Survey;
 use crate::survey::script::Script;
 use storage::InternedStorage;
 
-/// The ids that nodes, roles, resources and other objects have in the simulator's model, by their index in
-/// the survey.
+/// The ids that nodes, roles, resources and other objects have in the simulator's model, by their position in
+/// the estate file.
 pub(crate) struct ModelIds {
     nodes: Vec<NodeId>,
     networks: Vec<NetworkId>,
@@ -58,14 +58,16 @@ pub(crate) struct ModelIds {
     services: Vec<Vec<ServiceId>>,
 }
 
-/// Assigns ids to `count` objects in the order of `key`, and returns them by survey index.
-fn assign_ids_by<I: Id, K: Ord>(count: usize, key: impl Fn(usize) -> K) -> Vec<I> {
+/// Gives consecutive model ids to `count` objects, sorted by `key`. Returns the ids by the objects' positions
+/// in the estate file.
+fn assign_ids_by_sort_key<I: Id, K: Ord>(count: usize, key: impl Fn(usize) -> K) -> Vec<I> {
     let mut order: Vec<usize> = (0..count).collect();
     order.sort_by_cached_key(|index| key(*index));
     assign_ids_in_order(&order)
 }
 
-/// Assigns ids to the survey indexes in `order`, and returns them by survey index.
+/// Gives consecutive model ids to objects in the sequence `order`, which holds their positions in the estate
+/// file. Returns the ids by position.
 fn assign_ids_in_order<I: Id>(order: &[usize]) -> Vec<I> {
     let mut ids = vec![I::from_index(0); order.len()];
     for (rank, index) in order.iter().enumerate() {
@@ -74,7 +76,7 @@ fn assign_ids_in_order<I: Id>(order: &[usize]) -> Vec<I> {
     ids
 }
 
-/// Returns the survey indexes sorted by id. The ids must be consecutive.
+/// Returns the objects' positions in the estate file, sorted by their model ids. The ids must be consecutive.
 fn indexes_in_id_order<I: Id>(ids: &[I]) -> Vec<usize> {
     let first = ids.iter().map(|id| id.index()).min().unwrap_or(0);
     let mut order = vec![0; ids.len()];
@@ -88,12 +90,13 @@ impl ModelIds {
     fn new(survey: &Survey) -> Self {
         let name = |text: &str| text.to_lowercase();
         let nodes: Vec<NodeId> =
-            assign_ids_by(survey.nodes.len(), |index| (survey.nodes[index].number, index));
+            assign_ids_by_sort_key(survey.nodes.len(), |index| (survey.nodes[index].number, index));
         let mut services = vec![Vec::new(); survey.nodes.len()];
         let mut next = 0;
         for node in indexes_in_id_order(&nodes) {
             let known = &survey.nodes[node].services;
-            let within: Vec<ServiceId> = assign_ids_by(known.len(), |index| name(&known[index].name.value));
+            let within: Vec<ServiceId> =
+                assign_ids_by_sort_key(known.len(), |index| name(&known[index].name.value));
             services[node] = within.iter().map(|id| ServiceId::from_index(next + id.index())).collect();
             next += known.len();
         }
@@ -109,14 +112,14 @@ impl ModelIds {
 }
 
 /// The maximum size of a lookup table over two kinds of object, such as clients by folders.
-const MAX_TABLE_SIZE: usize = 2_000_000;
+const MAX_LOOKUP_TABLE_SIZE: usize = 2_000_000;
 /// The maximum number of objects of one kind, so that each can have an id.
-const MAX_IDS: usize = 60_000;
+const MAX_IDS_PER_KIND: usize = 60_000;
 
-/// Appends an item and returns its id. At the limit of [`MAX_IDS`] it sets `is_over_limit` and returns a
-/// dummy id, and the estate is then rejected.
-fn push_within_limit<I: Id, T>(items: &mut IdVec<I, T>, item: T, is_over_limit: &mut bool) -> I {
-    if items.len() < MAX_IDS {
+/// Appends an item and returns its id. At the limit of [`MAX_IDS_PER_KIND`] it sets `is_over_limit` and
+/// returns a dummy id, and the estate is then rejected.
+fn push_within_id_limit<I: Id, T>(items: &mut IdVec<I, T>, item: T, is_over_limit: &mut bool) -> I {
+    if items.len() < MAX_IDS_PER_KIND {
         return items.push(item);
     }
     *is_over_limit = true;
@@ -127,8 +130,8 @@ fn push_within_limit<I: Id, T>(items: &mut IdVec<I, T>, item: T, is_over_limit: 
 pub(crate) struct Lowering<'a, 'r> {
     survey: &'a Survey,
     reader: &'a mut Reader<'r>,
-    ids: ModelIds,
-    storage: InternedStorage,
+    model_ids: ModelIds,
+    interned_storage: InternedStorage,
 }
 
 /// Lowers an estate to the model, including the files, values and packages that `script` will create. Returns
@@ -137,7 +140,7 @@ pub(crate) fn lower_estate(
     survey: &Survey,
     script: &Script,
     reader: &mut Reader<'_>,
-) -> Option<(Estate, LoweredIds)> {
+) -> Option<(Estate, ModelIdsAndStorage)> {
     if survey.nodes.is_empty() { None } else { lower_survey(survey, script, reader) }
 }
 
@@ -149,34 +152,43 @@ pub(crate) fn lower_estate_without_cluster(survey: &Survey, reader: &mut Reader<
     lower_survey(survey, &Script::default(), reader).map(|(estate, _)| estate)
 }
 
-fn lower_survey(survey: &Survey, script: &Script, reader: &mut Reader<'_>) -> Option<(Estate, LoweredIds)> {
+fn lower_survey(
+    survey: &Survey,
+    script: &Script,
+    reader: &mut Reader<'_>,
+) -> Option<(Estate, ModelIdsAndStorage)> {
     let grouped = survey.resources.iter().all(|resource| resource.group.is_some());
-    if !survey.is_sound() || !grouped || exceeds_size_limits(survey, reader) {
+    if !survey.is_structurally_valid() || !grouped || exceeds_size_limits(survey, reader) {
         return None;
     }
-    let mut lowering =
-        Lowering { survey, ids: ModelIds::new(survey), storage: InternedStorage::default(), reader };
+    let mut lowering = Lowering {
+        survey,
+        model_ids: ModelIds::new(survey),
+        interned_storage: InternedStorage::default(),
+        reader,
+    };
     let estate = lowering.build_estate(script);
-    let (ids, storage) = (lowering.ids, lowering.storage);
+    let (ids, storage) = (lowering.model_ids, lowering.interned_storage);
     let Some(mut estate) = estate else {
-        report_too_large(survey, reader);
+        report_estate_too_large(survey, reader);
         return None;
     };
-    let lowered = LoweredIds { ids, storage };
+    let lowered = ModelIdsAndStorage { model_ids: ids, interned_storage: storage };
     estate.rates = rates::lower_rates(survey, &estate, &lowered, reader);
     (!has_blocking_error(reader)).then_some((estate, lowered))
 }
 
-/// The id mappings of a lowered estate, which are needed to lower its script and expectations.
-pub(crate) struct LoweredIds {
-    ids: ModelIds,
-    storage: InternedStorage,
+/// The ids that the simulator's model gave to an estate's objects and files, which are needed to convert a
+/// scenario's script and expected results.
+pub(crate) struct ModelIdsAndStorage {
+    model_ids: ModelIds,
+    interned_storage: InternedStorage,
 }
 
-impl LoweredIds {
-    /// Returns the model id of the resource at a survey index.
+impl ModelIdsAndStorage {
+    /// Returns the id in the simulator's model of the resource at this position in the estate file.
     pub(crate) fn resource_id(&self, index: usize) -> ResourceId {
-        self.ids.resources[index]
+        self.model_ids.resources[index]
     }
 }
 
@@ -187,8 +199,8 @@ pub(crate) fn has_blocking_error(reader: &Reader<'_>) -> bool {
         .any_finding(|finding| finding.severity == Severity::Error && finding.code.starts_with("SYN"))
 }
 
-/// Whether the model would be too large, because some of its tables grow with the product of two counts.
-/// Reports SYN008 for such a table.
+/// Whether the simulator's model would be too large, because some lookup tables have an entry per pair of
+/// objects, such as per client and folder. Reports error SYN008 if so.
 fn exceeds_size_limits(survey: &Survey, reader: &mut Reader<'_>) -> bool {
     if survey.nodes.len() > NodeSet::CAPACITY {
         return true;
@@ -203,14 +215,14 @@ fn exceeds_size_limits(survey: &Survey, reader: &mut Reader<'_>) -> bool {
         folders * (names + survey.nodes.len()),
         survey.checkpoints.len() * survey.nodes.iter().map(|node| node.registry.len()).max().unwrap_or(0),
     ];
-    let is_too_large = tables.into_iter().any(|size| size > MAX_TABLE_SIZE);
+    let is_too_large = tables.into_iter().any(|size| size > MAX_LOOKUP_TABLE_SIZE);
     if is_too_large {
-        report_too_large(survey, reader);
+        report_estate_too_large(survey, reader);
     }
     is_too_large
 }
 
-fn report_too_large(survey: &Survey, reader: &mut Reader<'_>) {
+fn report_estate_too_large(survey: &Survey, reader: &mut Reader<'_>) {
     let message = "the estate has too many clients, folders, checkpoints and registry values";
     let help =
         "remove what the simulation does not need; in registry exports, keep only the keys of the services";
@@ -225,19 +237,19 @@ impl Lowering<'_, '_> {
         let resources = self.lower_resources(&assumptions);
         self.intern_files();
         let msdb = self.add_msdb_stores(&services);
-        let default_files = self.intern_default_files(&services);
+        let default_files = self.intern_default_ssis_files(&services);
         self.intern_folders(&services);
         self.intern_script_files(script);
         self.intern_recurring_packages();
         let registry = self.intern_registry(script, &services);
-        if registry.is_over_limit || self.storage.is_over_limit {
+        if registry.exceeds_size_limit || self.interned_storage.exceeds_size_limit {
             return None;
         }
         let mut contents = self.lower_configuration_files(&services, &resources, &msdb);
         let configuration_paths =
-            registry.data.iter().map(|data| self.resolve_configuration_path(data)).collect();
+            registry.value_data.iter().map(|data| self.resolve_configuration_path(data)).collect();
         let intended = self.lower_intended_configurations(&msdb);
-        if self.storage.is_over_limit {
+        if self.interned_storage.exceeds_size_limit {
             return None;
         }
         self.mark_unlisted_files(&mut contents);
@@ -247,11 +259,11 @@ impl Lowering<'_, '_> {
         let groups = self.lower_groups(&cluster, &resources, &group_sets);
         let clients = self.lower_clients();
         let promises = self.lower_promises();
-        if self.storage.is_over_limit {
+        if self.interned_storage.exceeds_size_limit {
             return None;
         }
         let domain = self.lower_domain();
-        let transfer = self.lower_transfer();
+        let transfer = self.lower_package_transfer();
         let mut resources = resources;
         for (id, checkpoint) in registry.checkpoints.pairs() {
             if registry.initial_checkpoints.contains(&id) {
@@ -270,16 +282,16 @@ impl Lowering<'_, '_> {
             resources,
             services,
             clients,
-            entries: registry.entries,
-            data: registry.data,
+            entries: registry.key_and_value_names,
+            data: registry.value_data,
             configuration_paths,
             checkpoints: registry.checkpoints,
-            files: self.storage.files.clone(),
-            file_contents: self.storage.file_contents.clone(),
+            files: self.interned_storage.files.clone(),
+            file_contents: self.interned_storage.file_contents.clone(),
             contents,
-            stores: self.storage.stores.clone(),
-            packages: self.storage.packages.clone(),
-            configuration_entries: registry.configuration_entries,
+            stores: self.interned_storage.package_stores.clone(),
+            packages: self.interned_storage.package_names.clone(),
+            configuration_entries: registry.config_path_entries_by_service,
             default_files,
             intended,
             transfer,
@@ -292,7 +304,7 @@ impl Lowering<'_, '_> {
             availability_groups: Vec::new(),
             replicas: IdVec::new(),
             listeners: Vec::new(),
-            unplaced_availability_groups: Vec::new(),
+            availability_groups_with_unknown_owners: Vec::new(),
             call_graph: CallGraph::default(),
         };
         self.add_availability_groups(&mut estate);
@@ -304,8 +316,8 @@ impl Lowering<'_, '_> {
     /// Lowers the Windows services of all nodes, in id order.
     fn lower_services(&mut self) -> IdVec<ServiceId, Service> {
         let mut services = IdVec::default();
-        for node in indexes_in_id_order(&self.ids.nodes) {
-            for index in indexes_in_id_order(&self.ids.services[node]) {
+        for node in indexes_in_id_order(&self.model_ids.nodes) {
+            for index in indexes_in_id_order(&self.model_ids.services[node]) {
                 let service = &self.survey.nodes[node].services[index];
                 let document = &self.survey.document.node[node].value.service[index].value;
                 let start_type = self.keyword_or_default(
@@ -320,13 +332,16 @@ impl Lowering<'_, '_> {
                 let recovery =
                     self.explicit_duration(Key::RestartServiceAfter, &document.restart_service_after);
                 services.push(Service {
-                    node: self.ids.nodes[node],
+                    node: self.model_ids.nodes[node],
                     name: service.name.value.clone(),
                     kind: self.classify_service(&service.name.value),
                     start_type,
                     account: document.account.text().unwrap_or("NT AUTHORITY\\NETWORK SERVICE").to_owned(),
                     recovery,
-                    is_assumed: self.survey.assumed_services.contains(&(node, service.name.value.clone())),
+                    is_assumed: self
+                        .survey
+                        .services_assumed_installed
+                        .contains(&(node, service.name.value.clone())),
                 });
             }
         }

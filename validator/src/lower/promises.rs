@@ -24,9 +24,9 @@ const CLIENT_REQUESTS: [(&str, RequestAction, StoreName); 6] = [
     ("save-file-system", RequestAction::Save, StoreName::FileSystem),
 ];
 /// The state keyword for an SSIS resource that is Online with its intended configuration.
-const AS_INTENDED: &str = "as-intended";
+const AS_INTENDED_KEYWORD: &str = "as-intended";
 /// The longest time limit (`within`) that a `[[promise]]` can have, in hours.
-const MAX_WITHIN_HOURS: u64 = 24 * 366;
+const MAX_TIME_LIMIT_HOURS: u64 = 24 * 366;
 
 impl Lowering<'_, '_> {
     /// Lowers the `[[promise]]` tables in file order. Invalid ones are reported and skipped.
@@ -41,7 +41,7 @@ impl Lowering<'_, '_> {
         let after = self.parse_covered_faults(document, written.place);
         let within = match document.within.located() {
             Some(_) => {
-                let longest = Millis::hours(MAX_WITHIN_HOURS).0;
+                let longest = Millis::hours(MAX_TIME_LIMIT_HOURS).0;
                 Some(self.parse_duration_in_range(
                     Key::PromiseWithin,
                     &document.within,
@@ -70,8 +70,8 @@ impl Lowering<'_, '_> {
         self.reader.report("SYN005", "promise", place, message).help("see docs/sweep.md");
     }
 
-    /// Parses a promise's condition on a role or resource. `Some(None)` if it has none, and `None` after an
-    /// error.
+    /// Parses the state that an availability requirement (`[[promise]]`) demands of a role or resource.
+    /// `Some(None)` if it demands none, and `None` after an error.
     fn parse_state_condition(
         &mut self,
         document: &PromiseDocument,
@@ -82,10 +82,10 @@ impl Lowering<'_, '_> {
             (None, None, None) => return Some(None),
             (Some(name), None, Some(_)) => {
                 let index = self.survey.resource(name.value)?;
-                (Subject::Resource(self.ids.resources[index]), name)
+                (Subject::Resource(self.model_ids.resources[index]), name)
             }
             (None, Some(name), Some(_)) => {
-                (Subject::Group(self.ids.groups[self.survey.group(name.value)?]), name)
+                (Subject::Group(self.model_ids.groups[self.survey.group(name.value)?]), name)
             }
             _ => {
                 self.report_missing_promise_keys("`is` with either `resource` or `group`", place);
@@ -94,27 +94,39 @@ impl Lowering<'_, '_> {
         };
         let state = document.is.located()?;
         let pattern = match state.value.trim() {
-            word if same_word(word, AS_INTENDED) => self.as_intended_pattern(subject, state)?,
-            _ => expectations::parse_state_pattern(self.survey, &self.ids, self.reader, subject, state)?,
+            word if same_word(word, AS_INTENDED_KEYWORD) => {
+                self.intended_ssis_state_pattern(subject, state)?
+            }
+            _ => {
+                expectations::parse_state_pattern(self.survey, &self.model_ids, self.reader, subject, state)?
+            }
         };
         let text = format!("{} is {}", name.value, state.value.trim());
         let expected = StateExpectation { subject, pattern, text: text.clone() };
         Some(Some((text, Condition::Is(expected))))
     }
 
-    fn as_intended_pattern(&mut self, subject: Subject, written: Located<&String>) -> Option<StatePattern> {
+    fn intended_ssis_state_pattern(
+        &mut self,
+        subject: Subject,
+        written: Located<&String>,
+    ) -> Option<StatePattern> {
         let ssis = self.survey.ssis_resources();
-        let is_ssis = ssis.into_iter().any(|index| subject == Subject::Resource(self.ids.resources[index]));
+        let is_ssis =
+            ssis.into_iter().any(|index| subject == Subject::Resource(self.model_ids.resources[index]));
         if !is_ssis {
             let message = "only a clustered SSIS service has an intended configuration";
-            self.reader.report("SYN003", AS_INTENDED, written.place, message).help("write `is = \"Online\"`");
+            self.reader
+                .report("SYN003", AS_INTENDED_KEYWORD, written.place, message)
+                .help("write `is = \"Online\"`");
             return None;
         }
         let configuration = ConfigurationPattern::AsIntended;
         Some(StatePattern { state: "Online".to_owned(), node: None, configuration, status: None })
     }
 
-    /// Parses a promise's condition on a client. `Some(None)` if it has none, and `None` after an error.
+    /// Parses the client request that an availability requirement (`[[promise]]`) demands to succeed.
+    /// `Some(None)` if it has none, and `None` after an error.
     fn parse_client_condition(
         &mut self,
         document: &PromiseDocument,
@@ -137,11 +149,14 @@ impl Lowering<'_, '_> {
             return None;
         }
         let index = self.survey.client(client.value)?;
-        let request =
-            Request { action, store, package: package.map(|package| self.storage.intern_package(package)) };
+        let request = Request {
+            action,
+            store,
+            package: package.map(|package| self.interned_storage.intern_package(package)),
+        };
         let of_package = package.map_or(String::new(), |package| format!(" {package}"));
         let text = format!("{} can {word}{of_package}", client.value);
-        Some(Some((text, Condition::Can { client: self.ids.clients[index], request })))
+        Some(Some((text, Condition::Can { client: self.model_ids.clients[index], request })))
     }
 
     fn parse_covered_faults(&mut self, document: &PromiseDocument, place: Place) -> Option<CoveredFaults> {
@@ -167,7 +182,8 @@ impl Lowering<'_, '_> {
     }
 }
 
-/// Returns the longest `within` of the promises, which is how long a run must continue after its last fault.
+/// Returns the longest recovery time limit (`within`) of any `[[promise]]`, which is how long a simulation
+/// must continue after its last fault.
 pub(super) fn longest_time_limit(promises: &[Promise]) -> Millis {
     promises.iter().filter_map(|promise| promise.within).max().unwrap_or(Millis::ZERO)
 }

@@ -10,7 +10,7 @@ use callboard_sim::model::scenario::{Action, StartKind};
 use callboard_sim::model::time::{Millis, Timing};
 use callboard_sim::model::verb::{VERBS, Verb};
 
-use super::{LoweredIds, scenario};
+use super::{ModelIdsAndStorage, scenario};
 use crate::document::estate::{FailureDocument, RatesDocument};
 use crate::document::scenario::ScriptDocument;
 use crate::document::values::{Probability, TimeDistribution};
@@ -22,9 +22,9 @@ use crate::survey::script;
 use crate::syntax::field::Field;
 
 /// The maximum number of recurring failures in `[rates]`.
-const MAX_FAILURES: usize = 10_000;
+const MAX_RECURRING_FAILURES: usize = 10_000;
 /// The maximum mean time to failure or repair.
-const MAX_MEAN_TIME: Millis = Millis::hours(24 * 366 * 10_000);
+const MAX_MTTF_OR_MTTR: Millis = Millis::hours(24 * 366 * 10_000);
 
 /// The script verbs that can be used as recurring failures.
 const FAILURE_VERBS: [Verb; 12] = [
@@ -46,16 +46,18 @@ const FAILURE_VERBS: [Verb; 12] = [
 pub(super) fn lower_rates(
     survey: &Survey,
     estate: &Estate,
-    lowered: &LoweredIds,
+    lowered: &ModelIdsAndStorage,
     reader: &mut Reader<'_>,
 ) -> Rates {
     let document = &survey.document.rates;
-    let mut lowering = RatesLowering { survey, estate, lowered, reader };
+    let mut lowering = RatesLowering { survey, estate, ids_and_storage: lowered, reader };
     let mut failures = lowering.node_power_failures(document);
-    if document.failure.len() > MAX_FAILURES {
-        let message =
-            format!("too many failures to sample ({}); the limit is {MAX_FAILURES}", document.failure.len());
-        let place = document.failure[MAX_FAILURES].place;
+    if document.failure.len() > MAX_RECURRING_FAILURES {
+        let message = format!(
+            "too many failures to sample ({}); the limit is {MAX_RECURRING_FAILURES}",
+            document.failure.len()
+        );
+        let place = document.failure[MAX_RECURRING_FAILURES].place;
         lowering.reader.report("SYN008", "failure", place, message).help("remove those that matter least");
     } else {
         failures.extend(document.failure.iter().filter_map(|failure| lowering.lower_failure(failure)));
@@ -63,22 +65,22 @@ pub(super) fn lower_rates(
     let defaults = Rates::default();
     Rates {
         failures,
-        crews: lowering.parse_crews(&document.crews),
-        coverage: probability_or_certain(&document.coverage),
+        crews: lowering.parse_repair_crew_count(&document.crews),
+        coverage: probability_or_one(&document.coverage),
         manual_restart: lowering.parse_mean_time(&document.manual_restart).unwrap_or(defaults.manual_restart),
-        restart_success: probability_or_certain(&document.restart_success),
+        restart_success: probability_or_one(&document.restart_success),
         package_runs: lowering.lower_package_runs(&document.package_run),
     }
 }
 
-fn probability_or_certain(field: &Field<Probability>) -> Chance {
+fn probability_or_one(field: &Field<Probability>) -> Chance {
     field.value().and_then(|share| Chance::of_millionths(share.0)).unwrap_or(Chance::CERTAIN)
 }
 
 struct RatesLowering<'a, 'r> {
     survey: &'a Survey,
     estate: &'a Estate,
-    lowered: &'a LoweredIds,
+    ids_and_storage: &'a ModelIdsAndStorage,
     reader: &'a mut Reader<'r>,
 }
 
@@ -127,7 +129,7 @@ impl RatesLowering<'_, '_> {
                 self.reader.report("SYN002", &name, place, message).help("remove `mttr`");
             }
             (false, None) if document.mttf.0.is_some() => {
-                self.report_missing_mttf_or_mttr(&name, written.place)
+                self.report_missing_mttf_or_mttr(&name, written.place);
             }
             _ => {}
         }
@@ -161,8 +163,8 @@ impl RatesLowering<'_, '_> {
         is_instance.then_some(Action::ServiceStart(target))
     }
 
-    /// Builds the failure for a crashed replica instance. The cluster does not restart it, so a person does
-    /// after `mttr` or `manual-restart`.
+    /// Builds the recurring failure in which the SQL Server of an availability group replica crashes. The
+    /// cluster does not restart it, so a person does after `mttr` or `manual-restart`.
     fn lower_instance_crash(
         &mut self,
         written: &Located<FailureDocument>,
@@ -192,7 +194,8 @@ impl RatesLowering<'_, '_> {
         self.reader.report("SYN005", name, place, message).help("set its mean time to failure");
     }
 
-    /// Builds the fault action for each target of a failure, using the parser for script steps.
+    /// Builds the simulator action that injects a recurring failure, one for each object that the failure
+    /// hits, using the parser for script steps.
     fn fault_actions(&mut self, written: &Located<FailureDocument>) -> Option<Vec<Action>> {
         let document = &written.value;
         if let Some(target) = document.target.located().filter(|_| !document.targets.is_empty()) {
@@ -217,9 +220,9 @@ impl RatesLowering<'_, '_> {
         let mut faults = Vec::new();
         for line in lines {
             let step = script::parse_step(&line, self.survey, self.reader)?;
-            let action = scenario::lower_action(&step, self.estate, self.lowered);
+            let action = scenario::lower_action(&step, self.estate, self.ids_and_storage);
             if !FAILURE_VERBS.contains(&action.verb()) {
-                return self.report_not_a_failure(document);
+                return self.report_non_failure_verb(document);
             }
             faults.push(action);
         }
@@ -241,7 +244,7 @@ impl RatesLowering<'_, '_> {
         }
     }
 
-    fn report_not_a_failure<T>(&mut self, document: &FailureDocument) -> Option<T> {
+    fn report_non_failure_verb<T>(&mut self, document: &FailureDocument) -> Option<T> {
         let written = document.verb.located()?;
         let names: Vec<&str> =
             VERBS.iter().filter(|info| FAILURE_VERBS.contains(&info.verb)).map(|info| info.name).collect();
@@ -251,7 +254,7 @@ impl RatesLowering<'_, '_> {
         None
     }
 
-    fn parse_crews(&mut self, field: &Field<u32>) -> Option<u32> {
+    fn parse_repair_crew_count(&mut self, field: &Field<u32>) -> Option<u32> {
         let written = field.located()?;
         if *written.value == 0 {
             let help = "set 1 or more, or remove the key so that every repair starts immediately";
@@ -262,7 +265,7 @@ impl RatesLowering<'_, '_> {
 
     fn parse_mean_time(&mut self, field: &Field<TimeDistribution>) -> Option<Timing> {
         let written = field.located()?;
-        let fits = |timing: &Timing| (Millis(1)..=MAX_MEAN_TIME).contains(&timing.nominal());
+        let fits = |timing: &Timing| (Millis(1)..=MAX_MTTF_OR_MTTR).contains(&timing.nominal());
         let rate = written.value.rate().filter(fits);
         if rate.is_none() {
             let help = "a mean such as \"1000h\", or { fixed = \"4h\" }, { uniform = [\"3h\", \"8h\"] }, { exponential = \"4h\" }, \

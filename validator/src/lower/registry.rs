@@ -8,56 +8,60 @@ use callboard_sim::model::registry::{Checkpoint, Entry, Values as Interned, is_a
 use callboard_sim::model::service::{Service, ServiceKind};
 use callboard_sim::model::storage::FilePath;
 
-use super::{Lowering, MAX_TABLE_SIZE, indexes_in_id_order, push_within_limit};
+use super::{Lowering, MAX_LOOKUP_TABLE_SIZE, indexes_in_id_order, push_within_id_limit};
 use crate::survey::registry::{RegistryValue, RegistryValues};
 use crate::survey::script::{Script, Step};
 use crate::survey::{Survey, keys};
 
-/// The interned registry entries, data and checkpoints of an estate.
+/// The registry value names, value data and checkpoints of an estate, each stored once under an id.
 #[derive(Default)]
 pub(super) struct InternedRegistry {
-    pub(super) entries: IdVec<EntryId, Entry>,
-    pub(super) data: IdVec<DataId, String>,
+    pub(super) key_and_value_names: IdVec<EntryId, Entry>,
+    pub(super) value_data: IdVec<DataId, String>,
     pub(super) checkpoints: IdVec<CheckpointId, Checkpoint>,
     /// The registry checkpoints that exist before the first script step.
     pub(super) initial_checkpoints: BTreeSet<CheckpointId>,
     /// Whether the registry values or checkpoints exceed a size limit, so that the estate is rejected.
-    pub(super) is_over_limit: bool,
+    pub(super) exceeds_size_limit: bool,
     /// The total number of values in all checkpoints, for the size limit.
     checkpoint_value_count: usize,
-    /// The registry values of each node, by survey index.
+    /// The registry values of each node, by the node's position in the estate file.
     pub(super) values_by_node: Vec<Interned>,
-    pub(super) configuration_entries: IdVec<ServiceId, Vec<EntryId>>,
-    entry_ids: BTreeMap<(String, String), EntryId>,
-    data_ids: BTreeMap<String, DataId>,
+    pub(super) config_path_entries_by_service: IdVec<ServiceId, Vec<EntryId>>,
+    entry_ids_by_name: BTreeMap<(String, String), EntryId>,
+    value_data_ids: BTreeMap<String, DataId>,
 }
 
 impl InternedRegistry {
-    fn intern_entry(&mut self, key: &str, value: &str) -> EntryId {
-        let (entries, is_over_limit) = (&mut self.entries, &mut self.is_over_limit);
+    fn intern_key_and_value_name(&mut self, key: &str, value: &str) -> EntryId {
+        let (entries, is_over_limit) = (&mut self.key_and_value_names, &mut self.exceeds_size_limit);
         let new = || {
-            push_within_limit(entries, Entry { key: key.to_owned(), value: value.to_owned() }, is_over_limit)
+            push_within_id_limit(
+                entries,
+                Entry { key: key.to_owned(), value: value.to_owned() },
+                is_over_limit,
+            )
         };
-        *self.entry_ids.entry((key.to_lowercase(), value.to_lowercase())).or_insert_with(new)
+        *self.entry_ids_by_name.entry((key.to_lowercase(), value.to_lowercase())).or_insert_with(new)
     }
 
     pub(super) fn find_entry(&self, key: &str, value: &str) -> Option<EntryId> {
-        self.entry_ids.get(&(key.to_lowercase(), value.to_lowercase())).copied()
+        self.entry_ids_by_name.get(&(key.to_lowercase(), value.to_lowercase())).copied()
     }
 
-    fn intern_data(&mut self, text: &str) -> DataId {
-        let (data, is_over_limit) = (&mut self.data, &mut self.is_over_limit);
+    fn intern_value_data(&mut self, text: &str) -> DataId {
+        let (data, is_over_limit) = (&mut self.value_data, &mut self.exceeds_size_limit);
         *self
-            .data_ids
+            .value_data_ids
             .entry(text.to_owned())
-            .or_insert_with(|| push_within_limit(data, text.to_owned(), is_over_limit))
+            .or_insert_with(|| push_within_id_limit(data, text.to_owned(), is_over_limit))
     }
 
     fn intern_values(&mut self, stated: &[RegistryValue]) -> Interned {
-        let mut values: Interned = self.entries.iter().map(|_| None).collect();
+        let mut values: Interned = self.key_and_value_names.iter().map(|_| None).collect();
         for value in stated {
             if let Some(entry) = self.find_entry(&value.key, &value.name) {
-                values[entry] = Some(self.intern_data(&value.data));
+                values[entry] = Some(self.intern_value_data(&value.data));
             }
         }
         values
@@ -71,27 +75,27 @@ impl Lowering<'_, '_> {
         services: &IdVec<ServiceId, Service>,
     ) -> InternedRegistry {
         let mut registry = InternedRegistry::default();
-        registry.configuration_entries = services
+        registry.config_path_entries_by_service = services
             .iter()
             .map(|service| match service.kind {
                 ServiceKind::Ssis(version) => {
                     let entries = Survey::configuration_entries(version);
-                    entries.iter().map(|(key, name)| registry.intern_entry(key, name)).collect()
+                    entries.iter().map(|(key, name)| registry.intern_key_and_value_name(key, name)).collect()
                 }
                 _ => Vec::new(),
             })
             .collect();
         let checkpointed = self.checkpointed_keys(script);
-        self.intern_entries(&mut registry, script, &checkpointed);
+        self.intern_registry_entries(&mut registry, script, &checkpointed);
         self.intern_checkpoints(&mut registry, &checkpointed);
         let mut values = vec![Interned::new(); self.survey.nodes.len()];
-        for node in indexes_in_id_order(&self.ids.nodes) {
+        for node in indexes_in_id_order(&self.model_ids.nodes) {
             values[node] = registry.intern_values(&self.survey.nodes[node].registry);
         }
         registry.values_by_node = values;
         for line in &script.lines {
             if let Step::RegistryEdit { data: Some(data), .. } = &line.step {
-                registry.intern_data(&data.value);
+                registry.intern_value_data(&data.value);
             }
         }
         registry
@@ -114,12 +118,14 @@ impl Lowering<'_, '_> {
                 keys.push((*resource, key.clone(), false));
             }
         }
-        keys.sort_by_cached_key(|(resource, key, _)| (self.ids.resources[*resource], key.to_lowercase()));
+        keys.sort_by_cached_key(|(resource, key, _)| {
+            (self.model_ids.resources[*resource], key.to_lowercase())
+        });
         keys.dedup_by(|later, first| later.0 == first.0 && later.1.eq_ignore_ascii_case(&first.1));
         keys
     }
 
-    fn intern_entries(
+    fn intern_registry_entries(
         &self,
         registry: &mut InternedRegistry,
         script: &Script,
@@ -131,18 +137,21 @@ impl Lowering<'_, '_> {
             checkpointed.iter().map(|(_, key, _)| keys::normalize_checkpoint_key(key)).collect();
         let covered = |value: &&RegistryValue| is_below_any_key(&value.key, &roots);
         for value in self.survey.nodes.iter().flat_map(|node| &node.registry).chain(copies).filter(covered) {
-            registry.intern_entry(&value.key, &value.name);
+            registry.intern_key_and_value_name(&value.key, &value.name);
         }
         for line in &script.lines {
             if let Step::RegistryEdit { key, value_name, .. } = &line.step {
-                registry.intern_entry(key, value_name);
+                registry.intern_key_and_value_name(key, value_name);
             }
         }
     }
 
     fn intern_checkpoints(&self, registry: &mut InternedRegistry, checkpointed: &[(usize, String, bool)]) {
-        let mut by_key: Vec<(String, EntryId)> =
-            registry.entries.pairs().map(|(id, entry)| (entry.key.to_ascii_lowercase(), id)).collect();
+        let mut by_key: Vec<(String, EntryId)> = registry
+            .key_and_value_names
+            .pairs()
+            .map(|(id, entry)| (entry.key.to_ascii_lowercase(), id))
+            .collect();
         by_key.sort();
         let mut copies: HashMap<(usize, &str), &RegistryValues> = HashMap::new();
         for checkpoint in self.survey.checkpoints.iter().rev() {
@@ -161,14 +170,15 @@ impl Lowering<'_, '_> {
                 covers.iter().map(|entry| values[*entry]).collect()
             });
             registry.checkpoint_value_count +=
-                covers.len() + copy.as_ref().map_or(0, |_| registry.entries.len());
-            if registry.is_over_limit || registry.checkpoint_value_count > MAX_TABLE_SIZE {
-                registry.is_over_limit = true;
+                covers.len() + copy.as_ref().map_or(0, |_| registry.key_and_value_names.len());
+            if registry.exceeds_size_limit || registry.checkpoint_value_count > MAX_LOOKUP_TABLE_SIZE {
+                registry.exceeds_size_limit = true;
                 return;
             }
-            let resource = self.ids.resources[*resource];
+            let resource = self.model_ids.resources[*resource];
             let checkpoint = Checkpoint { resource, key: key.clone(), covers, copy };
-            let id = push_within_limit(&mut registry.checkpoints, checkpoint, &mut registry.is_over_limit);
+            let id =
+                push_within_id_limit(&mut registry.checkpoints, checkpoint, &mut registry.exceeds_size_limit);
             if *stated {
                 registry.initial_checkpoints.insert(id);
             }

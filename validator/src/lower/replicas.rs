@@ -16,13 +16,13 @@ impl Lowering<'_, '_> {
     pub(super) fn add_availability_groups(&mut self, estate: &mut Estate) {
         let survey = self.survey;
         let mut groups: Vec<usize> = survey.resources_of_type(ResourceType::AvailabilityGroup).collect();
-        groups.sort_by_key(|index| self.ids.resources[*index]);
+        groups.sort_by_key(|index| self.model_ids.resources[*index]);
         for index in groups {
             estate.listeners.extend(self.lower_listeners(index));
             match survey.initial_primary(index) {
-                Some(primary) => self.add_group_with_replicas(estate, index, primary),
+                Some(primary) => self.add_availability_group(estate, index, primary),
                 None if self.has_explicit_possible_owners(index) => {}
-                None => estate.unplaced_availability_groups.push(self.ids.resources[index]),
+                None => estate.availability_groups_with_unknown_owners.push(self.model_ids.resources[index]),
             }
         }
     }
@@ -35,8 +35,8 @@ impl Lowering<'_, '_> {
             .is_some_and(|owners| !owners.is_empty())
     }
 
-    fn add_group_with_replicas(&mut self, estate: &mut Estate, index: usize, primary: &ReplicaFacts) {
-        let (survey, resource) = (self.survey, self.ids.resources[index]);
+    fn add_availability_group(&mut self, estate: &mut Estate, index: usize, primary: &ReplicaFacts) {
+        let (survey, resource) = (self.survey, self.model_ids.resources[index]);
         let before = survey
             .replicas_of(index)
             .take_while(|replica| replica.document_index != primary.document_index)
@@ -47,13 +47,13 @@ impl Lowering<'_, '_> {
             .map(|replica| estate.replicas.push(self.lower_replica(replica)))
             .collect();
         let mut group = self.lower_availability_group(index, replicas, primary);
-        group.stated_possible_owners =
+        group.initial_possible_owners =
             self.has_explicit_possible_owners(index).then_some(estate.resources[resource].possible_owners);
-        let stated = group.stated_possible_owners.unwrap_or_default();
+        let stated = group.initial_possible_owners.unwrap_or_default();
         estate.resources[resource].possible_owners =
             group.replicas.iter().fold(stated, |nodes, replica| nodes.union(estate.replica_nodes(*replica)));
         let document = &survey.document.resource[index].value;
-        estate.resources[resource].primary_health_check = Some(SqlHealth {
+        estate.resources[resource].primary_replica_health_check = Some(SqlHealth {
             health_check_timeout: self
                 .explicit_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
                 .unwrap_or(Millis(30_000)),
@@ -62,7 +62,7 @@ impl Lowering<'_, '_> {
                 &document.failure_condition_level,
                 1,
             ),
-            components: self.lower_component_errors(document),
+            components: self.lower_diagnostics_errors(document),
         });
         if survey.resources[index].group.is_some_and(|group| survey.groups[group].owner.is_none()) {
             estate.groups[estate.resources[resource].group].owner_node =
@@ -89,16 +89,16 @@ impl Lowering<'_, '_> {
             names
         });
         AvailabilityGroup {
-            resource: self.ids.resources[index],
+            resource: self.model_ids.resources[index],
             replicas,
-            primary,
-            db_failover: self.is_enabled(Key::DbFailover, &document.db_failover),
+            initial_primary: primary,
+            db_failover: self.is_flag_key_enabled(Key::DbFailover, &document.db_failover),
             required_synchronized_secondaries: self.u8_or_default(
                 Key::RequiredSynchronizedSecondaries,
                 &document.required_synchronized_secondaries_to_commit,
             ),
             databases,
-            stated_possible_owners: None,
+            initial_possible_owners: None,
         }
     }
 
@@ -112,8 +112,8 @@ impl Lowering<'_, '_> {
         let listener = |index: usize| {
             let document = &survey.document.resource[index].value;
             Listener {
-                resource: self.ids.resources[index],
-                availability_group: self.ids.resources[group],
+                resource: self.model_ids.resources[index],
+                availability_group: self.model_ids.resources[group],
                 register_all_providers_ip: self.flag_or_default(&document.register_all_providers_ip, true),
                 host_record_ttl: Millis::seconds(
                     document.host_record_ttl.value().map_or(1200, |ttl| u64::from(*ttl)),
@@ -130,18 +130,18 @@ impl Lowering<'_, '_> {
         let document = &self.survey.document.replica[facts.document_index].value;
         let session_timeout = self.duration_or_default(Key::SessionTimeout, &document.session_timeout);
         Replica {
-            availability_group: self.ids.resources[facts.availability_group],
+            availability_group: self.model_ids.resources[facts.availability_group],
             server_name: facts.name.value.clone(),
             instance: match facts.instance {
                 InstanceRef::StandAlone(node, service) => {
-                    ReplicaInstance::StandAlone(self.ids.services[node][service])
+                    ReplicaInstance::StandAlone(self.model_ids.services[node][service])
                 }
-                InstanceRef::Clustered(sql) => ReplicaInstance::Clustered(self.ids.resources[sql]),
+                InstanceRef::Clustered(sql) => ReplicaInstance::Clustered(self.model_ids.resources[sql]),
             },
-            modes: facts.modes,
+            modes: facts.availability_and_failover_modes,
             session_timeout,
             synchronization_state: facts.synchronization_state,
-            state_is_unknown: facts.state_is_unknown,
+            synchronization_state_is_unknown: facts.is_sync_state_unknown,
             catch_up_time: self.explicit_duration(Key::CatchUpTime, &document.catch_up_time),
             estimated_data_loss: self
                 .explicit_duration(Key::EstimatedDataLoss, &document.estimated_data_loss),

@@ -14,17 +14,17 @@ use callboard_sim::model::version::WindowsVersion;
 
 use super::{Lowering, indexes_in_id_order};
 use crate::document::estate::ResourceDocument;
-use crate::document::keys::{Key, NOT_SET};
+use crate::document::keys::{Key, NOT_SET_SENTINEL};
 use crate::document::values::Quantity;
 use crate::document::values::TimeDistribution;
 use crate::finding::Severity;
-use crate::survey::unknown::TableRef;
+use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::{Entries, Field};
 use crate::words::names::folded;
 
 /// The special duration that means "never" or "use the value of the resource type".
-pub(super) const INFINITE: Quantity = Quantity::Number(NOT_SET as u64);
+pub(super) const INFINITE_DURATION: Quantity = Quantity::Number(NOT_SET_SENTINEL as u64);
 
 const RESTART_ACTIONS: [RestartAction; 3] =
     [RestartAction::DontRestart, RestartAction::RestartNoNotify, RestartAction::RestartNotify];
@@ -32,8 +32,8 @@ const RESTART_ACTIONS: [RestartAction; 3] =
 impl Lowering<'_, '_> {
     pub(super) fn lower_resources(&mut self, assumptions: &Assumptions) -> IdVec<ResourceId, Resource> {
         self.check_resource_type_names();
-        self.check_unused_timings();
-        let order = indexes_in_id_order(&self.ids.resources);
+        self.check_timings_of_unused_types();
+        let order = indexes_in_id_order(&self.model_ids.resources);
         let mut resources: IdVec<ResourceId, Resource> =
             order.into_iter().map(|index| self.lower_resource(index, assumptions)).collect();
         self.add_identifier_problems(&mut resources);
@@ -49,7 +49,7 @@ impl Lowering<'_, '_> {
     }
 
     pub(super) fn mark_standby_addresses_persistent(&self, estate: &mut Estate) {
-        for (document, id) in self.survey.document.resource.iter().zip(&self.ids.resources) {
+        for (document, id) in self.survey.document.resource.iter().zip(&self.model_ids.resources) {
             if document.value.persistent_state.value().is_none() && estate.is_standby_address(*id) {
                 estate.resources[*id].persistent_state = true;
             }
@@ -78,8 +78,9 @@ impl Lowering<'_, '_> {
             name: facts.name.value.clone(),
             kind,
             type_name: document.kind.text().unwrap_or("").to_owned(),
-            group: self.ids.groups[facts.group.expect("SYN005 and SYN006 reject resources without a group")],
-            possible_owners: facts.owners.iter().map(|node| self.ids.nodes[*node]).collect(),
+            group: self.model_ids.groups
+                [facts.group.expect("SYN005 and SYN006 reject resources without a group")],
+            possible_owners: facts.owners.iter().map(|node| self.model_ids.nodes[*node]).collect(),
             depends_on: self.lower_dependencies(index),
             dependents: Vec::new(),
             restart_action,
@@ -91,17 +92,17 @@ impl Lowering<'_, '_> {
             retry_period_on_failure: Some(
                 self.duration_or_default(Key::RetryPeriodOnFailure, &document.retry_period_on_failure),
             )
-            .filter(|period| period.0 != u64::from(NOT_SET)),
+            .filter(|period| period.0 != u64::from(NOT_SET_SENTINEL)),
             pending_timeout: self.duration_or_default(Key::PendingTimeout, &document.pending_timeout),
             deadlock_timeout: intervals.deadlock_timeout,
             reports_progress_every: self
                 .explicit_duration(Key::ReportsProgressEvery, &document.reports_progress_every),
             looks_alive_poll_interval: intervals.looks_alive,
             is_alive_poll_interval: intervals.is_alive,
-            separate_monitor: self.is_enabled(Key::SeparateMonitor, &document.separate_monitor),
+            separate_monitor: self.is_flag_key_enabled(Key::SeparateMonitor, &document.separate_monitor),
             maintenance_mode: self.lower_maintenance_mode(document),
-            locked: self.is_enabled(Key::Locked, &document.locked),
-            vetoes_moves: self.is_enabled(Key::VetoesMoves, &document.vetoes_moves),
+            locked: self.is_flag_key_enabled(Key::Locked, &document.locked),
+            vetoes_moves: self.is_flag_key_enabled(Key::VetoesMoves, &document.vetoes_moves),
             embedded_failure_action: self
                 .u8_or_default(Key::EmbeddedFailureAction, &document.embedded_failure_action),
             load: survey.load_of(index),
@@ -110,7 +111,7 @@ impl Lowering<'_, '_> {
             offline_time: offline_time.unwrap_or_else(|| default_offline_time(facts.kind)),
             starts_online,
             starts_failed,
-            defect: self.missing_dependency_defect(index),
+            configuration_defect: self.missing_dependency_defect(index),
             shared_identifiers: Vec::new(),
             persistent_state: self
                 .flag_or_default(&document.persistent_state, starts_online || starts_failed),
@@ -118,26 +119,26 @@ impl Lowering<'_, '_> {
             lease_timeout: (facts.kind == ResourceType::AvailabilityGroup)
                 .then(|| self.duration_or_default(Key::LeaseTimeout, &document.lease_timeout)),
             restart_action_is_assumed,
-            primary_health_check: None,
+            primary_replica_health_check: None,
         }
     }
 
-    /// Returns the defect for a missing required dependency (CLU016), unless the dependencies or their types
-    /// were not read.
+    /// Returns the configuration defect of a resource that lacks a dependency required by its type (rule
+    /// CLU016). `None` also if its dependencies or their types were not read from the real cluster.
     fn missing_dependency_defect(&self, index: usize) -> Option<ConfigurationDefect> {
         let survey = self.survey;
         let kind = survey.missing_dependency_types(index).next()?;
         let mut providers =
             survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
-        let is_unread = survey.is_unknown(TableRef::Resource(index), "depends-on")
-            || providers.any(|provider| survey.is_unknown(TableRef::Resource(provider), "type"));
+        let is_unread = survey.is_unknown(EstateTableRef::Resource(index), "depends-on")
+            || providers.any(|provider| survey.is_unknown(EstateTableRef::Resource(provider), "type"));
         (!is_unread).then_some(ConfigurationDefect::MissingDependency(kind))
     }
 
     fn lower_dependencies(&self, index: usize) -> DependencyExpression {
         let facts = &self.survey.resources[index].depends_on;
         let provider = |provider: &crate::survey::dependencies::Provider| {
-            self.ids.resources[provider.resource.expect("CLU001 rejects unknown providers")]
+            self.model_ids.resources[provider.resource.expect("CLU001 rejects unknown providers")]
         };
         let mut parts: Vec<DependencyPart> = facts
             .parts
@@ -162,7 +163,7 @@ impl Lowering<'_, '_> {
                 let names = self.survey.networks.iter().map(|network| network.name.value.as_str());
                 crate::reader::names::report_unknown_name(self.reader, "network", written, names);
             }
-            return known.map(|network| self.ids.networks[network]);
+            return known.map(|network| self.model_ids.networks[network]);
         }
         let for_clients = |network: &usize| {
             let stated = self.survey.document.network.get(*network);
@@ -171,7 +172,7 @@ impl Lowering<'_, '_> {
         };
         let mut networks = (0..self.survey.networks.len()).filter(for_clients);
         let first = networks.next()?;
-        networks.next().is_none().then(|| self.ids.networks[first])
+        networks.next().is_none().then(|| self.model_ids.networks[first])
     }
 
     fn lower_resource_kind(&mut self, index: usize, document: &ResourceDocument) -> ResourceKind {
@@ -189,7 +190,7 @@ impl Lowering<'_, '_> {
                 let (_, name, instance) = &servers[server.expect("it is a SQL Server resource")];
                 ResourceKind::SqlServer {
                     virtual_server_name: name.clone(),
-                    identity: self.sql_identity(index, name, instance),
+                    identity: self.sql_service_identity(index, name, instance),
                     instance_name: instance.clone(),
                     health: self.lower_sql_health(document),
                     tcp_port: document.tcp_port.value().copied(),
@@ -198,7 +199,7 @@ impl Lowering<'_, '_> {
             ResourceType::SqlServerAgent => ResourceKind::SqlServerAgent,
             // Without the service name, it is not possible to check where the service is installed.
             ResourceType::GenericService
-                if self.survey.is_unknown(TableRef::Resource(index), "service-name") =>
+                if self.survey.is_unknown(EstateTableRef::Resource(index), "service-name") =>
             {
                 ResourceKind::Other
             }
@@ -207,7 +208,7 @@ impl Lowering<'_, '_> {
                 let mut installed: IdVec<NodeId, Option<ServiceId>> =
                     self.survey.nodes.iter().map(|_| None).collect();
                 for (node, service) in self.survey.installations_of(&service_name) {
-                    installed[self.ids.nodes[*node]] = Some(self.ids.services[*node][*service]);
+                    installed[self.model_ids.nodes[*node]] = Some(self.model_ids.services[*node][*service]);
                 }
                 ResourceKind::GenericService {
                     installed,
@@ -230,7 +231,7 @@ impl Lowering<'_, '_> {
         let name = providers
             .into_iter()
             .find(|provider| self.survey.resources[*provider].kind == ResourceType::NetworkName);
-        name.map(|name| self.ids.resources[name])
+        name.map(|name| self.model_ids.resources[name])
     }
 
     fn lower_restart_action(
@@ -251,7 +252,7 @@ impl Lowering<'_, '_> {
         let assumed = Key::RestartAction
             .row()
             .value_type
-            .stored_number(&assumptions.text(Assumption::SqlAgentRestartAction));
+            .to_windows_number(&assumptions.text(Assumption::SqlAgentRestartAction));
         (
             RESTART_ACTIONS
                 .into_iter()
@@ -290,9 +291,9 @@ impl Lowering<'_, '_> {
         self.parse_timing(Some(timing.as_ref()))
     }
 
-    /// Validates the timings of types that no resource has. Errors in them do not affect a run, so they are
-    /// warnings.
-    fn check_unused_timings(&mut self) {
+    /// Validates the start and stop times that `[timings]` gives for resource types that no resource has.
+    /// Errors in them do not affect a simulation, so they are warnings.
+    fn check_timings_of_unused_types(&mut self) {
         let document = &self.survey.document;
         let used: BTreeSet<String> =
             document.resource.iter().filter_map(|resource| resource.value.kind.text()).map(folded).collect();

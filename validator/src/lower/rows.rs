@@ -1,4 +1,4 @@
-//! Reads values with the unit, range, default and minimum release that the key table gives for their key.
+//! Reads the values of estate keys, applying each key's unit, range, default and minimum Windows release.
 
 use std::ops::RangeInclusive;
 
@@ -32,7 +32,9 @@ impl Lowering<'_, '_> {
     /// Whether the estate's Windows Server release supports a key. If not, the key has no effect, and a
     /// stated value gets a warning (SYN011).
     pub(super) fn check_key_supported(&mut self, key: Key, stated: Option<Place>) -> bool {
-        key.row().since.is_none_or(|first| self.check_min_release(first, stated, key.name()))
+        key.row()
+            .first_windows_release
+            .is_none_or(|first| self.check_min_windows_release(first, stated, key.name()))
     }
 
     /// Returns the duration that the estate states for a key, or the key's default.
@@ -44,12 +46,12 @@ impl Lowering<'_, '_> {
     /// supports the key.
     pub(super) fn explicit_duration(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
         let exists = self.check_key_supported(key, Some(field.place()?));
-        self.duration_in_any_release(key, field).filter(|_| exists)
+        self.duration_ignoring_release(key, field).filter(|_| exists)
     }
 
     /// Returns the duration that the estate states for a key, even if the Windows Server release does not
     /// support the key.
-    pub(super) fn duration_in_any_release(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
+    pub(super) fn duration_ignoring_release(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
         let (unit, min, max) = duration_unit_and_range(key);
         self.parse_duration_in_range(key, field, unit, min.into()..=max.into())
     }
@@ -95,12 +97,12 @@ impl Lowering<'_, '_> {
 
     /// Returns the stated or default value of a boolean estate key. It is false if the Windows Server release
     /// does not support the key.
-    pub(super) fn is_enabled(&mut self, key: Key, field: &Field<Flag>) -> bool {
+    pub(super) fn is_flag_key_enabled(&mut self, key: Key, field: &Field<Flag>) -> bool {
         self.check_key_supported(key, field.place()) && self.flag_or_default(field, default_number(key) == 1)
     }
 
     /// Returns the enum variant that the estate states for a key, or the key's default. `variants` must be in
-    /// the order of the key's codes in the key table.
+    /// the order in which the key's metadata lists its numeric codes.
     pub(super) fn variant_or_default<T: Copy>(
         &mut self,
         key: Key,

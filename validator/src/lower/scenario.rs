@@ -10,7 +10,7 @@ use callboard_sim::model::scenario::{
 use callboard_sim::model::storage::Volume;
 use callboard_sim::model::time::{Millis, SimTime};
 
-use super::LoweredIds;
+use super::ModelIdsAndStorage;
 use crate::document::scenario::ScenarioDocument;
 use crate::document::values::Unit;
 use crate::lower::settings::Reconfigurations;
@@ -18,15 +18,15 @@ use crate::reader::Reader;
 use crate::survey::Survey;
 use crate::survey::files::FileLocation;
 use crate::survey::script::network::Cut;
-use crate::survey::script::setting::{self, Settable};
+use crate::survey::script::setting::{self, PropertyOwner};
 use crate::survey::script::{FaultRef, Script, ServiceRef, Step};
 
 /// The maximum simulated time.
-pub(crate) const MAX_HORIZON: Millis = Millis::hours(24 * 365 * 100);
+pub(crate) const MAX_SIMULATED_TIME: Millis = Millis::hours(24 * 365 * 100);
 /// How long a simulation continues by default after the last time that the scenario mentions.
-const DEFAULT_EXTRA_TIME: Millis = Millis::minutes(10);
+const DEFAULT_TIME_AFTER_SCRIPT: Millis = Millis::minutes(10);
 /// The maximum number of steps in a script.
-const MAX_STEPS: usize = 30_000;
+const MAX_SCRIPT_STEPS: usize = 30_000;
 
 /// Converts a scenario file to the simulator's model. Its estate must be lowered already.
 pub(crate) fn lower_scenario(
@@ -35,24 +35,27 @@ pub(crate) fn lower_scenario(
     script: &Script,
     estate: Estate,
     settings: Reconfigurations,
-    lowered: &LoweredIds,
+    lowered: &ModelIdsAndStorage,
     reader: &mut Reader<'_>,
 ) -> Option<Scenario> {
     let title = document.title.text().unwrap_or("").trim().to_owned();
-    if script.lines.len() > MAX_STEPS {
-        let message = format!("the script has {} steps; the limit is {MAX_STEPS}", script.lines.len());
-        reader.report("SYN008", "script", script.lines[MAX_STEPS].place, message).help("split the scenario");
+    if script.lines.len() > MAX_SCRIPT_STEPS {
+        let message = format!("the script has {} steps; the limit is {MAX_SCRIPT_STEPS}", script.lines.len());
+        reader
+            .report("SYN008", "script", script.lines[MAX_SCRIPT_STEPS].place, message)
+            .help("split the scenario");
     }
-    let expect = super::expectations::lower_expectations(&document.expect, survey, &lowered.ids, reader);
+    let expect =
+        super::expectations::lower_expectations(&document.expect, survey, &lowered.model_ids, reader);
     let mut steps = lower_steps(script, &estate, &settings, lowered);
-    add_fault_ends(&mut steps, script);
-    let choices = super::choices::lower_choices(&document.choice, reader);
+    add_fault_end_steps(&mut steps, script);
+    let choices = super::choices::lower_fixed_random_choices(&document.choice, reader);
     let mut last =
         steps.iter().map(|step| step.at).chain(expect.mentioned_times()).max().unwrap_or(SimTime::START);
     if expect.expectations.promises.is_some() {
         last = last + super::promises::longest_time_limit(&estate.promises);
     }
-    let horizon = parse_horizon(document, last, reader);
+    let horizon = parse_simulation_end(document, last, reader);
     if last > horizon
         && let Some(place) = document.horizon.place()
     {
@@ -65,7 +68,7 @@ pub(crate) fn lower_scenario(
             .report("SYN003", "horizon", place, message)
             .help("set `horizon` to a time after the last step and expectation");
     }
-    let later = settings.later_estates.into_iter().collect::<Option<Vec<_>>>()?;
+    let later = settings.estates_after_set_steps.into_iter().collect::<Option<Vec<_>>>()?;
     (!super::has_blocking_error(reader)).then_some(Scenario {
         title,
         estate,
@@ -82,25 +85,27 @@ pub(crate) fn lower_steps(
     script: &Script,
     estate: &Estate,
     settings: &Reconfigurations,
-    lowered: &LoweredIds,
+    lowered: &ModelIdsAndStorage,
 ) -> Vec<ScriptStep> {
     let lines = script.lines.iter().enumerate();
     let lowered = lines.map(|(number, line)| ScriptStep {
         at: line.at,
         action: match &line.step {
-            Step::Set(written) => {
-                Action::Set(lower_assignment(written, settings.transitions.get(&number), lowered))
-            }
+            Step::Set(written) => Action::Set(lower_property_assignment(
+                written,
+                settings.transitions_by_step.get(&number),
+                lowered,
+            )),
             step => lower_action(step, estate, lowered),
         },
     });
     lowered.collect()
 }
 
-fn parse_horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader<'_>) -> SimTime {
-    let Some(written) = document.horizon.located() else { return last + DEFAULT_EXTRA_TIME };
+fn parse_simulation_end(document: &ScenarioDocument, last: SimTime, reader: &mut Reader<'_>) -> SimTime {
+    let Some(written) = document.horizon.located() else { return last + DEFAULT_TIME_AFTER_SCRIPT };
     match written.value.time(Unit::Milliseconds) {
-        Some(time) if time <= MAX_HORIZON => SimTime(time.0),
+        Some(time) if time <= MAX_SIMULATED_TIME => SimTime(time.0),
         Some(_) => {
             let message = format!("the horizon `{}` is more than 100 years", written.value);
             reader
@@ -117,7 +122,7 @@ fn parse_horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader
 }
 
 /// Adds the steps that end temporary faults. At equal times they come after the script's own steps.
-fn add_fault_ends(steps: &mut Vec<ScriptStep>, script: &Script) {
+fn add_fault_end_steps(steps: &mut Vec<ScriptStep>, script: &Script) {
     let lines = script.lines.iter().zip(&*steps);
     let ends: Vec<ScriptStep> = lines.filter_map(|(line, step)| fault_end_step(&line.step, step)).collect();
     steps.extend(ends);
@@ -132,23 +137,24 @@ pub(crate) fn fault_end_step(written: &Step, step: &ScriptStep) -> Option<Script
     Some(ScriptStep { at: step.at + *lasts, action: step.action.end()? })
 }
 
-pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &LoweredIds) -> Action {
-    let ids = &lowered.ids;
+pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &ModelIdsAndStorage) -> Action {
+    let ids = &lowered.model_ids;
     let service = |service: &ServiceRef| match *service {
         ServiceRef::Resource(resource) => ServiceTarget::Resource(ids.resources[resource]),
         ServiceRef::OnNode(node, service) => ServiceTarget::Service(ids.services[node][service]),
     };
-    let package =
-        |name: &str| lowered.storage.find_package(name).expect("every package of the script is interned");
+    let package = |name: &str| {
+        lowered.interned_storage.find_package(name).expect("every package of the script is interned")
+    };
     match step {
         Step::NodePowerOff(node) => Action::NodePowerOff(ids.nodes[*node]),
         Step::SiteLoss(site) => Action::SiteLoss(SiteId::from_index(*site)),
         Step::NodeStop { node, how } => Action::NodeStop { node: ids.nodes[*node], how: *how },
         Step::NodeStart { node, how } => Action::NodeStart { node: ids.nodes[*node], how: *how },
         Step::NodeReboot(node) => Action::NodeReboot(ids.nodes[*node]),
-        Step::NetworkCut(cut) => Action::NetworkCut(lower_cut(cut, ids)),
-        Step::NetworkHeal(cut) => Action::NetworkHeal(lower_cut(cut, ids)),
-        Step::OneWayCut(cut) => Action::OneWayCut(lower_cut(cut, ids)),
+        Step::NetworkCut(cut) => Action::NetworkCut(lower_network_cut(cut, ids)),
+        Step::NetworkHeal(cut) => Action::NetworkHeal(lower_network_cut(cut, ids)),
+        Step::OneWayCut(cut) => Action::OneWayCut(lower_network_cut(cut, ids)),
         Step::ClusterServiceKill(node) => Action::ClusterServiceKill(ids.nodes[*node]),
         Step::Interruption { fault, .. } => lower_action(fault, estate, lowered),
         Step::Pause(node) => Action::Pause(ids.nodes[*node]),
@@ -184,14 +190,17 @@ pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &LoweredIds) -
         Step::Restart(resource) => Action::Restart(ids.resources[*resource]),
         Step::RegistryEdit { node, key, value_name, data } => Action::RegistryEdit {
             node: ids.nodes[*node],
-            entry: entry_id(estate, key, value_name),
-            data: data.as_ref().map(|data| data_id(estate, &data.value)),
+            entry: registry_entry_id(estate, key, value_name),
+            data: data.as_ref().map(|data| registry_data_id(estate, &data.value)),
         },
         Step::FileEdit { at, path, content } => Action::FileEdit {
             file: file_id(estate, ids, *at, path),
             content: content.as_ref().map(|content| {
-                let position =
-                    lowered.storage.configurations.iter().position(|known| known.name == content.name);
+                let position = lowered
+                    .interned_storage
+                    .ssis_configuration_files
+                    .iter()
+                    .position(|known| known.name == content.name);
                 ContentId::from_index(position.expect("every content of the script is interned") + 1)
             }),
         },
@@ -227,17 +236,17 @@ pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &LoweredIds) -
     }
 }
 
-fn lower_assignment(
+fn lower_property_assignment(
     written: &setting::PropertyAssignment,
     next: Option<&Vec<(EstateId, EstateId)>>,
-    LoweredIds { ids, .. }: &LoweredIds,
+    ModelIdsAndStorage { model_ids: ids, .. }: &ModelIdsAndStorage,
 ) -> model::Setting {
     model::Setting {
         of: match written.of {
-            Settable::Cluster => model::Settable::Cluster,
-            Settable::Node(node) => model::Settable::Node(ids.nodes[node]),
-            Settable::Group(group) => model::Settable::Group(ids.groups[group]),
-            Settable::Resource(resource) => model::Settable::Resource(ids.resources[resource]),
+            PropertyOwner::Cluster => model::SettingTarget::Cluster,
+            PropertyOwner::Node(node) => model::SettingTarget::Node(ids.nodes[node]),
+            PropertyOwner::Group(group) => model::SettingTarget::Group(ids.groups[group]),
+            PropertyOwner::Resource(resource) => model::SettingTarget::Resource(ids.resources[resource]),
         },
         property: written.property.value.clone(),
         value: written.text.clone(),
@@ -246,7 +255,7 @@ fn lower_assignment(
     }
 }
 
-fn lower_cut(cut: &Cut, ids: &super::ModelIds) -> LinkSelection {
+fn lower_network_cut(cut: &Cut, ids: &super::ModelIds) -> LinkSelection {
     let network = |network: usize| ids.networks[network];
     let side = |nodes: &[usize]| nodes.iter().map(|node| ids.nodes[*node]).collect();
     match cut {
@@ -259,7 +268,7 @@ fn lower_cut(cut: &Cut, ids: &super::ModelIds) -> LinkSelection {
     }
 }
 
-fn entry_id(estate: &Estate, key: &str, value_name: &str) -> EntryId {
+fn registry_entry_id(estate: &Estate, key: &str, value_name: &str) -> EntryId {
     let same = |entry: &callboard_sim::model::registry::Entry| {
         entry.key.to_lowercase() == key.to_lowercase()
             && entry.value.to_lowercase() == value_name.to_lowercase()
@@ -267,7 +276,7 @@ fn entry_id(estate: &Estate, key: &str, value_name: &str) -> EntryId {
     estate.entries.find(same).expect("every entry of the script is interned")
 }
 
-fn data_id(estate: &Estate, text: &str) -> DataId {
+fn registry_data_id(estate: &Estate, text: &str) -> DataId {
     estate.data.find(|known| known == text).expect("every datum of the script is interned")
 }
 

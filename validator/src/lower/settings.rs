@@ -19,18 +19,21 @@ use crate::syntax::tree::Tree;
 /// configurations.
 const MAX_SET_STEPS: usize = 8;
 
-/// The configurations that the `set` steps of a script can lead to.
+/// The cluster configurations that the property changes (`set` steps) of a script can lead to.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Reconfigurations {
-    /// The cluster configurations that `set` steps lead to, in id order. `None` marks an invalid one.
-    pub(crate) later_estates: Vec<Option<Estate>>,
-    /// For the index of each `set` step, its transitions as (configuration before, configuration after).
-    pub(crate) transitions: BTreeMap<usize, Vec<(EstateId, EstateId)>>,
-    /// The survey after all `set` steps have been applied.
-    pub(crate) final_survey: Option<Survey>,
+    /// The cluster configurations that the script's property changes (`set` steps) can lead to, in id order.
+    /// `None` marks an invalid one.
+    pub(crate) estates_after_set_steps: Vec<Option<Estate>>,
+    /// For each `set` step of the script, by its index, the changes that it can make as (id of the cluster
+    /// configuration before, id of the one after).
+    pub(crate) transitions_by_step: BTreeMap<usize, Vec<(EstateId, EstateId)>>,
+    /// The name-resolved estate after all property changes (`set` steps) of the script have been applied.
+    pub(crate) survey_after_set_steps: Option<Survey>,
 }
 
-/// Applies each `set` step to every configuration that can be active before it, and lowers the results.
+/// Applies each property change (`set` step) of a script to every cluster configuration that can be active
+/// before it, and converts the results to the simulator's model.
 pub(crate) fn lower_reconfigurations(
     tree: &Tree,
     source: SourceId,
@@ -40,7 +43,7 @@ pub(crate) fn lower_reconfigurations(
 ) -> Reconfigurations {
     let mut settings = Reconfigurations::default();
     let mut trees = vec![tree.clone()];
-    for (count, (line, setting)) in set_steps(script).enumerate() {
+    for (count, (line, setting)) in property_assignment_steps(script).enumerate() {
         if count == MAX_SET_STEPS {
             let message = format!("the script has more than {MAX_SET_STEPS} `set` steps");
             reader.report("SYN008", "set", setting.property.place, message).help("split the scenario");
@@ -51,18 +54,18 @@ pub(crate) fn lower_reconfigurations(
             let mut changed = trees[from].clone();
             setting.apply(&mut changed);
             let (survey, estate) = lower_changed_estate(changed.clone(), source, script, reader);
-            check_same_objects(setting, first, estate.as_ref(), reader);
+            check_no_objects_added_or_removed(setting, first, estate.as_ref(), reader);
             trees.push(changed);
-            settings.later_estates.push(estate);
-            settings.final_survey = Some(survey);
+            settings.estates_after_set_steps.push(estate);
+            settings.survey_after_set_steps = Some(survey);
         }
         let after = |from| (EstateId::from_index(from), EstateId::from_index(before + from));
-        settings.transitions.insert(line, (0..before).map(after).collect());
+        settings.transitions_by_step.insert(line, (0..before).map(after).collect());
     }
     settings
 }
 
-fn set_steps(script: &Script) -> impl Iterator<Item = (usize, &PropertyAssignment)> {
+fn property_assignment_steps(script: &Script) -> impl Iterator<Item = (usize, &PropertyAssignment)> {
     script.lines.iter().enumerate().filter_map(|(line, step)| match &step.step {
         Step::Set(setting) => Some((line, setting)),
         _ => None,
@@ -82,7 +85,7 @@ fn lower_changed_estate(
 }
 
 /// Reports a `set` step that adds or removes objects, or that makes the configuration invalid.
-fn check_same_objects(
+fn check_no_objects_added_or_removed(
     setting: &PropertyAssignment,
     first: Option<&Estate>,
     changed: Option<&Estate>,
@@ -91,7 +94,7 @@ fn check_same_objects(
     let Some(first) = first else { return };
     let property = &setting.property;
     match changed {
-        Some(changed) if object_summary(first) == object_summary(changed) => {}
+        Some(changed) if object_names_and_counts(first) == object_names_and_counts(changed) => {}
         Some(_) => {
             let message = format!("`set` cannot change `{}`", property.value);
             let help = "`set` changes properties; it cannot add or remove objects";
@@ -108,7 +111,7 @@ fn check_same_objects(
 }
 
 /// Returns the names and counts of an estate's objects, to detect a `set` step that adds or removes one.
-fn object_summary(estate: &Estate) -> impl PartialEq {
+fn object_names_and_counts(estate: &Estate) -> impl PartialEq {
     let nodes = estate.cluster.nodes.iter().map(|node| node.name.clone());
     let groups = estate.groups.iter().map(|group| group.name.clone());
     let resources = estate.resources.iter().map(|resource| resource.name.clone());

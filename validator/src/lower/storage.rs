@@ -9,7 +9,7 @@ use callboard_sim::model::service::{Service, ServiceKind};
 use callboard_sim::model::ssis::built_in_defaults;
 use callboard_sim::model::storage::{File, FilePath, FolderPath, ResolvedPath, Store, StoreKind, Volume};
 
-use super::{Lowering, MAX_IDS, indexes_in_id_order, push_within_limit};
+use super::{Lowering, MAX_IDS_PER_KIND, indexes_in_id_order, push_within_id_limit};
 use crate::survey::files::{ConfigurationFile, FileLocation, FolderFacts};
 use crate::survey::paths::{PathKind, canonical, expand};
 use crate::survey::script::{Script, Step};
@@ -17,47 +17,49 @@ use crate::syntax::nearest::nearest;
 use crate::words::keywords::{RIGHTS, canonical_keyword};
 use crate::words::names::folded;
 
-/// The files, package stores and packages that were interned so far.
+/// The files, SSIS package stores and packages that have been given an id in the simulator's model so far.
 #[derive(Default)]
 pub(super) struct InternedStorage {
     pub(super) files: IdVec<FileId, File>,
     pub(super) file_contents: IdVec<FileId, Option<ContentId>>,
-    pub(super) stores: IdVec<StoreId, Store>,
-    pub(super) packages: IdVec<PackageId, String>,
-    /// The configuration files in content id order, from id 1. Id 0 is the built-in defaults.
-    pub(super) configurations: Vec<ConfigurationFile>,
+    pub(super) package_stores: IdVec<StoreId, Store>,
+    pub(super) package_names: IdVec<PackageId, String>,
+    /// The SSIS configuration files, ordered by the id of their content, from id 1. Id 0 stands for the
+    /// built-in defaults of SSIS.
+    pub(super) ssis_configuration_files: Vec<ConfigurationFile>,
     /// Whether the files, stores or packages exceed a size limit, so that the estate is rejected.
-    pub(super) is_over_limit: bool,
+    pub(super) exceeds_size_limit: bool,
     /// The nodes, disks and shares on which the estate lists at least one folder.
     volumes_with_folders: BTreeSet<FileLocation>,
     file_ids: BTreeMap<(Volume, String), FileId>,
     folder_ids: BTreeMap<(Volume, String), StoreId>,
-    content_ids: BTreeMap<String, ContentId>,
+    content_ids_by_file_name: BTreeMap<String, ContentId>,
     package_ids: BTreeMap<String, PackageId>,
 }
 
 impl InternedStorage {
     pub(super) fn intern_file(&mut self, volume: Volume, path: &str) -> FileId {
         let (files, contents, is_over_limit) =
-            (&mut self.files, &mut self.file_contents, &mut self.is_over_limit);
+            (&mut self.files, &mut self.file_contents, &mut self.exceeds_size_limit);
         *self.file_ids.entry((volume, canonical(path))).or_insert_with(|| {
-            push_within_limit(contents, None, is_over_limit);
-            push_within_limit(files, File { volume, path: path.to_owned() }, is_over_limit)
+            push_within_id_limit(contents, None, is_over_limit);
+            push_within_id_limit(files, File { volume, path: path.to_owned() }, is_over_limit)
         })
     }
 
-    pub(super) fn intern_content(&mut self, file: &ConfigurationFile) -> ContentId {
-        let (configurations, is_over_limit) = (&mut self.configurations, &mut self.is_over_limit);
-        *self.content_ids.entry(file.name.clone()).or_insert_with(|| {
-            *is_over_limit |= configurations.len() >= MAX_IDS;
+    pub(super) fn intern_file_content(&mut self, file: &ConfigurationFile) -> ContentId {
+        let (configurations, is_over_limit) =
+            (&mut self.ssis_configuration_files, &mut self.exceeds_size_limit);
+        *self.content_ids_by_file_name.entry(file.name.clone()).or_insert_with(|| {
+            *is_over_limit |= configurations.len() >= MAX_IDS_PER_KIND;
             configurations.push(file.clone());
-            ContentId::from_index(configurations.len().min(MAX_IDS))
+            ContentId::from_index(configurations.len().min(MAX_IDS_PER_KIND))
         })
     }
 
     pub(super) fn intern_package(&mut self, name: &str) -> PackageId {
-        let (packages, is_over_limit) = (&mut self.packages, &mut self.is_over_limit);
-        let new = || push_within_limit(packages, name.to_owned(), is_over_limit);
+        let (packages, is_over_limit) = (&mut self.package_names, &mut self.exceeds_size_limit);
+        let new = || push_within_id_limit(packages, name.to_owned(), is_over_limit);
         *self.package_ids.entry(folded(name)).or_insert_with(new)
     }
 
@@ -65,16 +67,16 @@ impl InternedStorage {
         self.package_ids.get(&folded(name)).copied()
     }
 
-    fn add_store(&mut self, kind: StoreKind, packages: Vec<PackageId>) -> StoreId {
-        push_within_limit(&mut self.stores, Store { kind, packages }, &mut self.is_over_limit)
+    fn add_package_store(&mut self, kind: StoreKind, packages: Vec<PackageId>) -> StoreId {
+        push_within_id_limit(&mut self.package_stores, Store { kind, packages }, &mut self.exceeds_size_limit)
     }
 
     fn intern_folder(&mut self, volume: Volume, path: &str, exists: bool, clients: usize) -> StoreId {
-        let (stores, is_over_limit) = (&mut self.stores, &mut self.is_over_limit);
+        let (stores, is_over_limit) = (&mut self.package_stores, &mut self.exceeds_size_limit);
         *self.folder_ids.entry((volume, canonical(path))).or_insert_with(|| {
             let kind =
                 StoreKind::Folder { volume, path: path.to_owned(), exists, rights: vec![None; clients] };
-            push_within_limit(stores, Store { kind, packages: Vec::new() }, is_over_limit)
+            push_within_id_limit(stores, Store { kind, packages: Vec::new() }, is_over_limit)
         })
     }
 }
@@ -82,26 +84,27 @@ impl InternedStorage {
 impl Lowering<'_, '_> {
     pub(super) fn lower_file_location(&self, at: FileLocation) -> Volume {
         match at {
-            FileLocation::Local(node) => Volume::Local(self.ids.nodes[node]),
-            FileLocation::Disk(disk) => Volume::Disk(self.ids.resources[disk]),
+            FileLocation::Local(node) => Volume::Local(self.model_ids.nodes[node]),
+            FileLocation::Disk(disk) => Volume::Disk(self.model_ids.resources[disk]),
             FileLocation::Share => Volume::Share,
         }
     }
 
     pub(super) fn intern_files(&mut self) {
         for file in &self.survey.files {
-            let id = self.storage.intern_file(self.lower_file_location(file.at), &file.path.value);
+            let id = self.interned_storage.intern_file(self.lower_file_location(file.at), &file.path.value);
             if let Some(content) = &file.content {
-                self.storage.file_contents[id] = Some(self.storage.intern_content(content));
+                self.interned_storage.file_contents[id] =
+                    Some(self.interned_storage.intern_file_content(content));
             }
         }
     }
 
-    /// Interns the names of the recurring packages in `[rates]`.
+    /// Assigns ids to the names of the SSIS packages that `[rates]` runs on a schedule.
     pub(super) fn intern_recurring_packages(&mut self) {
         for runs in &self.survey.document.rates.package_run {
             if let Some(package) = runs.value.package.text() {
-                self.storage.intern_package(package);
+                self.interned_storage.intern_package(package);
             }
         }
     }
@@ -111,13 +114,13 @@ impl Lowering<'_, '_> {
         for line in &script.lines {
             match &line.step {
                 Step::FileEdit { at, path, content } => {
-                    self.storage.intern_file(self.lower_file_location(*at), path);
+                    self.interned_storage.intern_file(self.lower_file_location(*at), path);
                     if let Some(content) = content {
-                        self.storage.intern_content(content);
+                        self.interned_storage.intern_file_content(content);
                     }
                 }
                 Step::PackageRun { package, .. } | Step::Client { package: Some(package), .. } => {
-                    self.storage.intern_package(package);
+                    self.interned_storage.intern_package(package);
                 }
                 _ => {}
             }
@@ -126,16 +129,16 @@ impl Lowering<'_, '_> {
 
     /// Interns the default configuration file of each SSIS service. If the estate does not provide it, it has
     /// the built-in defaults.
-    pub(super) fn intern_default_files(
+    pub(super) fn intern_default_ssis_files(
         &mut self,
         services: &IdVec<ServiceId, Service>,
     ) -> IdVec<ServiceId, Option<FileId>> {
         let default_file = |service: &Service| match service.kind {
             ServiceKind::Ssis(version) => {
                 let file = self
-                    .storage
+                    .interned_storage
                     .intern_file(Volume::Local(service.node), &version.default_configuration_file());
-                let content = &mut self.storage.file_contents[file];
+                let content = &mut self.interned_storage.file_contents[file];
                 *content = content.or(Some(built_in_defaults()));
                 Some(file)
             }
@@ -149,7 +152,7 @@ impl Lowering<'_, '_> {
         let clients = self.survey.clients.len();
         for service in services.iter() {
             if let ServiceKind::Ssis(version) = service.kind {
-                self.storage.intern_folder(
+                self.interned_storage.intern_folder(
                     Volume::Local(service.node),
                     &version.default_packages_folder(),
                     true,
@@ -158,20 +161,20 @@ impl Lowering<'_, '_> {
             }
         }
         for folder in &self.survey.folders {
-            self.storage.volumes_with_folders.insert(folder.at);
-            let id = self.storage.intern_folder(
+            self.interned_storage.volumes_with_folders.insert(folder.at);
+            let id = self.interned_storage.intern_folder(
                 self.lower_file_location(folder.at),
                 &folder.path.value,
                 true,
                 clients,
             );
             let stated = self.lower_folder_rights(folder);
-            if let StoreKind::Folder { rights, .. } = &mut self.storage.stores[id].kind {
+            if let StoreKind::Folder { rights, .. } = &mut self.interned_storage.package_stores[id].kind {
                 *rights = stated;
             }
             for package in &folder.packages {
-                let package = self.storage.intern_package(package);
-                self.storage.stores[id].packages.push(package);
+                let package = self.interned_storage.intern_package(package);
+                self.interned_storage.package_stores[id].packages.push(package);
             }
         }
     }
@@ -197,7 +200,7 @@ impl Lowering<'_, '_> {
                 write: held.write,
             })
         };
-        indexes_in_id_order(&self.ids.clients).into_iter().map(client_rights).collect()
+        indexes_in_id_order(&self.model_ids.clients).into_iter().map(client_rights).collect()
     }
 
     /// Creates the msdb package store of every failover cluster instance and stand-alone instance.
@@ -208,15 +211,15 @@ impl Lowering<'_, '_> {
                 .value
                 .packages
                 .iter()
-                .map(|name| self.storage.intern_package(&name.value))
+                .map(|name| self.interned_storage.intern_package(&name.value))
                 .collect();
-            let resource = self.ids.resources[sql];
-            let store = self.storage.add_store(StoreKind::ClusteredMsdb(resource), packages);
+            let resource = self.model_ids.resources[sql];
+            let store = self.interned_storage.add_package_store(StoreKind::ClusteredMsdb(resource), packages);
             msdb.by_clustered_instance.insert(resource, store);
         }
         for (id, service) in services.pairs() {
             if let ServiceKind::SqlServer { .. } = service.kind {
-                let store = self.storage.add_store(StoreKind::LocalMsdb(id), Vec::new());
+                let store = self.interned_storage.add_package_store(StoreKind::LocalMsdb(id), Vec::new());
                 msdb.by_local_service.insert(id, store);
             }
         }
@@ -231,16 +234,16 @@ impl Lowering<'_, '_> {
     pub(super) fn resolve_file_path(&mut self, path: &str) -> FilePath {
         match self.survey.path_kind(path) {
             PathKind::Disk(disk) => ResolvedPath::Shared(
-                self.storage.intern_file(self.lower_file_location(FileLocation::Disk(disk)), path),
+                self.interned_storage.intern_file(self.lower_file_location(FileLocation::Disk(disk)), path),
             ),
             PathKind::Unc | PathKind::ClusterStorage => {
-                ResolvedPath::Shared(self.storage.intern_file(Volume::Share, path))
+                ResolvedPath::Shared(self.interned_storage.intern_file(Volume::Share, path))
             }
             PathKind::Local | PathKind::Relative | PathKind::Empty => {
                 let path = expand(path);
-                ResolvedPath::PerNode(
-                    self.map_nodes(|lowering, node| lowering.storage.intern_file(Volume::Local(node), &path)),
-                )
+                ResolvedPath::PerNode(self.map_nodes(|lowering, node| {
+                    lowering.interned_storage.intern_file(Volume::Local(node), &path)
+                }))
             }
         }
     }
@@ -253,8 +256,8 @@ impl Lowering<'_, '_> {
             PathKind::Empty => return None,
             PathKind::Disk(disk) => {
                 let at = FileLocation::Disk(disk);
-                let exists = !self.storage.volumes_with_folders.contains(&at);
-                ResolvedPath::Shared(self.storage.intern_folder(
+                let exists = !self.interned_storage.volumes_with_folders.contains(&at);
+                ResolvedPath::Shared(self.interned_storage.intern_folder(
                     self.lower_file_location(at),
                     path,
                     exists,
@@ -266,18 +269,23 @@ impl Lowering<'_, '_> {
                     .survey
                     .share_containing(path)
                     .is_some_and(|share| share.folder.is_empty() && share.file.is_empty());
-                ResolvedPath::Shared(self.storage.intern_folder(Volume::Share, path, exists, clients))
+                ResolvedPath::Shared(self.interned_storage.intern_folder(
+                    Volume::Share,
+                    path,
+                    exists,
+                    clients,
+                ))
             }
             PathKind::Local => {
                 let path = expand(path);
                 ResolvedPath::PerNode(self.map_nodes(|lowering, node| {
-                    lowering.storage.intern_folder(Volume::Local(node), &path, false, clients)
+                    lowering.interned_storage.intern_folder(Volume::Local(node), &path, false, clients)
                 }))
             }
             PathKind::Relative => {
                 let path = self.resolve_in_program_folder(path);
                 ResolvedPath::PerNode(self.map_nodes(|lowering, node| {
-                    lowering.storage.intern_folder(Volume::Local(node), &path, false, clients)
+                    lowering.interned_storage.intern_folder(Volume::Local(node), &path, false, clients)
                 }))
             }
         })

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use callboard_sim::model::transfer::{Figure, Transfer};
+use callboard_sim::model::transfer::{NumberOrDefault, Transfer};
 
 use super::Lowering;
 use crate::document::keys::Key;
@@ -18,28 +18,31 @@ const SPEED_UNITS: [(&str, u64); 4] =
 /// and round trips.
 const DEFAULT_PACKAGE_SIZE: u64 = 5 << 20;
 const DEFAULT_LINK_SPEED: u64 = 1_000_000_000;
-const DEFAULT_ROUND_TRIPS: u64 = 10;
+const DEFAULT_ROUND_TRIP_COUNT: u64 = 10;
 /// The assumed time of one network round trip, in milliseconds.
 const DEFAULT_ROUND_TRIP_TIME: u64 = 1;
 
 impl Lowering<'_, '_> {
-    pub(super) fn lower_transfer(&mut self) -> Transfer {
+    pub(super) fn lower_package_transfer(&mut self) -> Transfer {
         let document = &self.survey.document.transfer;
-        let size = self.parse_amount_in_range(&document.package_size, &SIZE_UNITS, 1..=1 << 40);
+        let size = self.parse_bounded_size_or_speed(&document.package_size, &SIZE_UNITS, 1..=1 << 40);
         let speed =
-            self.parse_amount_in_range(&document.link_speed, &SPEED_UNITS, 1_000..=10_000_000_000_000);
+            self.parse_bounded_size_or_speed(&document.link_speed, &SPEED_UNITS, 1_000..=10_000_000_000_000);
         let trips = self.explicit_number(Key::RoundTrips, &document.round_trips, u32::MAX).map(u64::from);
         let trip = self.explicit_duration(Key::RoundTripTime, &document.round_trip_time);
         Transfer {
-            package_size: Figure::or_assumed(size, DEFAULT_PACKAGE_SIZE),
-            link_speed: Figure::or_assumed(speed, DEFAULT_LINK_SPEED),
-            round_trips: Figure::or_assumed(trips, DEFAULT_ROUND_TRIPS),
-            round_trip_time: Figure::or_assumed(trip.map(|trip| trip.0), DEFAULT_ROUND_TRIP_TIME),
+            package_size: NumberOrDefault::from_stated_or_default(size, DEFAULT_PACKAGE_SIZE),
+            link_speed: NumberOrDefault::from_stated_or_default(speed, DEFAULT_LINK_SPEED),
+            round_trips: NumberOrDefault::from_stated_or_default(trips, DEFAULT_ROUND_TRIP_COUNT),
+            round_trip_time: NumberOrDefault::from_stated_or_default(
+                trip.map(|trip| trip.0),
+                DEFAULT_ROUND_TRIP_TIME,
+            ),
         }
     }
 
     /// Parses a number, or a text with one of `units`, and reports it if it is invalid or out of range.
-    fn parse_amount_in_range(
+    fn parse_bounded_size_or_speed(
         &mut self,
         field: &Field<Quantity>,
         units: &[(&str, u64)],
@@ -48,7 +51,7 @@ impl Lowering<'_, '_> {
         let written = field.located()?;
         let amount = match written.value {
             Quantity::Number(number) => Some(*number),
-            Quantity::Text(text) => parse_amount(text, units),
+            Quantity::Text(text) => parse_number_with_unit(text, units),
         };
         let fitting = amount.filter(|amount| range.contains(amount));
         if fitting.is_none() {
@@ -70,7 +73,7 @@ impl Lowering<'_, '_> {
     }
 }
 
-fn parse_amount(text: &str, units: &[(&str, u64)]) -> Option<u64> {
+fn parse_number_with_unit(text: &str, units: &[(&str, u64)]) -> Option<u64> {
     let text = text.trim();
     let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
     let (number, unit) = text.split_at(digits);
@@ -85,11 +88,11 @@ mod tests {
 
     #[test]
     fn amounts_are_exact_or_refused() {
-        assert_eq!(parse_amount("5MB", &SIZE_UNITS), Some(5 * 1024 * 1024));
-        assert_eq!(parse_amount(" 1.5 kb ", &SIZE_UNITS), Some(1536));
-        assert_eq!(parse_amount("2.5Gbps", &SPEED_UNITS), Some(2_500_000_000));
+        assert_eq!(parse_number_with_unit("5MB", &SIZE_UNITS), Some(5 * 1024 * 1024));
+        assert_eq!(parse_number_with_unit(" 1.5 kb ", &SIZE_UNITS), Some(1536));
+        assert_eq!(parse_number_with_unit("2.5Gbps", &SPEED_UNITS), Some(2_500_000_000));
         for wrong in ["", "5", "MB", "5 MiB", "0.3B", "1..5MB", "-1MB", "99999999999999999999GB"] {
-            assert_eq!(parse_amount(wrong, &SIZE_UNITS), None, "{wrong}");
+            assert_eq!(parse_number_with_unit(wrong, &SIZE_UNITS), None, "{wrong}");
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Carries missing information into the model, so that answers can say when they depend on it.
+//! Marks in the simulator's model which values were not read from the real cluster, so that results can say
+//! when they depend on one.
 
 use callboard_sim::model::ids::*;
 use callboard_sim::model::object::Object;
@@ -8,35 +9,36 @@ use callboard_sim::model::unknown::UnknownFact;
 
 use super::{Lowering, indexes_in_id_order};
 use crate::survey::files::FileLocation;
-use crate::survey::unknown::TableRef;
+use crate::survey::unknown::EstateTableRef;
 
 impl Lowering<'_, '_> {
     pub(super) fn lower_unknown_facts(&self) -> Vec<UnknownFact> {
-        let object = |table: TableRef| match table {
-            TableRef::TopLevel | TableRef::Cluster | TableRef::Quorum => Object::Cluster,
-            TableRef::Network(network) => Object::Network(self.ids.networks[network]),
-            TableRef::Node(node) => Object::Node(self.ids.nodes[node]),
-            TableRef::Group(group) => Object::Group(self.ids.groups[group]),
-            TableRef::Resource(resource) => Object::Resource(self.ids.resources[resource]),
+        let object = |table: EstateTableRef| match table {
+            EstateTableRef::TopLevel | EstateTableRef::Cluster | EstateTableRef::Quorum => Object::Cluster,
+            EstateTableRef::Network(network) => Object::Network(self.model_ids.networks[network]),
+            EstateTableRef::Node(node) => Object::Node(self.model_ids.nodes[node]),
+            EstateTableRef::Group(group) => Object::Group(self.model_ids.groups[group]),
+            EstateTableRef::Resource(resource) => Object::Resource(self.model_ids.resources[resource]),
         };
-        self.survey.unknown_keys.iter().map(|&(table, key)| UnknownFact { of: object(table), key }).collect()
+        self.survey.keys_not_read.iter().map(|&(table, key)| UnknownFact { of: object(table), key }).collect()
     }
 
     /// Marks referenced files as having unknown content, if they are on storage whose files the estate does
     /// not list.
     pub(super) fn mark_unlisted_files(&mut self, contents: &mut IdVec<ContentId, ServiceConfig>) {
         let (nodes, resources) =
-            (indexes_in_id_order(&self.ids.nodes), indexes_in_id_order(&self.ids.resources));
+            (indexes_in_id_order(&self.model_ids.nodes), indexes_in_id_order(&self.model_ids.resources));
         let mut unknown = None;
-        for (id, file) in self.storage.files.pairs() {
+        for (id, file) in self.interned_storage.files.pairs() {
             let at = match file.volume {
                 Volume::Local(node) => FileLocation::Local(nodes[node.index()]),
                 Volume::Disk(disk) => FileLocation::Disk(resources[disk.index()]),
                 Volume::Share => FileLocation::Share,
             };
-            if self.storage.file_contents[id].is_none() && self.survey.may_have_unlisted_file(at, &file.path)
+            if self.interned_storage.file_contents[id].is_none()
+                && self.survey.may_have_unlisted_file(at, &file.path)
             {
-                self.storage.file_contents[id] =
+                self.interned_storage.file_contents[id] =
                     Some(*unknown.get_or_insert_with(|| contents.push(ServiceConfig::Unknown)));
             }
         }

@@ -120,8 +120,8 @@ impl Lowering<'_, '_> {
         written: Located<&TimeDistribution>,
         severity: Severity,
     ) -> Option<Timing> {
-        const MAX_TIMING: Millis = Millis::hours(24 * 366);
-        let timing = written.value.timing().filter(|timing| timing.nominal() <= MAX_TIMING);
+        const MAX_NOMINAL_DURATION: Millis = Millis::hours(24 * 366);
+        let timing = written.value.timing().filter(|timing| timing.nominal() <= MAX_NOMINAL_DURATION);
         if timing.is_none() {
             let help = "a number of milliseconds, \"5s\", { uniform = [\"3s\", \"8s\"] } or { exponential = \"5s\" }, at most a year";
             let finding = self.reader.report("SYN003", "timing", written.place, "this is not a valid timing");

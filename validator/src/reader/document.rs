@@ -15,18 +15,19 @@ impl Reader<'_> {
         let mut invisible = Vec::new();
         normalize_table("", &mut tree, &mut invisible);
         invisible.into_iter().for_each(|character| self.report_invisible_character(character));
-        self.prune_unknown_keys(&mut tree);
+        self.unmark_filled_in_keys(&mut tree);
         let (document, mut complaints) = decode_with_rejected_keys(tree);
-        self.rejected_keys.append(&mut complaints.rejected_keys);
+        self.keys_with_invalid_values.append(&mut complaints.keys_with_invalid_values);
         self.report_complaints(complaints.into_list());
         document
     }
 
-    /// Removes keys from `unknown` that the user has filled in since the import. Arrays of tables and
-    /// `directory` stay listed, because they may still be incomplete.
-    fn prune_unknown_keys(&mut self, tree: &mut Tree) {
+    /// Removes from each `unknown` list (the keys not read from the real cluster) those that the user has
+    /// filled in since the import. Arrays of tables and `directory` stay listed, because they may still be
+    /// incomplete.
+    fn unmark_filled_in_keys(&mut self, tree: &mut Tree) {
         if tree.get("file").or_else(|| tree.get("folder")).is_some() {
-            self.tables_with_files.insert(tree.place);
+            self.tables_listing_files.insert(tree.place);
         }
         if let Some(Tree { node: Node::Array(keys), place }) = tree.get("unknown") {
             let is_still_unknown =
@@ -42,7 +43,7 @@ impl Reader<'_> {
         }
         let mut descend = |inner: &mut Tree| {
             if matches!(inner.node, Node::Table(_) | Node::Array(_)) {
-                self.prune_unknown_keys(inner);
+                self.unmark_filled_in_keys(inner);
             }
         };
         match &mut tree.node {
@@ -66,9 +67,10 @@ impl Reader<'_> {
     }
 
     /// Whether a "missing key" finding is about a key that is present but was rejected for its value.
-    pub(crate) fn is_about_rejected_key(&self, finding: &Finding) -> bool {
+    pub(crate) fn is_about_invalid_value(&self, finding: &Finding) -> bool {
         let is_about =
             |key: &&str| finding.object == *key || finding.message.split(['`', '=']).any(|part| part == *key);
-        finding.code == "SYN005" && self.rejected_keys.iter().filter(|key| !key.is_empty()).any(is_about)
+        finding.code == "SYN005"
+            && self.keys_with_invalid_values.iter().filter(|key| !key.is_empty()).any(is_about)
     }
 }

@@ -14,7 +14,7 @@ use crate::artefact::registry_export::{self, RegistryExport};
 use crate::artefact::registry_values::{RegistryValues, values};
 use crate::artefact::{Problem, ProblemClass, text};
 use crate::document::estate::EstateDocument;
-use crate::finding::ledger::Ledger;
+use crate::finding::ledger::FindingCollector;
 use crate::finding::{Finding, NotChecked, Severity, codes};
 use crate::source::files::{Files, MAX_FILE_SIZE, Origin};
 use crate::source::input::{self, FileFormat, ReadError};
@@ -33,19 +33,19 @@ pub struct Reader<'a> {
     /// The files that were loaded so far.
     pub sources: Sources,
     /// The findings that were reported so far.
-    pub findings: Ledger,
+    pub findings: FindingCollector,
     /// The validation rules that were skipped so far.
     pub not_checked: Vec<NotChecked>,
     /// The date against which the expiry of acknowledged warnings is checked, if the user gave one.
     pub today: Option<Date>,
     loaded_files: BTreeMap<String, Option<SourceId>>,
     registry_cache: BTreeMap<String, Option<RegistryValues>>,
-    bytes_left: usize,
-    rejected_keys: BTreeSet<&'static str>,
+    remaining_input_bytes: usize,
+    keys_with_invalid_values: BTreeSet<&'static str>,
     /// The source locations of the TOML tables that have a `file` or `folder` key. They are recorded because
     /// an empty list looks like a missing one after deserialization.
-    pub(crate) tables_with_files: BTreeSet<Place>,
-    configuration_cache: BTreeMap<String, Option<ConfigurationFile>>,
+    pub(crate) tables_listing_files: BTreeSet<Place>,
+    ssis_configuration_cache: BTreeMap<String, Option<ConfigurationFile>>,
 }
 
 impl<'a> Reader<'a> {
@@ -54,15 +54,15 @@ impl<'a> Reader<'a> {
         Reader {
             files,
             sources: Sources::default(),
-            findings: Ledger::default(),
+            findings: FindingCollector::default(),
             not_checked: Vec::new(),
             today: None,
             loaded_files: BTreeMap::new(),
             registry_cache: BTreeMap::new(),
-            bytes_left: MAX_TOTAL_BYTES,
-            rejected_keys: BTreeSet::new(),
-            tables_with_files: BTreeSet::new(),
-            configuration_cache: BTreeMap::new(),
+            remaining_input_bytes: MAX_TOTAL_BYTES,
+            keys_with_invalid_values: BTreeSet::new(),
+            tables_listing_files: BTreeSet::new(),
+            ssis_configuration_cache: BTreeMap::new(),
         }
     }
 
@@ -89,7 +89,7 @@ impl<'a> Reader<'a> {
             if complaint.times > 1 {
                 let code = codes::syntax_rule_defaults(complaint.code);
                 let like = Finding::with_defaults(code, name, Some(complaint.place), complaint.message);
-                self.findings.count_dropped(like, complaint.times);
+                self.findings.record_dropped_findings(like, complaint.times);
                 continue;
             }
             let finding = self.report(complaint.code, name, complaint.place, complaint.message);
@@ -101,7 +101,7 @@ impl<'a> Reader<'a> {
     #[deprecated(note = "renamed: `report_complaints`")]
     #[doc(hidden)]
     pub fn complain(&mut self, complaints: Vec<Complaint>) {
-        self.report_complaints(complaints)
+        self.report_complaints(complaints);
     }
 
     /// Loads a file as text, or reports why that failed. `asked_at` is the location in another file that
@@ -134,7 +134,7 @@ impl<'a> Reader<'a> {
             }
         };
         let share = bytes.len() / (FileFormat::of("", &text::decode_header(&bytes)).limit() / MAX_FILE_SIZE);
-        self.bytes_left = match self.bytes_left.checked_sub(share) {
+        self.remaining_input_bytes = match self.remaining_input_bytes.checked_sub(share) {
             Some(left) => left,
             None => {
                 let message = format!(
@@ -207,7 +207,7 @@ impl<'a> Reader<'a> {
         }
         let (export, problems) = registry_export::read(source, text);
         for problem in problems {
-            self.report_problem("SYN010", name, problem);
+            self.report_file_problem("SYN010", name, problem);
         }
         Some(export)
     }
@@ -228,7 +228,7 @@ impl<'a> Reader<'a> {
 
     /// Parses an SSIS configuration file. Its problems are stored in the result instead of being reported.
     pub fn configuration(&mut self, name: &str, asked_at: Option<Place>) -> Option<ConfigurationFile> {
-        if let Some(known) = self.configuration_cache.get(name) {
+        if let Some(known) = self.ssis_configuration_cache.get(name) {
             return known.clone();
         }
         let file = self.text(name, asked_at).map(|id| {
@@ -243,11 +243,11 @@ impl<'a> Reader<'a> {
                 _ => ConfigurationFile::from_source(id, source),
             }
         });
-        self.configuration_cache.insert(name.to_owned(), file.clone());
+        self.ssis_configuration_cache.insert(name.to_owned(), file.clone());
         file
     }
 
-    fn report_problem(&mut self, code: &str, name: &str, problem: Problem) {
+    fn report_file_problem(&mut self, code: &str, name: &str, problem: Problem) {
         let severity =
             if problem.class == ProblemClass::Suspicious { Severity::Warning } else { Severity::Error };
         let finding = self.report(code, name, problem.place, problem.message);

@@ -6,10 +6,10 @@ use callboard_sim::delegation::encryption::Cipher;
 use callboard_sim::delegation::kdc::Kdc;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::play::simulate_hop;
-use callboard_sim::delegation::played::{Arrival, HopTrace};
+use callboard_sim::delegation::played::{HopTrace, IdentityAtTarget};
 use callboard_sim::delegation::step::{HopStep, StepKind};
 
-use super::{Case, CaseTable, Observed, Published, Recorded};
+use super::{Case, CaseTable, DocumentedResult, ExpectedResult, ObservedResult};
 use crate::source::Place;
 
 /// The numbers of passed, failed and unknown test cases for one KDC implementation.
@@ -25,14 +25,14 @@ pub struct Tally {
 
 /// The result of comparing a table of cases with the simulation.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Verified {
+pub struct VerificationReport {
     /// The counts of test cases for each requested KDC implementation.
     pub modes: BTreeMap<KdcMode, Tally>,
     /// The test cases whose simulated result differs from the recording.
     pub mismatches: Vec<Mismatch>,
 }
 
-impl Verified {
+impl VerificationReport {
     /// Adds up the counts of all KDC implementations.
     pub fn total(&self) -> Tally {
         self.modes.values().fold(Tally::default(), |sum, tally| Tally {
@@ -55,7 +55,7 @@ pub struct Mismatch {
     pub case: String,
     /// The position of the case in its file.
     pub place: Place,
-    /// The simulated KDC.
+    /// The KDC implementation that was simulated.
     pub mode: KdcMode,
     /// The recorded result, in one line.
     pub expected: String,
@@ -63,36 +63,37 @@ pub struct Mismatch {
     pub came: String,
     /// Every field in which the simulation differs from the recording.
     pub differences: Vec<Difference>,
-    /// The step that decided the simulated result.
+    /// The Kerberos exchange that is blamed for the mismatch: the one that failed, else the one that the
+    /// first difference names, else the last.
     pub step: StepKind,
-    /// The reason for the refusal, if the deciding step was refused.
+    /// The reason why the Kerberos exchange blamed for the mismatch was refused, if it was.
     pub why: Option<&'static str>,
-    /// The ids of the rules behind the deciding step.
+    /// The ids of the Kerberos protocol rules that decided the exchange blamed for the mismatch.
     pub rules: Vec<&'static str>,
 }
 
 /// A field in which the simulation differs from the record.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Difference {
-    /// The name of the field that differs.
+    /// The name of the field in which the simulated result of a test case differs from the recorded one.
     pub what: String,
-    /// The recorded value.
+    /// The value of the field in the recorded result of the test case.
     pub expected: String,
-    /// The simulated value.
+    /// The value of the field in the simulated result of the test case.
     pub came: String,
 }
 
 /// Simulates every test case with each of the given KDC implementations, and compares it with its recording.
-pub fn verify(table: &CaseTable, modes: &[KdcMode]) -> Verified {
-    let mut verified = Verified::default();
+pub fn verify(table: &CaseTable, modes: &[KdcMode]) -> VerificationReport {
+    let mut verified = VerificationReport::default();
     for mode in modes {
         let tally = verified.modes.entry(*mode).or_default();
         for case in &table.cases {
             for (_, recorded) in case.recorded.iter().filter(|(recorded, _)| recorded == mode) {
                 match compare_case(case, *mode, recorded) {
-                    Comparison::Unknown => tally.unknown += 1,
-                    Comparison::Same => tally.passed += 1,
-                    Comparison::Differs(mismatch) => {
+                    CaseComparison::NoExpectedResult => tally.unknown += 1,
+                    CaseComparison::Same => tally.passed += 1,
+                    CaseComparison::Differs(mismatch) => {
                         tally.failed += 1;
                         verified.mismatches.push(*mismatch);
                     }
@@ -103,25 +104,25 @@ pub fn verify(table: &CaseTable, modes: &[KdcMode]) -> Verified {
     verified
 }
 
-enum Comparison {
-    Unknown,
+enum CaseComparison {
+    NoExpectedResult,
     Same,
     Differs(Box<Mismatch>),
 }
 
-fn compare_case(case: &Case, mode: KdcMode, recorded: &Recorded) -> Comparison {
+fn compare_case(case: &Case, mode: KdcMode, recorded: &ExpectedResult) -> CaseComparison {
     let trace = simulate_hop(&case.directory, mode, &case.hop);
-    let kdc = Kdc { directory: &case.directory, mode, policy: case.hop.policy };
+    let kdc = Kdc { directory: &case.directory, mode, policy: case.hop.domain_policy };
     let (expected, differences) = match recorded {
-        Recorded::Unknown => return Comparison::Unknown,
-        Recorded::Observed(observed) => {
+        ExpectedResult::Unknown => return CaseComparison::NoExpectedResult,
+        ExpectedResult::Observed(observed) => {
             let error = observed.error.as_deref();
             (
                 summarize_result(observed.ok, observed.failed_step, error, observed.sql_sees.as_deref()),
                 compare_with_observed(kdc, &trace, observed),
             )
         }
-        Recorded::Published(published) => {
+        ExpectedResult::Published(published) => {
             let error = published.error.as_deref();
             (
                 summarize_result(published.ok, published.failed_step, error, published.sql_sees.as_deref()),
@@ -129,15 +130,15 @@ fn compare_case(case: &Case, mode: KdcMode, recorded: &Recorded) -> Comparison {
             )
         }
     };
-    let Some(first) = differences.first() else { return Comparison::Same };
-    let step = deciding_step(&trace, first);
+    let Some(first) = differences.first() else { return CaseComparison::Same };
+    let step = step_to_blame(&trace, first);
     let came = summarize_result(
         trace.is_ok(),
         failed_step(&trace),
         error_name(&trace).as_deref(),
-        account_at_target(&trace),
+        account_seen_by_sql_server(&trace),
     );
-    Comparison::Differs(Box::new(Mismatch {
+    CaseComparison::Differs(Box::new(Mismatch {
         case: case.id.clone(),
         place: case.place,
         mode,
@@ -163,7 +164,7 @@ fn summarize_result(ok: bool, step: Option<StepKind>, error: Option<&str>, accou
 
 /// Returns the step to blame for a difference: the one that failed, else the one that the difference names,
 /// else the last.
-fn deciding_step<'a>(trace: &'a HopTrace, difference: &Difference) -> &'a HopStep {
+fn step_to_blame<'a>(trace: &'a HopTrace, difference: &Difference) -> &'a HopStep {
     let named = || trace.steps.iter().find(|step| difference.what.starts_with(step.kind.name()));
     trace.failed().or_else(named).or(trace.steps.last()).expect("a hop has a step")
 }
@@ -176,9 +177,9 @@ fn error_name(trace: &HopTrace) -> Option<String> {
     trace.failed().and_then(HopStep::refusal).map(|refusal| refusal.error.to_string())
 }
 
-fn account_at_target(trace: &HopTrace) -> Option<&str> {
+fn account_seen_by_sql_server(trace: &HopTrace) -> Option<&str> {
     match &trace.arrival {
-        Arrival::As(account) => Some(account),
+        IdentityAtTarget::As(account) => Some(account),
         _ => None,
     }
 }
@@ -190,9 +191,9 @@ fn issued_cipher_name(kdc: Kdc<'_>, step: &HopStep) -> Option<&'static str> {
 }
 
 #[derive(Default)]
-struct Differences(Vec<Difference>);
+struct FieldDifferences(Vec<Difference>);
 
-impl Differences {
+impl FieldDifferences {
     fn push_if_different(&mut self, what: &str, expected: Option<&str>, came: Option<&str>) {
         if expected != came {
             let shown = |value: Option<&str>| value.unwrap_or("nothing").to_owned();
@@ -205,20 +206,29 @@ fn outcome_keyword(ok: bool) -> Option<&'static str> {
     Some(if ok { "ok" } else { "fail" })
 }
 
-fn compare_with_observed(kdc: Kdc<'_>, trace: &HopTrace, observed: &Observed) -> Vec<Difference> {
-    let mut differences = Differences::default();
+fn compare_with_observed(kdc: Kdc<'_>, trace: &HopTrace, observed: &ObservedResult) -> Vec<Difference> {
+    let mut differences = FieldDifferences::default();
     differences.push_if_different("outcome", outcome_keyword(observed.ok), outcome_keyword(trace.is_ok()));
     let name = |step: Option<StepKind>| step.map(StepKind::name);
     let mechanism = |mechanism: Option<_>| mechanism.map(callboard_sim::delegation::hop::Mechanism::name);
     differences.push_if_different("mechanism", mechanism(observed.mechanism), mechanism(trace.mechanism));
     differences.push_if_different("failed step", name(observed.failed_step), name(failed_step(trace)));
     differences.push_if_different("error", observed.error.as_deref(), error_name(trace).as_deref());
-    differences.push_if_different("sql_sees", observed.sql_sees.as_deref(), account_at_target(trace));
+    differences.push_if_different(
+        "sql_sees",
+        observed.sql_sees.as_deref(),
+        account_seen_by_sql_server(trace),
+    );
     compare_steps(kdc, trace, observed, &mut differences);
     differences.0
 }
 
-fn compare_steps(kdc: Kdc<'_>, trace: &HopTrace, observed: &Observed, differences: &mut Differences) {
+fn compare_steps(
+    kdc: Kdc<'_>,
+    trace: &HopTrace,
+    observed: &ObservedResult,
+    differences: &mut FieldDifferences,
+) {
     let names = |kinds: Vec<StepKind>| kinds.into_iter().map(StepKind::name).collect::<Vec<_>>().join(", ");
     let expected = names(observed.steps.iter().map(|step| step.kind).collect());
     let simulated = names(trace.steps.iter().map(|step| step.kind).collect());
@@ -243,12 +253,16 @@ fn compare_steps(kdc: Kdc<'_>, trace: &HopTrace, observed: &Observed, difference
     }
 }
 
-fn compare_with_published(kdc: Kdc<'_>, trace: &HopTrace, published: &Published) -> Vec<Difference> {
-    let mut differences = Differences::default();
+fn compare_with_published(kdc: Kdc<'_>, trace: &HopTrace, published: &DocumentedResult) -> Vec<Difference> {
+    let mut differences = FieldDifferences::default();
     differences.push_if_different("outcome", outcome_keyword(published.ok), outcome_keyword(trace.is_ok()));
     let name = |step: Option<StepKind>| step.map(StepKind::name);
     differences.push_if_different("failed step", name(published.failed_step), name(failed_step(trace)));
-    differences.push_if_different("sql_sees", published.sql_sees.as_deref(), account_at_target(trace));
+    differences.push_if_different(
+        "sql_sees",
+        published.sql_sees.as_deref(),
+        account_seen_by_sql_server(trace),
+    );
     if let Some(expected) = &published.error {
         differences.push_if_different("error", Some(expected), error_name(trace).as_deref());
     }

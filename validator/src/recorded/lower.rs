@@ -10,7 +10,7 @@ use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::delegation::step::StepKind;
 
-use super::{Case, Observed, ObservedStep, Published, Recorded, base};
+use super::{Case, DocumentedResult, ExpectedResult, ObservedResult, ObservedStep, base};
 use crate::document::recorded::*;
 use crate::source::{Located, Place};
 use crate::syntax::Complaint;
@@ -19,12 +19,12 @@ use crate::syntax::nearest::nearest;
 
 /// Converts one parsed test case to the simulator's types, and reports its errors in `complaints`. Returns
 /// `None` if a required part is missing.
-pub(super) fn lower_case(
+pub(super) fn convert_test_case(
     case: &Located<CaseDocument>,
     complaints: &mut Vec<Complaint>,
     notes: &mut Vec<Complaint>,
 ) -> Option<Case> {
-    let mut reader = CaseReader { place: case.place, complaints };
+    let mut reader = CaseReader { source_location: case.place, errors: complaints };
     let document = &case.value;
     let id = reader.required_text(&document.id, "id");
     let directory = reader.read_directory(&document.accounts);
@@ -32,35 +32,41 @@ pub(super) fn lower_case(
         Some(hop) => reader.read_hop(hop),
         None => reader.report_missing_key("hop"),
     };
-    let policy = document.kdc.value().map(|kdc| reader.read_policy(kdc)).unwrap_or_default();
+    let policy = document.kdc.value().map(|kdc| reader.read_kdc_policy(kdc)).unwrap_or_default();
     let mut recorded = reader.read_observations(&document.observed, notes);
     if let Some(windows) = document.windows.located() {
         recorded.extend(
             reader
-                .at_place(windows.place)
+                .at_location(windows.place)
                 .read_windows_result(windows.value)
                 .map(|windows| (KdcMode::Windows, windows)),
         );
     }
-    Some(Case { id: id?.to_owned(), place: case.place, directory, hop: Hop { policy, ..hop? }, recorded })
+    Some(Case {
+        id: id?.to_owned(),
+        place: case.place,
+        directory,
+        hop: Hop { domain_policy: policy, ..hop? },
+        recorded,
+    })
 }
 
 struct CaseReader<'a> {
-    place: Place,
-    complaints: &'a mut Vec<Complaint>,
+    source_location: Place,
+    errors: &'a mut Vec<Complaint>,
 }
 
 impl CaseReader<'_> {
-    fn at_place(&mut self, place: Place) -> CaseReader<'_> {
-        CaseReader { place, complaints: self.complaints }
+    fn at_location(&mut self, place: Place) -> CaseReader<'_> {
+        CaseReader { source_location: place, errors: self.errors }
     }
 
     fn push_error(&mut self, place: Place, message: String, help: Option<String>) {
-        self.complaints.push(Complaint { code: "SYN003", place, message, help, times: 1 });
+        self.errors.push(Complaint { code: "SYN003", place, message, help, times: 1 });
     }
 
     fn report_missing_key<T>(&mut self, key: &str) -> Option<T> {
-        self.push_error(self.place, format!("the key `{key}` is missing"), None);
+        self.push_error(self.source_location, format!("the key `{key}` is missing"), None);
         None
     }
 
@@ -87,7 +93,7 @@ impl CaseReader<'_> {
         self.parse_keyword(keyword.map(String::as_str), known)
     }
 
-    fn read_policy(&mut self, kdc: &KdcDocument) -> DomainPolicy {
+    fn read_kdc_policy(&mut self, kdc: &KdcDocument) -> DomainPolicy {
         let kdc_update = kdc.windows_update.located().and_then(|written| {
             let message = format!("`{}` is not an update", written.value);
             written.value.parse().map_err(|help| self.push_error(written.place, message, Some(help))).ok()
@@ -150,7 +156,11 @@ impl CaseReader<'_> {
         front.s4u2self_spn = hop.s4u2self_spn.text().map(str::to_owned);
         front.resource_based = hop.rbcd_bit.value().copied().unwrap_or(true);
         let back = TargetService::sql_server(back_account?, back_spn?);
-        Some(Hop { method: self.read_mechanism(hop), negotiates: false, ..Hop::new(client, front, back) })
+        Some(Hop {
+            method: self.read_delegation_mechanism(hop),
+            negotiates: false,
+            ..Hop::new(client, front, back)
+        })
     }
 
     fn read_client(&mut self, user: &str, hop: &HopDocument) -> ClientSettings {
@@ -163,7 +173,7 @@ impl CaseReader<'_> {
         }
     }
 
-    fn read_mechanism(&mut self, hop: &HopDocument) -> Option<Mechanism> {
+    fn read_delegation_mechanism(&mut self, hop: &HopDocument) -> Option<Mechanism> {
         let mut known = vec![("auto", None)];
         known.extend(Mechanism::ALL.map(|mechanism| (mechanism.name(), Some(mechanism))));
         let method = self.parse_keyword_field(&hop.method, &known)??;
@@ -182,12 +192,14 @@ impl CaseReader<'_> {
         &mut self,
         observed: &Entries<ObservedDocument>,
         notes: &mut Vec<Complaint>,
-    ) -> Vec<(KdcMode, Recorded)> {
+    ) -> Vec<(KdcMode, ExpectedResult)> {
         let mut recorded = Vec::new();
         for (kdc, observed) in &observed.0 {
             match KdcMode::named(&kdc.value).filter(|mode| mode.is_samba()) {
                 Some(mode) => recorded.extend(
-                    self.at_place(observed.place).read_observation(&observed.value).map(|what| (mode, what)),
+                    self.at_location(observed.place)
+                        .read_observation(&observed.value)
+                        .map(|what| (mode, what)),
                 ),
                 None => notes.push(Complaint {
                     code: "SYN006",
@@ -214,17 +226,17 @@ impl CaseReader<'_> {
         self.parse_keyword_field(step, &StepKind::ALL.map(|kind| (kind.name(), kind)))
     }
 
-    fn read_observation(&mut self, observed: &ObservedDocument) -> Option<Recorded> {
+    fn read_observation(&mut self, observed: &ObservedDocument) -> Option<ExpectedResult> {
         let known = [("ok", Some(true)), ("fail", Some(false))];
         let ok = self.read_outcome(&observed.outcome, &known)??;
         let mechanisms = Mechanism::ALL.map(|mechanism| (mechanism.name(), mechanism));
         let steps = observed
             .steps
             .iter()
-            .filter_map(|step| self.at_place(step.place).read_observed_step(&step.value));
+            .filter_map(|step| self.at_location(step.place).read_observed_step(&step.value));
         let steps = steps.collect();
         let error = observed.error.value().and_then(|error| self.required_text(&error.name, "name"));
-        Some(Recorded::Observed(Observed {
+        Some(ExpectedResult::Observed(ObservedResult {
             ok,
             mechanism: self.parse_keyword_field(&observed.mechanism, &mechanisms),
             failed_step: self.read_step_kind(&observed.failed_step),
@@ -244,12 +256,14 @@ impl CaseReader<'_> {
         Some(ObservedStep { kind, ok, flags: step.ticket.value().map(flags), cipher })
     }
 
-    fn read_windows_result(&mut self, windows: &WindowsDocument) -> Option<Recorded> {
+    fn read_windows_result(&mut self, windows: &SpecifiedResultDocument) -> Option<ExpectedResult> {
         let known = [("ok", Some(true)), ("fail", Some(false)), ("unknown", None)];
-        let Some(ok) = self.read_outcome(&windows.outcome, &known)? else { return Some(Recorded::Unknown) };
+        let Some(ok) = self.read_outcome(&windows.outcome, &known)? else {
+            return Some(ExpectedResult::Unknown);
+        };
         let established = windows.error_code_established.value().copied().unwrap_or(true);
         let text = |field: &Field<String>| field.text().map(str::to_owned);
-        Some(Recorded::Published(Published {
+        Some(ExpectedResult::Published(DocumentedResult {
             ok,
             failed_step: self.read_step_kind(&windows.failed_step),
             error: text(&windows.error).filter(|_| established),

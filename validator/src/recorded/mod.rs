@@ -13,7 +13,7 @@ use callboard_sim::delegation::step::StepKind;
 use crate::source::{Place, Sources};
 use crate::syntax::Complaint;
 
-pub use judge::{Difference, Mismatch, Tally, Verified, verify};
+pub use judge::{Difference, Mismatch, Tally, VerificationReport, verify};
 pub use read::read;
 
 /// The recorded test cases of one file, with the errors found while reading it.
@@ -46,28 +46,28 @@ pub struct Case {
     /// The connection that the case attempts.
     pub hop: Hop,
     /// The recorded result for each KDC.
-    pub recorded: Vec<(KdcMode, Recorded)>,
+    pub recorded: Vec<(KdcMode, ExpectedResult)>,
 }
 
 /// The expected result of a case.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Recorded {
+pub enum ExpectedResult {
     /// Neither a recording nor a document gives the result.
     Unknown,
     /// The result was observed on a real KDC.
-    Observed(Observed),
+    Observed(ObservedResult),
     /// The result is derived from Microsoft's published rules.
-    Published(Published),
+    Published(DocumentedResult),
 }
 
 /// The result of a test case, as observed on a real KDC.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Observed {
+pub struct ObservedResult {
     /// Whether the double hop succeeded.
     pub ok: bool,
     /// The delegation mechanism that the middle service used.
     pub mechanism: Option<Mechanism>,
-    /// The step that failed, if any.
+    /// The Kerberos exchange that failed on the real KDC, if any.
     pub failed_step: Option<StepKind>,
     /// The name of the error at the failed step.
     pub error: Option<String>,
@@ -90,16 +90,16 @@ pub struct ObservedStep {
     pub cipher: Option<String>,
 }
 
-/// The result that follows from Microsoft's documents.
+/// The result of a Kerberos test case that follows from Microsoft's documents.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Published {
+pub struct DocumentedResult {
     /// Whether the double hop succeeds.
     pub ok: bool,
-    /// The step that fails, if any.
+    /// The Kerberos exchange that fails according to Microsoft's documents, if any.
     pub failed_step: Option<StepKind>,
     /// The name of the error at the failed step, if the documents state it.
     pub error: Option<String>,
-    /// The extended error, if the documents state one.
+    /// The NTSTATUS code that comes with the Kerberos error, if Microsoft's documents state one.
     pub ntstatus: Option<String>,
     /// The account in the ticket that reaches SQL Server.
     pub sql_sees: Option<String>,
@@ -108,3 +108,23 @@ pub struct Published {
     /// The encryption type of the last ticket, if the documents state it.
     pub cipher: Option<String>,
 }
+
+/// Former name of [`ExpectedResult`].
+#[deprecated(note = "renamed: `ExpectedResult`")]
+#[doc(hidden)]
+pub use self::ExpectedResult as Recorded;
+
+/// Former name of [`ObservedResult`].
+#[deprecated(note = "renamed: `ObservedResult`")]
+#[doc(hidden)]
+pub use self::ObservedResult as Observed;
+
+/// Former name of [`DocumentedResult`].
+#[deprecated(note = "renamed: `DocumentedResult`")]
+#[doc(hidden)]
+pub use self::DocumentedResult as Published;
+
+/// Former name of [`VerificationReport`].
+#[deprecated(note = "renamed: `VerificationReport`")]
+#[doc(hidden)]
+pub use self::VerificationReport as Verified;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::lower::lower_case;
+use super::lower::convert_test_case;
 use super::{Case, CaseTable};
 use crate::document::recorded::RecordedDocument;
 use crate::source::Place;
@@ -29,7 +29,7 @@ pub fn read(name: &str, bytes: Vec<u8>) -> Result<CaseTable, Undecodable> {
         table.cases = document
             .cases
             .iter()
-            .filter_map(|case| lower_case(case, &mut table.complaints, &mut table.notes))
+            .filter_map(|case| convert_test_case(case, &mut table.complaints, &mut table.notes))
             .collect();
         report_duplicate_ids(&table.cases, &mut table.complaints);
     }

@@ -1,7 +1,7 @@
 //! Redacts an SSIS configuration file. It does not use the XML parser, because a damaged file must stay
 //! damaged.
 
-use super::only_line_breaks;
+use super::keep_only_line_breaks;
 use super::pieces::NameKind;
 use super::stand_ins::Pseudonyms;
 use super::windows_names::is_typo_of;
@@ -15,19 +15,19 @@ const SSIS_XML_NAMES: [&str; 8] = [
 ];
 
 #[rustfmt::skip]
-const XML_WORDS: [&str; 23] = [
+const GENERIC_XML_WORDS: [&str; 23] = [
     "", "Name", "xml", "version", "1.0", "1.1", "encoding", "standalone", "yes", "no", "true", "false", "DOCTYPE", "xmlns", "xsd",
     "xsi", "type", "nil", "http", "www.w3.org", "2001", "XMLSchema", "XMLSchema-instance",
 ];
 
-pub(super) fn redact_configuration(source: &Source, stand_ins: &mut Pseudonyms) -> String {
+pub(super) fn redact_ssis_configuration(source: &Source, stand_ins: &mut Pseudonyms) -> String {
     let mut copy = String::new();
     let (mut rest, mut last_tag) = (source.text.as_str(), "");
     while !rest.is_empty() {
         if let Some(inside) = rest.strip_prefix("<!--") {
             let (comment, close, after) = split_at_delimiter(inside, "-->");
             let forbidden = if comment.contains("--") { "-- " } else { "" };
-            copy.push_str(&format!("<!-- {forbidden}{}{close}", only_line_breaks(comment)));
+            copy.push_str(&format!("<!-- {forbidden}{}{close}", keep_only_line_breaks(comment)));
             rest = after;
         } else if let Some(inside) = rest.strip_prefix("<![CDATA[") {
             let (text, close, after) = split_at_delimiter(inside, "]]>");
@@ -70,7 +70,7 @@ fn redact_element_text(element: &str, text: &str, stand_ins: &mut Pseudonyms) ->
             stand_ins.redact_text(text, NameKind::Path)
         }
         word if is_known_xml_word(word) || matches!(word, "0" | "1" | "\\") => text.to_owned(),
-        word => text.replacen(word, &(stand_ins.redact_secret(word) + &only_line_breaks(word)), 1),
+        word => text.replacen(word, &(stand_ins.redact_secret(word) + &keep_only_line_breaks(word)), 1),
     }
 }
 
@@ -81,7 +81,7 @@ fn redact_server_name(text: &str, stand_ins: &mut Pseudonyms) -> String {
     stand_ins.redact_text(server, NameKind::Endpoint)
         + semicolon
         + &stand_ins.redact_secret(options)
-        + &only_line_breaks(options)
+        + &keep_only_line_breaks(options)
 }
 
 /// Redacts the text between `<` and `>`.
@@ -102,6 +102,6 @@ fn redact_markup(tag: &str, stand_ins: &mut Pseudonyms) -> String {
 }
 
 fn is_known_xml_word(word: &str) -> bool {
-    XML_WORDS.iter().any(|known| known.eq_ignore_ascii_case(word))
+    GENERIC_XML_WORDS.iter().any(|known| known.eq_ignore_ascii_case(word))
         || SSIS_XML_NAMES.iter().any(|known| is_typo_of(word, known))
 }

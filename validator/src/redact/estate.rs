@@ -7,7 +7,7 @@ use toml_parser::lexer::TokenKind;
 use super::keys::RedactionStrategy;
 use super::pieces::{NameKind, is_standard_name};
 use super::stand_ins::Pseudonyms;
-use super::{format_words, only_line_breaks};
+use super::{format_words, keep_only_line_breaks};
 use crate::document::keys::{Key, TableKind, table_header};
 use crate::document::spelling::normalize_value;
 use crate::syntax::to_toml_string;
@@ -15,23 +15,23 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::{lists, resource_types};
 
 /// A scalar value in an estate, with the table and key that it belongs to.
-pub(super) struct KeyedScalar<'a> {
+pub(super) struct EstateScalar<'a> {
     table: &'a str,
     key: &'a str,
     is_in_list: bool,
     /// Whether the value's key and all enclosing keys are valid estate keys.
-    has_valid_keys: bool,
-    pub(super) tree: &'a Tree,
+    has_valid_key_path: bool,
+    pub(super) value_tree: &'a Tree,
 }
 
-impl KeyedScalar<'_> {
-    pub(super) fn strategy(&self) -> RedactionStrategy {
-        self.known_key().map_or(RedactionStrategy::NumberOrKeyword, RedactionStrategy::for_key)
+impl EstateScalar<'_> {
+    pub(super) fn redaction_strategy(&self) -> RedactionStrategy {
+        self.find_estate_key().map_or(RedactionStrategy::NumberOrKeyword, RedactionStrategy::for_key)
     }
 
     /// Looks up the value's key, falling back to other tables so that a misplaced key is still redacted
     /// correctly.
-    fn known_key(&self) -> Option<Key> {
+    fn find_estate_key(&self) -> Option<Key> {
         TableKind::from_header(self.table)
             .and_then(|table| table.key(self.key))
             .or_else(|| Key::find_in_any_table(self.key))
@@ -39,16 +39,16 @@ impl KeyedScalar<'_> {
 
     /// Returns the normalized value, as rules see it. A single string may expand to a list.
     fn normalized_value(&self) -> Node {
-        let mut tree = self.tree.clone();
+        let mut tree = self.value_tree.clone();
         if self.is_in_list {
-            tree.node = Node::Array(vec![self.tree.clone()]);
+            tree.node = Node::Array(vec![self.value_tree.clone()]);
         }
-        if let Some(key) = self.known_key() {
+        if let Some(key) = self.find_estate_key() {
             normalize_value(key.row(), &mut tree);
         }
         match tree.node {
             // An item that normalizes to nothing is kept, because the comma after it is copied.
-            Node::Array(items) if items.is_empty() && self.is_in_list => self.tree.node.clone(),
+            Node::Array(items) if items.is_empty() && self.is_in_list => self.value_tree.node.clone(),
             plain => plain,
         }
     }
@@ -56,42 +56,42 @@ impl KeyedScalar<'_> {
 
 /// Collects all scalar values of an estate. Names are sorted before the paths that contain them, so that `N1`
 /// becomes `node-1` and not `path-1`.
-pub(super) fn collect_values(estate: &Tree) -> Vec<KeyedScalar<'_>> {
+pub(super) fn collect_scalars(estate: &Tree) -> Vec<EstateScalar<'_>> {
     let mut values = Vec::new();
-    collect_values_below(
-        KeyedScalar { table: "", key: "", is_in_list: false, has_valid_keys: true, tree: estate },
+    collect_nested_scalars(
+        EstateScalar { table: "", key: "", is_in_list: false, has_valid_key_path: true, value_tree: estate },
         &mut values,
     );
-    values.sort_by_key(|value| match value.strategy() {
-        RedactionStrategy::PartByPart(kind) => (kind, value.key != "name"),
+    values.sort_by_key(|value| match value.redaction_strategy() {
+        RedactionStrategy::EachNamePartSeparately(kind) => (kind, value.key != "name"),
         _ => (NameKind::Other, true),
     });
     values
 }
 
-fn collect_values_below<'a>(at: KeyedScalar<'a>, values: &mut Vec<KeyedScalar<'a>>) {
-    match &at.tree.node {
+fn collect_nested_scalars<'a>(at: EstateScalar<'a>, values: &mut Vec<EstateScalar<'a>>) {
+    match &at.value_tree.node {
         Node::Table(entries) => {
             let is_by_resource_type = at.table == "timings" && matches!(at.key, "online" | "offline");
             for (key, tree) in entries {
                 let key = if is_by_resource_type { at.key } else { &key.value };
-                let is_known = at.has_valid_keys && format_words::is_estate_key(key);
-                collect_values_below(
-                    KeyedScalar {
+                let is_known = at.has_valid_key_path && format_words::is_estate_key(key);
+                collect_nested_scalars(
+                    EstateScalar {
                         table: table_header(at.table, at.key),
                         key,
                         is_in_list: false,
-                        has_valid_keys: is_known,
-                        tree,
+                        has_valid_key_path: is_known,
+                        value_tree: tree,
                     },
                     values,
                 );
             }
         }
         Node::Array(items) => {
-            items
-                .iter()
-                .for_each(|tree| collect_values_below(KeyedScalar { is_in_list: true, tree, ..at }, values));
+            items.iter().for_each(|tree| {
+                collect_nested_scalars(EstateScalar { is_in_list: true, value_tree: tree, ..at }, values);
+            });
         }
         _ => values.push(at),
     }
@@ -100,14 +100,14 @@ fn collect_values_below<'a>(at: KeyedScalar<'a>, values: &mut Vec<KeyedScalar<'a
 /// Returns the redacted TOML text. `file_names` maps the path of each referenced file to its new name.
 pub(super) fn redact_estate_text(
     text: &str,
-    values: &[KeyedScalar<'_>],
+    values: &[EstateScalar<'_>],
     file_names: &HashMap<&str, String>,
     stand_ins: &mut Pseudonyms,
 ) -> String {
-    let mut rewriter = TomlRewriter { file_names, pseudonyms: stand_ins };
+    let mut rewriter = TomlRewriter { redacted_file_names: file_names, pseudonyms: stand_ins };
     let mut by_start = HashMap::new();
     for value in values {
-        let span = value.tree.place.span();
+        let span = value.value_tree.place.span();
         by_start.insert(span.start, (span.end, rewriter.redact_value(value, &value.normalized_value())));
     }
 
@@ -117,7 +117,7 @@ pub(super) fn redact_estate_text(
         let span = token.span().start()..token.span().end();
         if let Some((end, redacted)) = by_start.get(&span.start) {
             copy.push_str(redacted);
-            pending_line_breaks.push_str(&only_line_breaks(&text[span.start..*end]));
+            pending_line_breaks.push_str(&keep_only_line_breaks(&text[span.start..*end]));
             done = *end;
         }
         match token.kind() {
@@ -136,7 +136,7 @@ pub(super) fn redact_estate_text(
 }
 
 struct TomlRewriter<'a> {
-    file_names: &'a HashMap<&'a str, String>,
+    redacted_file_names: &'a HashMap<&'a str, String>,
     pseudonyms: &'a mut Pseudonyms,
 }
 
@@ -148,16 +148,16 @@ impl TomlRewriter<'_> {
         let redacted = if format_words::is_estate_key(start)
             || start.is_ascii() && resource_types::display_name(start).is_some()
         {
-            start.to_owned() + &self.pseudonyms.redact_text(rest, NameKind::Type)
+            start.to_owned() + &self.pseudonyms.redact_text(rest, NameKind::ResourceType)
         } else {
-            self.pseudonyms.redact_text(key, NameKind::Type)
+            self.pseudonyms.redact_text(key, NameKind::ResourceType)
         };
         toml_edit::Key::new(redacted).to_string()
     }
 
-    fn redact_value(&mut self, value: &KeyedScalar<'_>, plain: &Node) -> String {
+    fn redact_value(&mut self, value: &EstateScalar<'_>, plain: &Node) -> String {
         let keeps_number =
-            |number: &str| value.has_valid_keys && format_words::is_safe_value(value.key, number);
+            |number: &str| value.has_valid_key_path && format_words::is_safe_to_keep(value.key, number);
         match plain {
             Node::String(text) => to_toml_string(&self.redact_string(value, text)),
             Node::Array(items) => {
@@ -173,37 +173,43 @@ impl TomlRewriter<'_> {
         }
     }
 
-    fn redact_string(&mut self, value: &KeyedScalar<'_>, text: &str) -> String {
-        const SSIS_PROGRAM: &str = "MsDtsSrvr";
+    fn redact_string(&mut self, value: &EstateScalar<'_>, text: &str) -> String {
+        const SSIS_EXECUTABLE_NAME: &str = "MsDtsSrvr";
         let stand_ins = &mut *self.pseudonyms;
-        match value.strategy() {
-            _ if !value.has_valid_keys => stand_ins.redact_secret(text),
-            RedactionStrategy::PartByPart(kind) => stand_ins.redact_text(text, kind),
-            RedactionStrategy::Dependencies if !value.is_in_list => redact_dependencies(text, stand_ins),
-            RedactionStrategy::ObjectName | RedactionStrategy::Dependencies => {
+        match value.redaction_strategy() {
+            _ if !value.has_valid_key_path => stand_ins.redact_secret(text),
+            RedactionStrategy::EachNamePartSeparately(kind) => stand_ins.redact_text(text, kind),
+            RedactionStrategy::DependencyExpression if !value.is_in_list => {
+                redact_dependencies(text, stand_ins)
+            }
+            RedactionStrategy::ObjectName | RedactionStrategy::DependencyExpression => {
                 stand_ins.redact_object_name(text)
             }
-            RedactionStrategy::Volume if text.trim().len() == 1 => text.to_owned(),
-            RedactionStrategy::Volume => stand_ins.redact_text(text, NameKind::Path),
+            RedactionStrategy::DriveOrMountPoint if text.trim().len() == 1 => text.to_owned(),
+            RedactionStrategy::DriveOrMountPoint => stand_ins.redact_text(text, NameKind::Path),
             RedactionStrategy::RegistryKey => stand_ins.redact_registry_key(text),
             RedactionStrategy::FreeText => stand_ins.redact_free_text(text),
             // The program name is kept, because rules recognize SSIS by it.
-            RedactionStrategy::CommandLine if text.to_lowercase().contains(&SSIS_PROGRAM.to_lowercase()) => {
-                format!("{SSIS_PROGRAM}.exe")
+            RedactionStrategy::CommandLine
+                if text.to_lowercase().contains(&SSIS_EXECUTABLE_NAME.to_lowercase()) =>
+            {
+                format!("{SSIS_EXECUTABLE_NAME}.exe")
             }
             RedactionStrategy::CommandLine => stand_ins.redact_secret(text),
-            RedactionStrategy::File { .. } => self.file_names.get(text).cloned().unwrap_or_default(),
-            RedactionStrategy::ServiceClass if is_standard_name(&format!("{text}/"), NameKind::Endpoint) => {
+            RedactionStrategy::File { .. } => self.redacted_file_names.get(text).cloned().unwrap_or_default(),
+            RedactionStrategy::SpnServiceClass
+                if is_standard_name(&format!("{text}/"), NameKind::Endpoint) =>
+            {
                 text.to_owned()
             }
-            RedactionStrategy::ServiceClass => stand_ins.redact_text(text, NameKind::Endpoint),
+            RedactionStrategy::SpnServiceClass => stand_ins.redact_text(text, NameKind::Endpoint),
             RedactionStrategy::SubnetMask if is_subnet_mask(text) => text.to_owned(),
             RedactionStrategy::SubnetMask => stand_ins.redact_object_name(text),
-            RedactionStrategy::NumberOrKeyword if format_words::is_safe_value(value.key, text) => {
+            RedactionStrategy::NumberOrKeyword if format_words::is_safe_to_keep(value.key, text) => {
                 text.to_owned()
             }
             RedactionStrategy::NumberOrKeyword => match text.split_once('@') {
-                Some((state, node)) if format_words::is_safe_value(value.key, state) => {
+                Some((state, node)) if format_words::is_safe_to_keep(value.key, state) => {
                     format!("{state}@{}", stand_ins.redact_text(node, NameKind::Node))
                 }
                 _ => stand_ins.redact_object_name(text),

@@ -19,18 +19,18 @@ use crate::words::{keywords, releases, times};
 
 /// The keywords that redaction keeps although the JSON Schema's descriptions do not mention them in quotes.
 #[rustfmt::skip]
-const EXTRA_KEYWORDS: [&str; 14] = [
+const KEYWORDS_NOT_IN_SCHEMA: [&str; 14] = [
     "PartialOnline", "Partially Online", "Failed", "Pending", "OnlinePending", "OfflinePending", "Synchronize",
     "ReFS", "FAT", "FAT32", "exFAT", "RAW", "CSVFS_NTFS", "CSVFS_ReFS",
 ];
 
-const UNITS: [&str; 10] = ["", "%", "B", "KB", "MB", "GB", "bps", "Kbps", "Mbps", "Gbps"];
+const QUANTITY_UNITS: [&str; 10] = ["", "%", "B", "KB", "MB", "GB", "bps", "Kbps", "Mbps", "Gbps"];
 
 #[derive(Default)]
 struct Allowlist {
     keys: HashSet<String>,
     numeric_keys: HashSet<String>,
-    /// The allowed keywords, normalized with [`keywords::normalized_letters`].
+    /// The allowed keywords, normalized with [`keywords::keyword_comparison_chars`].
     allowed_keywords: HashSet<String>,
 }
 
@@ -47,7 +47,7 @@ static ALLOWLIST: LazyLock<Allowlist> = LazyLock::new(|| {
     }
     // A number is kept only under a key that takes one.
     words.retain(|word| word.contains(char::is_alphabetic));
-    words.extend(EXTRA_KEYWORDS);
+    words.extend(KEYWORDS_NOT_IN_SCHEMA);
     words.extend(VERBS.iter().map(|verb| verb.name));
     words.extend(UserAccountControl::NAMED.map(|(name, _)| name));
     for assumption in ASSUMPTIONS {
@@ -85,7 +85,7 @@ impl Allowlist {
 }
 
 fn normalize_keyword(word: &str) -> String {
-    keywords::normalized_letters(word).collect()
+    keywords::keyword_comparison_chars(word).collect()
 }
 
 /// Returns true if any table of an estate has this key, in callboard's or Microsoft's spelling.
@@ -94,7 +94,7 @@ pub(super) fn is_estate_key(key: &str) -> bool {
 }
 
 /// Whether a normalized value is a keyword, number or date that is safe to keep, and not a user-chosen name.
-pub(super) fn is_safe_value(key: &str, text: &str) -> bool {
+pub(super) fn is_safe_to_keep(key: &str, text: &str) -> bool {
     let is_sql_release = |text| releases::sql_server(text).is_some() && text.len() <= "2008 R2".len();
     match Key::find_in_any_table(key) {
         Some(Key::WindowsServer) => releases::windows(text).is_some_and(|release| release.name() == text),
@@ -117,7 +117,7 @@ pub(super) fn is_safe_value(key: &str, text: &str) -> bool {
 fn is_quantity(text: &str) -> bool {
     let number = text.trim().trim_end_matches(|c: char| c.is_ascii_alphabetic() || c == '%');
     let unit = &text.trim()[number.len()..];
-    let has_unit = UNITS.iter().any(|known| known.eq_ignore_ascii_case(unit));
+    let has_unit = QUANTITY_UNITS.iter().any(|known| known.eq_ignore_ascii_case(unit));
     has_unit && number.trim().replace(',', ".").parse::<f64>().is_ok()
         || keywords::number(text).is_some()
         || keywords::parse_bool(text).is_some()

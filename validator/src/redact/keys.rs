@@ -7,13 +7,13 @@ use crate::document::keys::{Key, StringKind, ValueType};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RedactionStrategy {
     /// Text that is redacted part by part, because parts such as a host or domain also occur elsewhere.
-    PartByPart(NameKind),
+    EachNamePartSeparately(NameKind),
     /// The name of an object in the estate, which is replaced as a whole.
     ObjectName,
-    /// A dependency expression, or one name of a list.
-    Dependencies,
+    /// A dependency expression such as `[a] or [b]`, or one resource name in a list of dependencies.
+    DependencyExpression,
     /// A drive letter or a mount point.
-    Volume,
+    DriveOrMountPoint,
     /// A key below `HKEY_LOCAL_MACHINE`.
     RegistryKey,
     /// Free text that the user wrote.
@@ -23,7 +23,7 @@ pub(super) enum RedactionStrategy {
     /// The path of a file that the estate refers to, with the extension for its copy.
     File { ending: &'static str },
     /// The service class of an SPN, such as `HTTP`, which is kept if Windows defines it.
-    ServiceClass,
+    SpnServiceClass,
     /// A subnet mask, which is kept because it reveals no address.
     SubnetMask,
     /// A number or keyword, which is kept. Any other text is replaced like a name.
@@ -35,37 +35,39 @@ impl RedactionStrategy {
         let form = key.row().value_type;
         let Some(meaning) = form.string_kind() else { return RedactionStrategy::NumberOrKeyword };
         match meaning {
-            _ if form == ValueType::Dependencies => RedactionStrategy::Dependencies,
+            _ if form == ValueType::Dependencies => RedactionStrategy::DependencyExpression,
             StringKind::FreeText => RedactionStrategy::FreeText,
-            StringKind::Secret => RedactionStrategy::CommandLine,
+            StringKind::SecretCommandLine => RedactionStrategy::CommandLine,
             StringKind::RegistryFile => RedactionStrategy::File { ending: ".reg" },
             StringKind::ConfigurationFile => RedactionStrategy::File { ending: ".ini.xml" },
             StringKind::RegistryKey => RedactionStrategy::RegistryKey,
-            StringKind::Volume => RedactionStrategy::Volume,
-            StringKind::ServiceClass => RedactionStrategy::ServiceClass,
+            StringKind::Volume => RedactionStrategy::DriveOrMountPoint,
+            StringKind::SpnServiceClass => RedactionStrategy::SpnServiceClass,
             StringKind::SubnetMask => RedactionStrategy::SubnetMask,
-            StringKind::Node => RedactionStrategy::PartByPart(NameKind::Node),
+            StringKind::Node => RedactionStrategy::EachNamePartSeparately(NameKind::Node),
             StringKind::Host | StringKind::NetworkName | StringKind::IpAddress => {
-                RedactionStrategy::PartByPart(NameKind::Host)
+                RedactionStrategy::EachNamePartSeparately(NameKind::Host)
             }
-            StringKind::Endpoint => RedactionStrategy::PartByPart(NameKind::Endpoint),
-            StringKind::Account | StringKind::AccountList => RedactionStrategy::PartByPart(NameKind::Account),
-            StringKind::Path => RedactionStrategy::PartByPart(NameKind::Path),
-            StringKind::ResourceType => RedactionStrategy::PartByPart(NameKind::Type),
-            StringKind::Domain => RedactionStrategy::PartByPart(NameKind::Domain),
-            StringKind::Site => RedactionStrategy::PartByPart(NameKind::Site),
-            StringKind::Instance => RedactionStrategy::PartByPart(NameKind::Instance),
-            StringKind::Package => RedactionStrategy::PartByPart(NameKind::Package),
+            StringKind::HostEndpoint => RedactionStrategy::EachNamePartSeparately(NameKind::Endpoint),
+            StringKind::Account | StringKind::AccountList => {
+                RedactionStrategy::EachNamePartSeparately(NameKind::Account)
+            }
+            StringKind::Path => RedactionStrategy::EachNamePartSeparately(NameKind::Path),
+            StringKind::ResourceType => RedactionStrategy::EachNamePartSeparately(NameKind::ResourceType),
+            StringKind::Domain => RedactionStrategy::EachNamePartSeparately(NameKind::Domain),
+            StringKind::Site => RedactionStrategy::EachNamePartSeparately(NameKind::Site),
+            StringKind::SqlInstance => RedactionStrategy::EachNamePartSeparately(NameKind::SqlInstance),
+            StringKind::Package => RedactionStrategy::EachNamePartSeparately(NameKind::Package),
             StringKind::Role
             | StringKind::Resource
             | StringKind::Network
-            | StringKind::ObjectName
+            | StringKind::OtherObjectName
             | StringKind::Service => RedactionStrategy::ObjectName,
             StringKind::AccountFlag
             | StringKind::FolderRight
             | StringKind::WindowsRelease
             | StringKind::SqlRelease
-            | StringKind::Verb
+            | StringKind::ScriptVerb
             | StringKind::Other => RedactionStrategy::NumberOrKeyword,
         }
     }

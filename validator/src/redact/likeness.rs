@@ -14,7 +14,8 @@ use crate::words::names::folded;
 pub struct CopyFidelity {
     /// The number of findings in the original estate.
     pub findings: usize,
-    /// The codes of the rules whose findings differ in number or severity.
+    /// The codes of the validation rules whose findings differ in number or severity between the original and
+    /// the redacted copy.
     pub rules_that_differ: Vec<&'static str>,
     /// Whether the pseudonyms sort like the original names. Name order breaks ties in a simulation.
     pub has_same_order: bool,

@@ -44,11 +44,11 @@ pub const ESTATE: &str = "estate.toml";
 /// An anonymized copy of an estate, with the mapping back to the original names.
 #[derive(Debug, Clone)]
 pub struct Redaction {
-    /// The redacted [`ESTATE`] and the files that it refers to, all in one folder.
+    /// The redacted estate, named [`ESTATE`], and the files that it refers to, all in one folder.
     pub files: MemoryFiles,
     /// The mapping from pseudonyms to original names, which must not be shared.
     pub private_list: PrivateList,
-    /// How closely the findings and name order of the copy match the original.
+    /// How closely the redacted copy matches the original in its findings and in the sort order of its names.
     pub likeness: CopyFidelity,
 }
 
@@ -58,26 +58,26 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
     let original = check::estate(files, name);
     let mut reader = Reader::new(files);
     let Some(tree) = read_estate_tree(name, &mut reader) else { return Err(Box::new(original)) };
-    let values = estate::collect_values(&tree);
+    let values = estate::collect_scalars(&tree);
     let attached: Vec<(&str, &str, Option<SourceId>)> = values
         .iter()
         .filter_map(|value| {
-            let RedactionStrategy::File { ending } = value.strategy() else { return None };
-            let path = names::path(value.tree.text()?);
-            Some((path, ending, reader.text(&resolve(name, path), Some(value.tree.place))))
+            let RedactionStrategy::File { ending } = value.redaction_strategy() else { return None };
+            let path = names::path(value.value_tree.text()?);
+            Some((path, ending, reader.text(&resolve(name, path), Some(value.value_tree.place))))
         })
         .collect();
 
     let mut stand_ins = Pseudonyms::avoiding_words_in(&reader.sources);
     stand_ins.record_replacement(ESTATE, file_name(name));
-    stand_ins.preserve_networks(&tree);
+    stand_ins.preserve_network_membership(&tree);
     order::assign_ordered_pseudonyms(&tree, &mut stand_ins);
     let mut by_location = HashMap::new();
     let mut file_names = HashMap::new();
     let mut to_copy = Vec::new();
     for (path, ending, source) in attached {
         let new_name = by_location.entry(resolve(name, path)).or_insert_with(|| {
-            let new_name = stand_ins.next_unused("file") + ending;
+            let new_name = stand_ins.next_unused_pseudonym("file") + ending;
             stand_ins.record_replacement(&new_name, path);
             to_copy.extend(source.map(|source| (new_name.clone(), source)));
             new_name
@@ -92,9 +92,9 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
         estate::redact_estate_text(text, &values, &file_names, &mut stand_ins).into_bytes(),
     );
     for (new_name, source) in to_copy {
-        copy.0.insert(new_name, redact_attached_file(source, reader.sources.get(source), &mut stand_ins));
+        copy.0.insert(new_name, redact_referenced_file(source, reader.sources.get(source), &mut stand_ins));
     }
-    let private_list = stand_ins.into_private_list();
+    let private_list = stand_ins.into_pseudonym_mapping();
     let likeness = CopyFidelity::compare(&original, &check::estate(&copy, ESTATE), &private_list);
     Ok(Redaction { files: copy, private_list, likeness })
 }
@@ -107,11 +107,11 @@ fn read_estate_tree(name: &str, reader: &mut Reader<'_>) -> Option<Tree> {
 
 /// Redacts a registry export or SSIS configuration file. The encoding is kept, because it decides whether
 /// SSIS can read the file.
-fn redact_attached_file(id: SourceId, source: &Source, stand_ins: &mut Pseudonyms) -> Vec<u8> {
+fn redact_referenced_file(id: SourceId, source: &Source, stand_ins: &mut Pseudonyms) -> Vec<u8> {
     let text = if recognition::looks_like_registry_export(&source.text) {
         registry::redact_registry_export(id, &source.text, stand_ins)
     } else if recognition::looks_like_ssis_configuration(&source.text) {
-        configuration::redact_configuration(source, stand_ins)
+        configuration::redact_ssis_configuration(source, stand_ins)
     } else if source.text.trim().is_empty() {
         String::new()
     } else {
@@ -121,6 +121,6 @@ fn redact_attached_file(id: SourceId, source: &Source, stand_ins: &mut Pseudonym
 }
 
 /// Returns only the line breaks of a text, so that dropping it preserves line numbers.
-fn only_line_breaks(text: &str) -> String {
+fn keep_only_line_breaks(text: &str) -> String {
     text.matches(['\r', '\n']).collect()
 }

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use super::pieces::{NameKind, SEPARATORS, TextPart, is_standard_name, split_into_parts};
+use super::pieces::{NAME_SEPARATORS, NameKind, TextPart, is_standard_name, split_into_parts};
 use super::stand_ins::Pseudonyms;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::folded;
@@ -26,13 +26,13 @@ pub(super) fn assign_ordered_pseudonyms(estate: &Tree, stand_ins: &mut Pseudonym
     let (mut lower, mut rank) = ("", 0);
     for run in sorted.split_inclusive(|(_, chosen)| chosen.is_none()) {
         let upper = run.last().filter(|(_, chosen)| chosen.is_none()).map(|(name, _)| name.as_str());
-        let start = sort_prefix_between(lower, upper);
+        let start = prefix_sorting_between(lower, upper);
         for (name, word) in run.iter().filter_map(|(_, chosen)| *chosen) {
             rank += 1;
             let mut candidates =
                 (0..).map(|extra| format!("{start}{rank:0digits$}{}-{word}", "x".repeat(extra)));
             let stand_in =
-                candidates.find(|one| !stand_ins.is_reserved(one)).expect("there is no end to them");
+                candidates.find(|one| !stand_ins.occurs_in_original(one)).expect("there is no end to them");
             stand_ins.assign_pseudonym(name, stand_in);
         }
         lower = upper.unwrap_or_default();
@@ -48,7 +48,7 @@ fn sorted_names(estate: &Tree) -> SortedNames<'_> {
     }
     for resource in array_of_tables(estate, "resource") {
         names.extend([
-            (resource.get("name"), resource_pseudonym_word(resource)),
+            (resource.get("name"), pseudonym_word_for_resource_type(resource)),
             (resource.get("service-name"), "service"),
         ]);
     }
@@ -62,7 +62,7 @@ fn sorted_names(estate: &Tree) -> SortedNames<'_> {
         let Some(name) = name.and_then(Tree::text).map(str::trim).filter(|name| !name.is_empty()) else {
             continue;
         };
-        let (name, word) = match split_setup_name(name) {
+        let (name, word) = match split_sql_setup_name(name) {
             Some((start, own)) => {
                 sorted.insert(folded(start), None);
                 (own, "name")
@@ -83,7 +83,7 @@ fn array_of_tables<'a>(parent: &'a Tree, key: &str) -> &'a [Tree] {
     }
 }
 
-fn resource_pseudonym_word(resource: &Tree) -> &'static str {
+fn pseudonym_word_for_resource_type(resource: &Tree) -> &'static str {
     match ResourceType::named(resource.get("type").and_then(Tree::text).unwrap_or_default()) {
         ResourceType::PhysicalDisk => "disk",
         ResourceType::IpAddress => "address",
@@ -96,21 +96,21 @@ fn resource_pseudonym_word(resource: &Tree) -> &'static str {
 
 /// Splits a name that SQL Server Setup generates, such as `SQL Server (SALES)` or `MSSQL$SALES`, into its
 /// fixed prefix and the user's part.
-fn split_setup_name(name: &str) -> Option<(&str, &str)> {
+fn split_sql_setup_name(name: &str) -> Option<(&str, &str)> {
     let (start, rest) = name.split_at(name.find(['(', '$'])? + 1);
     let own = if start.ends_with('(') { rest.strip_suffix(')')? } else { rest };
     let is_one_piece = matches!(
         split_into_parts(own, NameKind::Other)[..],
-        [TextPart::UserChosen(..) | TextPart::Standard(_)]
+        [TextPart::UserChosenName(..) | TextPart::PunctuationOrStandardName(_)]
     );
     (is_one_piece && own.contains(char::is_alphanumeric) && is_standard_name(start, NameKind::Other))
         .then_some((start, own))
 }
 
-/// Finds the shortest prefix that sorts between two kept names, whatever digits follow it. It reveals nothing
-/// about replaced names.
-fn sort_prefix_between(lower: &str, upper: Option<&str>) -> String {
-    let stem = lower.split(SEPARATORS).next().unwrap_or_default();
+/// Finds the shortest pseudonym prefix that sorts between two names that redaction leaves unchanged, whatever
+/// digits follow it. It reveals nothing about replaced names.
+fn prefix_sorting_between(lower: &str, upper: Option<&str>) -> String {
+    let stem = lower.split(NAME_SEPARATORS).next().unwrap_or_default();
     let fits = |start: &String| {
         *lower < *format!("{start}0") && upper.is_none_or(|upper| *format!("{start}:") < *upper)
     };

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::only_line_breaks;
+use super::keep_only_line_breaks;
 use super::pieces::{NameKind, is_standard_name};
 use super::stand_ins::Pseudonyms;
 use crate::artefact::registry_export::{
@@ -13,7 +13,8 @@ use crate::survey::keys;
 
 pub(super) fn redact_registry_export(id: SourceId, text: &str, stand_ins: &mut Pseudonyms) -> String {
     let (export, _) = registry_export::read(id, text);
-    let mut copy = ExportRewriter { original: text, copied_up_to: 0, output: String::new() };
+    let mut copy =
+        RegistryExportRewriter { original_text: text, copied_byte_count: 0, output: String::new() };
     for key in &export.keys {
         let path = key.path.place.span();
         copy.replace_span(path.clone(), &stand_ins.redact_registry_key(&text[path]));
@@ -29,7 +30,11 @@ pub(super) fn redact_registry_export(id: SourceId, text: &str, stand_ins: &mut P
             let is_path = keys::looks_like_ssis_key(&key.path.value)
                 && value.name.as_ref().is_none_or(|name| is_standard_name(&name.value, NameKind::Path));
             let span = value.data.place.span();
-            let mut data = DataRedactor { version: export.version, is_path, pseudonyms: stand_ins };
+            let mut data = RegistryValueRedactor {
+                export_format_version: export.version,
+                is_path,
+                pseudonyms: stand_ins,
+            };
             copy.replace_span(span.clone(), &data.redact_data(&value.data.value, &text[span]));
         }
     }
@@ -37,17 +42,17 @@ pub(super) fn redact_registry_export(id: SourceId, text: &str, stand_ins: &mut P
     copy.output
 }
 
-struct ExportRewriter<'a> {
-    original: &'a str,
-    copied_up_to: usize,
+struct RegistryExportRewriter<'a> {
+    original_text: &'a str,
+    copied_byte_count: usize,
     output: String,
 }
 
-impl ExportRewriter<'_> {
+impl RegistryExportRewriter<'_> {
     /// Writes `redacted` in place of `span`. Of the text before it, punctuation is kept, comments are
     /// dropped, and unparsed lines are masked.
     fn replace_span(&mut self, span: Range<usize>, redacted: &str) {
-        for line in self.original[self.copied_up_to..span.start].split_inclusive('\n') {
+        for line in self.original_text[self.copied_byte_count..span.start].split_inclusive('\n') {
             let content = line.split([';', '\r', '\n']).next().unwrap_or_default();
             let rest = content.trim_start_matches(['[', ']', '-', '@', '=', ' ', '\t', '\u{feff}', '\u{1a}']);
             self.output.push_str(&content[..content.len() - rest.len()]);
@@ -56,24 +61,24 @@ impl ExportRewriter<'_> {
             } else {
                 "unreadable"
             });
-            self.output.push_str(&only_line_breaks(line));
+            self.output.push_str(&keep_only_line_breaks(line));
         }
         self.output.push_str(redacted);
-        if only_line_breaks(redacted).is_empty() {
-            self.output.push_str(&only_line_breaks(&self.original[span.clone()]));
+        if keep_only_line_breaks(redacted).is_empty() {
+            self.output.push_str(&keep_only_line_breaks(&self.original_text[span.clone()]));
         }
-        self.copied_up_to = span.end;
+        self.copied_byte_count = span.end;
     }
 }
 
 /// Redacts the data of a registry value.
-struct DataRedactor<'a> {
-    version: HeaderVersion,
+struct RegistryValueRedactor<'a> {
+    export_format_version: HeaderVersion,
     is_path: bool,
     pseudonyms: &'a mut Pseudonyms,
 }
 
-impl DataRedactor<'_> {
+impl RegistryValueRedactor<'_> {
     fn redact_data(&mut self, data: &ExportedData, written: &str) -> String {
         match data {
             // The original escaping is kept, because a backslash that is not doubled is a finding.
@@ -87,7 +92,7 @@ impl DataRedactor<'_> {
             }
             ExportedData::Dword(number) => format!("dword:{number:08x}"),
             ExportedData::Binary { kind, bytes } => {
-                format_hex_value(*kind, &(self.pseudonyms.secret_number(bytes) as u64).to_le_bytes())
+                format_hex_value(*kind, &(self.pseudonyms.id_for_secret(bytes) as u64).to_le_bytes())
             }
             ExportedData::Deleted => "-".to_owned(),
         }
@@ -104,7 +109,7 @@ impl DataRedactor<'_> {
 
     fn redact_strings_as_hex(&mut self, kind: u32, texts: &[String]) -> String {
         let joined: String = texts.iter().map(|text| self.redact_string(text) + "\0").collect();
-        let bytes = match self.version {
+        let bytes = match self.export_format_version {
             HeaderVersion::Version5 => joined.encode_utf16().flat_map(u16::to_le_bytes).collect(),
             HeaderVersion::Regedit4 => encoding_rs::WINDOWS_1252.encode(&joined).0.into_owned(),
         };

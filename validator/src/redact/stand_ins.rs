@@ -17,10 +17,10 @@ pub(super) struct Pseudonyms {
     /// Maps each lowercase name to its pseudonym.
     by_name: HashMap<String, String>,
     by_free_text: HashMap<String, String>,
-    secret_numbers: HashMap<Vec<u8>, usize>,
-    addresses: AddressAllocator,
+    ids_by_secret: HashMap<Vec<u8>, usize>,
+    address_allocator: AddressAllocator,
     /// Words in the original files that look like pseudonyms. Using one as a pseudonym would leak it.
-    reserved_words: HashSet<String>,
+    lookalike_words_in_original: HashSet<String>,
     counts_by_prefix: HashMap<&'static str, usize>,
     replacements: Vec<Replacement>,
 }
@@ -30,18 +30,19 @@ impl Pseudonyms {
         let mut stand_ins = Pseudonyms::default();
         for source in originals.iter() {
             let words = source.text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-');
-            stand_ins.reserved_words.extend(words.filter(|word| word.contains('-')).map(folded));
-            stand_ins.addresses.reserve_subnets_in(&source.text);
+            stand_ins.lookalike_words_in_original.extend(words.filter(|word| word.contains('-')).map(folded));
+            stand_ins.address_allocator.reserve_subnets_in(&source.text);
         }
         stand_ins
     }
 
-    /// Keeps addresses inside or outside the networks of an estate, so that the copy has the same findings.
-    pub(super) fn preserve_networks(&mut self, estate: &Tree) {
+    /// Registers the estate's networks. A replacement IP address then lies in a network exactly if its
+    /// original does, so that the copy has the same findings.
+    pub(super) fn preserve_network_membership(&mut self, estate: &Tree) {
         let Some(Node::Array(networks)) = estate.get("network").map(|networks| &networks.node) else {
             return;
         };
-        self.addresses.networks.extend(networks.iter().filter_map(|network| {
+        self.address_allocator.estate_networks.extend(networks.iter().filter_map(|network| {
             Subnet::parse(network.get("address")?.text()?, network.get("address-mask").and_then(Tree::text))
         }));
     }
@@ -51,11 +52,11 @@ impl Pseudonyms {
         let mut redacted = String::new();
         for piece in split_into_parts(text, kind) {
             match piece {
-                TextPart::Standard(given) => redacted.push_str(given),
-                TextPart::UserChosen(name, word) => redacted.push_str(&self.pseudonym_for(name, word)),
-                TextPart::Address(written, address) => {
+                TextPart::PunctuationOrStandardName(given) => redacted.push_str(given),
+                TextPart::UserChosenName(name, word) => redacted.push_str(&self.pseudonym_for(name, word)),
+                TextPart::IpAddress(written, address) => {
                     redacted.push_str(&self.existing_pseudonym(written).unwrap_or_else(|| {
-                        let stand_in = self.addresses.allocate_replacement(address).to_string();
+                        let stand_in = self.address_allocator.allocate_replacement(address).to_string();
                         self.assign_pseudonym(written, stand_in)
                     }));
                 }
@@ -88,18 +89,19 @@ impl Pseudonyms {
     /// Returns the pseudonym of a name. A new one starts with `word`.
     pub(super) fn pseudonym_for(&mut self, name: &str, word: &'static str) -> String {
         self.existing_pseudonym(name).unwrap_or_else(|| {
-            let stand_in = self.next_unused(identifiers::sid_or_guid_prefix(name).unwrap_or(word));
+            let stand_in = self.next_unused_pseudonym(identifiers::sid_or_guid_prefix(name).unwrap_or(word));
             self.assign_pseudonym(name, stand_in)
         })
     }
 
-    /// Replaces free text by a single pseudonym. Blank text stays empty, because that can be a finding.
+    /// Replaces free text by a single pseudonym. Blank text stays empty, because a validation rule may report
+    /// that.
     pub(super) fn redact_free_text(&mut self, text: &str) -> String {
         if text.trim().is_empty() {
             return String::new();
         }
         self.by_free_text.get(text).cloned().unwrap_or_else(|| {
-            let stand_in = self.next_unused("text");
+            let stand_in = self.next_unused_pseudonym("text");
             self.record_replacement(&stand_in, text);
             self.by_free_text.insert(text.to_owned(), stand_in.clone());
             stand_in
@@ -107,17 +109,17 @@ impl Pseudonyms {
     }
 
     /// Returns a number for data that may be a password or key. Equal data get the same number, and are not
-    /// recorded in the private list.
-    pub(super) fn secret_number(&mut self, data: &[u8]) -> usize {
-        let next = self.secret_numbers.len() + 1;
-        *self.secret_numbers.entry(data.to_vec()).or_insert(next)
+    /// recorded in the mapping from pseudonyms to originals.
+    pub(super) fn id_for_secret(&mut self, data: &[u8]) -> usize {
+        let next = self.ids_by_secret.len() + 1;
+        *self.ids_by_secret.entry(data.to_vec()).or_insert(next)
     }
 
     pub(super) fn redact_secret(&mut self, text: &str) -> String {
         if text.is_empty() {
             String::new()
         } else {
-            format!("removed-{}", self.secret_number(text.as_bytes()))
+            format!("removed-{}", self.id_for_secret(text.as_bytes()))
         }
     }
 
@@ -125,18 +127,18 @@ impl Pseudonyms {
         self.by_name.get(&folded(name)).cloned()
     }
 
-    pub(super) fn is_reserved(&self, stand_in: &str) -> bool {
-        self.reserved_words.contains(&folded(stand_in))
+    pub(super) fn occurs_in_original(&self, stand_in: &str) -> bool {
+        self.lookalike_words_in_original.contains(&folded(stand_in))
     }
 
     /// Returns the next unused pseudonym of the form `node-1`, `node-2` and so on.
-    pub(super) fn next_unused(&mut self, word: &'static str) -> String {
-        let digits = if word == identifiers::GUID_PREFIX { 12 } else { 1 };
+    pub(super) fn next_unused_pseudonym(&mut self, word: &'static str) -> String {
+        let digits = if word == identifiers::GUID_PSEUDONYM_PREFIX { 12 } else { 1 };
         loop {
             let count = self.counts_by_prefix.entry(word).or_default();
             *count += 1;
             let stand_in = format!("{word}-{count:0digits$}");
-            if !self.is_reserved(&stand_in) {
+            if !self.occurs_in_original(&stand_in) {
                 return stand_in;
             }
         }
@@ -148,12 +150,12 @@ impl Pseudonyms {
         stand_in
     }
 
-    /// Records a pseudonym and its original in the private list.
+    /// Records a pseudonym and its original name, so that the redaction can be reversed.
     pub(super) fn record_replacement(&mut self, stand_in: &str, original: &str) {
         self.replacements.push(Replacement { stand_in: stand_in.to_owned(), original: original.to_owned() });
     }
 
-    pub(super) fn into_private_list(self) -> PrivateList {
+    pub(super) fn into_pseudonym_mapping(self) -> PrivateList {
         PrivateList::new(self.replacements)
     }
 }

@@ -3,15 +3,15 @@
 use std::collections::HashSet;
 use std::sync::LazyLock;
 
-use callboard_sim::model::version::LITERALS;
+use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
-use super::pieces::SEPARATORS;
+use super::pieces::NAME_SEPARATORS;
 use crate::words::accounts::{BUILT_IN_ACCOUNTS, BUILT_IN_DOMAINS, DOMAIN_USERS_NAMES};
 use crate::words::names::folded;
 use crate::words::resource_types::{ResourceType, TYPE_NAME_SYNONYMS};
 
 #[rustfmt::skip]
-const CLUSTER_NAMES: &[&str] = &[
+const STANDARD_CLUSTER_OBJECT_NAMES: &[&str] = &[
     "Cluster Group", "Clustergruppe", "Groupe du cluster", "Available Storage", "Cluster Name", "Cluster IP Address",
     "Storage Qos Resource", "Virtual Machine Cluster WMI", "Virtual Machine Configuration", "Virtual Machine Replication Broker",
     "Generic Script", "Storage Pool", "Storage QoS Policy Manager", "Storage Replica", "Scale Out File Server", "Health Service",
@@ -20,14 +20,14 @@ const CLUSTER_NAMES: &[&str] = &[
 ];
 
 #[rustfmt::skip]
-const SERVICE_NAMES: &[&str] = &[
+const STANDARD_SERVICE_NAMES: &[&str] = &[
     "ClusSvc", "MSSQL", "MSSQLSERVER", "SQLAgent", "SQLSERVERAGENT", "SQLBrowser", "SQLTELEMETRY", "MSOLAP",
     "MSSQLServerOLAPService", "MSSQLSvc", "RestrictedKrbHost", "MSServerCluster", "MSClusterVirtualServer", "TERMSRV", "WSMAN",
     "MSServerClusterMgmtAPI", "Integration Services", "SQL Server Integration Services", "MSDB", "File System", "local", "localhost",
     "MSOLAPSvc", "MSOLAPDisco",
 ];
 
-const ACCOUNT_NAMES: &[&str] = &[
+const STANDARD_ACCOUNT_NAMES: &[&str] = &[
     "NT SERVICE",
     "Protected Users",
     "Domain Admins",
@@ -38,13 +38,13 @@ const ACCOUNT_NAMES: &[&str] = &[
 ];
 
 #[rustfmt::skip]
-const PATH_NAMES: &[&str] = &[
+const STANDARD_PATH_COMPONENTS: &[&str] = &[
     "Program Files", "x86", "ProgramFiles", "ProgramW6432", "ProgramData", "SystemDrive", "SystemRoot", "Windows", "System32",
     "ClusterStorage", "DTS", "Binn", "Packages", "MsDtsSrvr", "ini", "xml", "exe", "txt", "dtsx", "?",
 ];
 
 #[rustfmt::skip]
-const REGISTRY_NAMES: &[&str] = &[
+const STANDARD_REGISTRY_NAMES: &[&str] = &[
     "HKEY_LOCAL_MACHINE", "HKEY_CURRENT_USER", "HKEY_USERS", "HKEY_CLASSES_ROOT", "HKLM", "HKCU", "HKU", "HKCR", "HKCC",
     "Computer", "Registry", "Wow6432Node", "CurrentControlSet", "CurrentVersion", "Services", "Parameters", "Setup", "DTSPath",
     "Default", "ServiceConfig", "ServiceConfigurationFile", "MSSQL10_50", "Providers", "SuperSocketNetLib", "LoginMode",
@@ -53,7 +53,7 @@ const REGISTRY_NAMES: &[&str] = &[
 ];
 
 /// Prefixes of names that Windows numbers automatically, such as `Cluster Disk 3`.
-const NUMBERED_PREFIXES: [&str; 7] = [
+const AUTO_NUMBERED_NAME_PREFIXES: [&str; 7] = [
     "cluster disk ",
     "cluster network ",
     "cluster pool ",
@@ -67,28 +67,37 @@ const NUMBERED_PREFIXES: [&str; 7] = [
 const OFTEN_MISTYPED_NAMES: [&str; 3] = ["ServiceConfigFile", "Microsoft SQL Server", "MsDtsSrvr"];
 
 static STANDARD_NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
-    let mut names = [CLUSTER_NAMES, SERVICE_NAMES, ACCOUNT_NAMES, PATH_NAMES, REGISTRY_NAMES].concat();
+    let mut names = [
+        STANDARD_CLUSTER_OBJECT_NAMES,
+        STANDARD_SERVICE_NAMES,
+        STANDARD_ACCOUNT_NAMES,
+        STANDARD_PATH_COMPONENTS,
+        STANDARD_REGISTRY_NAMES,
+    ]
+    .concat();
     names.extend(TYPE_NAME_SYNONYMS.concat());
     names.extend(ResourceType::NAMED.map(|(_, name)| name));
-    names.extend(LITERALS.iter().flat_map(|row| [row.number, row.service_name, row.configuration_key]));
+    names.extend(
+        SSIS_RELEASE_NAMES.iter().flat_map(|row| [row.number, row.service_name, row.configuration_key]),
+    );
     let accounts = [&BUILT_IN_ACCOUNTS.concat()[..], &BUILT_IN_DOMAINS, &DOMAIN_USERS_NAMES].concat();
-    let pieces = names.iter().chain(&accounts).flat_map(|name| name.split(SEPARATORS)).map(folded);
+    let pieces = names.iter().chain(&accounts).flat_map(|name| name.split(NAME_SEPARATORS)).map(folded);
     pieces.chain(accounts.iter().map(|name| folded(name).replace(' ', ""))).collect()
 });
 
 /// Whether a part of a text is a standard Windows or SQL Server name.
-pub(super) fn is_standard_part(piece: &str) -> bool {
+pub(super) fn is_standard_name_part(piece: &str) -> bool {
     let piece = folded(piece);
     let is_count = |digits: &str| digits.len() <= 3 && digits.parse::<u16>().is_ok();
     STANDARD_NAMES.contains(&piece)
-        || NUMBERED_PREFIXES.iter().any(|start| piece.strip_prefix(start).is_some_and(is_count))
+        || AUTO_NUMBERED_NAME_PREFIXES.iter().any(|start| piece.strip_prefix(start).is_some_and(is_count))
         || ["s-1-5-32-", "s-1-5-", "s-1-3-"].iter().any(|sid| piece.strip_prefix(sid).is_some_and(is_count))
         || OFTEN_MISTYPED_NAMES.iter().any(|name| is_typo_of(&piece, name))
-        || LITERALS.iter().any(|row| is_typo_of(&piece, row.service_name))
+        || SSIS_RELEASE_NAMES.iter().any(|row| is_typo_of(&piece, row.service_name))
 }
 
 /// Whether a text is a known resource type with at most one typo.
-pub(super) fn is_mistyped_type(piece: &str) -> bool {
+pub(super) fn resembles_resource_type(piece: &str) -> bool {
     ResourceType::NAMED.iter().any(|(_, name)| is_typo_of(piece, name))
 }
 

@@ -1,7 +1,7 @@
 //! CLU011: every node, role, resource and client must have a unique name.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:054"],
     page: include_str!("ambiguous_name.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/a-resource-without-a-name.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/a-resource-without-a-name.toml"),
     checks: &[Check::Estate(check_unique_names)],
 };
 

@@ -2,7 +2,7 @@
 
 use crate::artefact::service_configuration::FolderKind;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::paths::{PathKind, unc_host};
 use crate::survey::{ResourceType, Survey, same_name};
 
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["seed:038", "ssis:S-16", "ssis:F-06", "delegation:D-51"],
     page: include_str!("another_second_hop.md"),
-    harm: Harm::Scenario("scenarios/validation/another-second-hop.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/another-second-hop.toml"),
     checks: &[Check::Estate(check_remote_package_folders)],
 };
 

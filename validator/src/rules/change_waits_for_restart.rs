@@ -1,7 +1,7 @@
 //! SSIS025: SSIS should be restarted right after its configuration changes.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::paths::canonical;
 use crate::survey::script::{Line, ResourceTracker, Script, Step};
 use crate::survey::{Survey, keys};
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["tension:T14", "ssis:S-15"],
     page: include_str!("change_waits_for_restart.md"),
-    harm: Harm::Scenario("scenarios/ssis/configuration-file/s26-edited-not-restarted.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s26-edited-not-restarted.toml"),
     checks: &[Check::Steps(check_restart_after_change)],
 };
 
@@ -24,7 +24,7 @@ fn check_restart_after_change(survey: &Survey, script: &Script, findings: &mut F
         let mut tracker = ResourceTracker::new(survey, ssis);
         for (position, line) in script.lines.iter().enumerate() {
             tracker.apply_step(survey, &line.step);
-            let Some(what) = changed_configuration(survey, ssis, tracker.owner, &line.step) else { continue };
+            let Some(what) = edited_file_or_key(survey, ssis, tracker.owner, &line.step) else { continue };
             if tracker.is_online && !is_restarted_later(survey, ssis, &script.lines[position + 1..]) {
                 let message = format!(
                     "`{what}` changes while `{name}` runs, and takes effect only at the next restart or failover"
@@ -38,7 +38,7 @@ fn check_restart_after_change(survey: &Survey, script: &Script, findings: &mut F
 }
 
 /// Returns the configuration file or registry entry that a step changes for an SSIS resource, if any.
-fn changed_configuration(survey: &Survey, ssis: usize, owner: Option<usize>, step: &Step) -> Option<String> {
+fn edited_file_or_key(survey: &Survey, ssis: usize, owner: Option<usize>, step: &Step) -> Option<String> {
     match step {
         Step::FileEdit { path, .. } => {
             let edited = canonical(path);

@@ -1,7 +1,7 @@
 //! DEL003: a client on a cluster node should expect a double hop after a failover.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:041"],
     page: include_str!("client_on_server.md"),
-    harm: Harm::None("the finding is only information"),
+    harm: HarmDemonstration::None("the finding is only information"),
     checks: &[Check::Estate(check_clients_on_nodes)],
 };
 

@@ -4,7 +4,7 @@ use callboard_sim::model::service::CLUSTER_SERVICE;
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -15,7 +15,9 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["wsfc:W-NODE-03"],
     page: include_str!("cluster_service_not_automatic.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/splits/a-disabled-cluster-service.toml"),
+    harm: HarmDemonstration::Scenario(
+        "scenarios/failures-and-recovery/splits/a-disabled-cluster-service.toml",
+    ),
     checks: &[Check::Estate(check_cluster_service_startup)],
 };
 

@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Secondary,
     sources: &["wsfc:W-GS-07"],
     page: include_str!("clustered_service_starts_by_itself.md"),
-    harm: Harm::None("the effect of two running copies depends on the service"),
+    harm: HarmDemonstration::None("the effect of two running copies depends on the service"),
     checks: &[Check::Estate(check_service_startup_type)],
 };
 

@@ -1,7 +1,7 @@
 //! SSIS001: SSIS should run outside the cluster, as Microsoft recommends.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:005", "seed:006", "ssis:S-01"],
     page: include_str!("clustered_ssis_service.md"),
-    harm: Harm::Scenario("scenarios/ssis/failover/s01-same-group-failover.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/failover/s01-same-group-failover.toml"),
     checks: &[Check::Estate(check_ssis_is_clustered)],
 };
 

@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::paths::{PathKind, canonical};
 use crate::survey::ssis::ConfigurationValue;
@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:064", "seed:067", "seed:030", "ssis:S-11", "ssis:F-06"],
     page: include_str!("configuration_file_off_group_disk.md"),
-    harm: Harm::Scenario("scenarios/ssis/configuration-file/s12a-file-on-a-local-disk.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s12a-file-on-a-local-disk.toml"),
     checks: &[Check::Estate(check_configuration_location), Check::NeedsEstateForRegistry],
 };
 

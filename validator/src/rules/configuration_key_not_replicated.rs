@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateEdit};
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, keys};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:063", "ssis:S-10"],
     page: include_str!("configuration_key_not_replicated.md"),
-    harm: Harm::Scenario("scenarios/ssis/registry-key/s09-key-not-replicated.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/registry-key/s09-key-not-replicated.toml"),
     checks: &[Check::Estate(check_configuration_checkpoint), Check::NeedsEstateForRegistry],
 };
 
@@ -29,7 +29,7 @@ fn check_configuration_checkpoint(survey: &Survey, findings: &mut Findings<'_>) 
             continue;
         };
         let is_ssis_key = |key: &str| {
-            keys::looks_like_ssis_key(key) || keys::checkpoint_covers(key, profile.configuration_key)
+            keys::looks_like_ssis_key(key) || keys::checkpoint_covers_key(key, profile.configuration_key)
         };
         if survey.checkpoints_of(resource).any(|checkpoint| is_ssis_key(&checkpoint.key.value)) {
             continue;

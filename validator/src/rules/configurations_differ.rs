@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::FolderKind;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Artefacts, Check, Harm, Rule};
+use crate::rules::rule::{Check, FilesWithoutEstate, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::Survey;
 use crate::survey::server_names::split_server_name;
@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ssis:D-16"],
     page: include_str!("configurations_differ.md"),
-    harm: Harm::None("a service outside the cluster does not fail over"),
+    harm: HarmDemonstration::None("a service outside the cluster does not fail over"),
     checks: &[Check::Estate(check_node_configurations), Check::Together(check_files_without_estate)],
 };
 
@@ -26,11 +26,11 @@ fn check_node_configurations(survey: &Survey, findings: &mut Findings<'_>) {
     if !survey.ssis_resources().is_empty() {
         return;
     }
-    let mut known: Vec<ListedInstances<'_>> = Vec::new();
+    let mut known: Vec<ConfiguredSqlInstances<'_>> = Vec::new();
     for node in survey.ssis_nodes() {
         let name = &survey.nodes[node].name;
         match survey.stand_alone_configuration(node) {
-            Some(file) => known.push(ListedInstances::new(&name.value, file.place(), file)),
+            Some(file) => known.push(ConfiguredSqlInstances::new(&name.value, file.place(), file)),
             None => {
                 findings.not_checked(
                     &name.value,
@@ -44,42 +44,43 @@ fn check_node_configurations(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Compares configuration files given without an estate, as if they came from the nodes of one cluster.
-fn check_files_without_estate(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
-    let known: Vec<ListedInstances<'_>> = artefacts
+fn check_files_without_estate(artefacts: &FilesWithoutEstate<'_>, findings: &mut Findings<'_>) {
+    let known: Vec<ConfiguredSqlInstances<'_>> = artefacts
         .configurations
         .iter()
         .filter(|file| file.configuration.is_some())
-        .map(|file| ListedInstances::new(&file.name, file.place(), file))
+        .map(|file| ConfiguredSqlInstances::new(&file.name, file.place(), file))
         .collect();
     report_missing_instances(&known, findings);
 }
 
 /// The SQL Server instances that one node's SSIS configuration lists.
-struct ListedInstances<'a> {
+struct ConfiguredSqlInstances<'a> {
     source_name: &'a str,
-    place: Place,
+    source_location: Place,
     /// The listed SQL Server instances, as a map from the normalized name to its spelling in the file.
     instances: BTreeMap<String, &'a str>,
 }
 
-impl<'a> ListedInstances<'a> {
+impl<'a> ConfiguredSqlInstances<'a> {
     fn new(owner: &'a str, place: Place, file: &'a ConfigurationFile) -> Self {
         let names = file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref());
-        let instances = names.map(|name| (normalized_name(&name.value), name.value.as_str())).collect();
-        ListedInstances { source_name: owner, place, instances }
+        let instances =
+            names.map(|name| (normalized_instance_name(&name.value), name.value.as_str())).collect();
+        ConfiguredSqlInstances { source_name: owner, source_location: place, instances }
     }
 }
 
 /// Normalizes a SQL Server name for comparison.
-fn normalized_name(server_name: &str) -> String {
+fn normalized_instance_name(server_name: &str) -> String {
     let (host, instance) = split_server_name(server_name);
     let instance = instance.map_or(String::new(), |instance| format!("\\{instance}"));
     format!("{host}{instance}").to_lowercase()
 }
 
-fn report_missing_instances(known: &[ListedInstances<'_>], findings: &mut Findings<'_>) {
+fn report_missing_instances(known: &[ConfiguredSqlInstances<'_>], findings: &mut Findings<'_>) {
     for one in known {
-        let lacks = |other: &ListedInstances<'_>| -> Vec<String> {
+        let lacks = |other: &ConfiguredSqlInstances<'_>| -> Vec<String> {
             let missing =
                 other.instances.iter().filter(|(instance, _)| !one.instances.contains_key(*instance));
             missing.map(|(_, written)| format!("`{written}`")).collect()
@@ -95,11 +96,11 @@ fn report_missing_instances(known: &[ListedInstances<'_>], findings: &mut Findin
             missing.join(", "),
             other.source_name
         );
-        let finding = findings.report(one.source_name, one.place, message);
+        let finding = findings.report(one.source_name, one.source_location, message);
         finding.help("use the same file on every node, with one folder for each instance");
         let others = known.iter().filter(|other| !lacks(other).is_empty());
         for other in others.take(MAX_RELATED_FILES) {
-            finding.add_related(other.place, "another configuration");
+            finding.add_related(other.source_location, "another configuration");
         }
     }
 }

@@ -3,7 +3,7 @@
 use callboard_sim::model::version::SqlVersion;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ssis:D-18"],
     page: include_str!("deprecated_service.md"),
-    harm: Harm::None("the service still works"),
+    harm: HarmDemonstration::None("the service still works"),
     checks: &[Check::Estate(check_ssis_deprecation)],
 };
 

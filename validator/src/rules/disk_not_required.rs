@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-07", "wsfc:W-DEP-09"],
     page: include_str!("disk_not_required.md"),
-    harm: Harm::None("an estate does not say on which disk a database is"),
+    harm: HarmDemonstration::None("an estate does not say on which disk a database is"),
     checks: &[Check::Estate(check_disk_dependencies)],
 };
 
@@ -27,7 +27,7 @@ fn check_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
             survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
         // CLU035 reports an instance that depends on no disk.
         let Some(sql) = sql.filter(|sql| survey.depends_on_disk(*sql)) else { continue };
-        let required = required_by_services(survey, role);
+        let required = resources_needed_by_services(survey, role);
         let has_ssis = survey.resources_in(role).any(|one| survey.is_ssis(one));
         // SSIS007 reports a disk that holds packages.
         let has_packages = |disk: usize| has_ssis && !survey.document.resource[disk].value.folder.is_empty();
@@ -52,7 +52,7 @@ fn check_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Returns the resources of a role that are not disks, and all that they depend on.
-fn required_by_services(survey: &Survey, role: usize) -> BTreeSet<usize> {
+fn resources_needed_by_services(survey: &Survey, role: usize) -> BTreeSet<usize> {
     let mut unvisited: Vec<usize> = survey
         .resources_in(role)
         .filter(|one| survey.resources[*one].kind != ResourceType::PhysicalDisk)

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::paths::PathKind;
 use crate::survey::{ResourceType, Survey};
 use crate::syntax::nearest::join_names;
@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["wsfc:W-DISK-01"],
     page: include_str!("disks_outside_the_role.md"),
-    harm: Harm::None("an estate does not say on which disk a database is"),
+    harm: HarmDemonstration::None("an estate does not say on which disk a database is"),
     checks: &[Check::Estate(check_disks_outside_role)],
 };
 

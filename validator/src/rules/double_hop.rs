@@ -1,7 +1,7 @@
 //! DEL001: client computers should reach msdb through SSIS without a double hop.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::server_names::split_server_name;
 
@@ -13,7 +13,9 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:016", "seed:038", "seed:039", "seed:040", "tension:T10", "ssis:S-21"],
     page: include_str!("double_hop.md"),
-    harm: Harm::Scenario("scenarios/ssis/client-access/s03b-third-computer-different-group.toml"),
+    harm: HarmDemonstration::Scenario(
+        "scenarios/ssis/client-access/s03b-third-computer-different-group.toml",
+    ),
     checks: &[Check::Estate(check_double_hop)],
 };
 

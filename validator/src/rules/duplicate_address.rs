@@ -2,7 +2,7 @@
 
 use super::wording::report_duplicate_identifier;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::identifiers::UniqueIdentifierKind;
 
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-IP-01"],
     page: include_str!("duplicate_address.md"),
-    harm: Harm::Scenario("scenarios/validation/duplicate-address.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/duplicate-address.toml"),
     checks: &[Check::Estate(check_duplicate_addresses)],
 };
 

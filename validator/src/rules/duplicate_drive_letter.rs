@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::identifiers::{DuplicateIdentifier, UniqueIdentifierKind};
-use crate::survey::unknown::TableRef;
+use crate::survey::unknown::EstateTableRef;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU033",
@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["wsfc:W-DISK-03"],
     page: include_str!("duplicate_drive_letter.md"),
-    harm: Harm::Scenario("scenarios/validation/duplicate-drive-letter.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/duplicate-drive-letter.toml"),
     checks: &[Check::Estate(check_duplicate_drive_letters)],
 };
 
@@ -50,7 +50,7 @@ fn check_disks_sharing_volume(survey: &Survey, clash: &DuplicateIdentifier, find
         } else if is_together(first) {
             let severity = if wanted.contains(&None) { Severity::Warning } else { Severity::Error };
             (severity, "and they are on one node, so one of them does not get it".to_owned())
-        } else if [disk, other].iter().any(|one| has_unread_owners(survey, *one)) {
+        } else if [disk, other].iter().any(|one| has_unknown_possible_owners(survey, *one)) {
             findings.not_checked(name, SkipReason::Unknown, "`possible-owners` was not read");
             continue;
         } else {
@@ -62,11 +62,11 @@ fn check_disks_sharing_volume(survey: &Survey, clash: &DuplicateIdentifier, find
         findings
             .report(
                 name,
-                clash.places[position],
+                clash.source_locations[position],
                 format!("`{other_name}` and `{name}` both have `{volume}`, {consequence}"),
             )
             .severity(severity)
-            .add_related(clash.places[first], "also used here")
+            .add_related(clash.source_locations[first], "also used here")
             .help("give one disk another drive letter, or give their roles different possible owners");
     }
 }
@@ -77,7 +77,7 @@ fn are_on_same_node(survey: &Survey, disk: usize, other: usize) -> bool {
     survey.shares_group(disk, other) || owner(disk).is_some() && owner(disk) == owner(other)
 }
 
-fn has_unread_owners(survey: &Survey, disk: usize) -> bool {
+fn has_unknown_possible_owners(survey: &Survey, disk: usize) -> bool {
     let mut members = survey.resources[disk].group.into_iter().flat_map(|role| survey.resources_in(role));
-    members.any(|one| survey.is_unknown(TableRef::Resource(one), "possible-owners"))
+    members.any(|one| survey.is_unknown(EstateTableRef::Resource(one), "possible-owners"))
 }

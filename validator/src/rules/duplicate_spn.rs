@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::directory::DeclaredSpn;
 use crate::survey::{Survey, folded, same_name};
 
@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["delegation:D-33"],
     page: include_str!("duplicate_spn.md"),
-    harm: Harm::None("`callboard hop` shows the connections that fall back to NTLM"),
+    harm: HarmDemonstration::None("`callboard hop` shows the connections that fall back to NTLM"),
     checks: &[Check::Estate(check_duplicate_spns)],
 };
 

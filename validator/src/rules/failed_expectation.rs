@@ -1,7 +1,8 @@
-//! EXP001: a run must meet the expectations of its scenario. Reported by the judge of a run.
+//! EXP001: a run must meet the expectations of its scenario. Reported when a finished run is checked against
+//! them.
 
 use crate::finding::{Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
     code: "EXP001",
@@ -11,6 +12,6 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["format"],
     page: include_str!("failed_expectation.md"),
-    harm: Harm::None("the failed run already shows the problem"),
+    harm: HarmDemonstration::None("the failed run already shows the problem"),
     checks: &[Check::Reading],
 };

@@ -5,7 +5,7 @@ use callboard_sim::model::resource::RestartAction;
 use callboard_sim::record::RecordKind;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rehearsed, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun};
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU005",
@@ -15,11 +15,13 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-FO-04", "wsfc:W-FO-05", "wsfc:W-FO-11"],
     page: include_str!("failover_budget_below_drill.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/a-spent-budget-refuses-the-next-failover.toml"),
+    harm: HarmDemonstration::Scenario(
+        "scenarios/failures-and-recovery/a-spent-budget-refuses-the-next-failover.toml",
+    ),
     checks: &[Check::Rehearsal(check_failover_threshold)],
 };
 
-fn check_failover_threshold(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
+fn check_failover_threshold(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {
     let estate = &rehearsed.scenario.estate;
     for (id, group) in estate.groups.pairs() {
         let refused = rehearsed.run.trace.iter().find_map(|record| match record.what {
@@ -45,7 +47,7 @@ fn check_failover_threshold(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'
 
 /// Reports a role with FailoverThreshold 0 and a resource whose RestartAction asks for a failover
 /// (`wsfc:W-FO-11`).
-fn check_zero_threshold(rehearsed: &Rehearsed<'_>, group: &Group, findings: &mut Findings<'_>) {
+fn check_zero_threshold(rehearsed: &ScenarioWithRun<'_>, group: &Group, findings: &mut Findings<'_>) {
     let (estate, survey) = (&rehearsed.scenario.estate, rehearsed.survey);
     let asks = |action: RestartAction| action == RestartAction::RestartNotify;
     let asking = group.resources.iter().find(|resource| asks(estate.resources[**resource].restart_action));

@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-SQL-02"],
     page: include_str!("failures_do_not_count.md"),
-    harm: Harm::Scenario("scenarios/validation/failures-do-not-count.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/failures-do-not-count.toml"),
     checks: &[Check::Estate(check_failure_condition_level)],
 };
 

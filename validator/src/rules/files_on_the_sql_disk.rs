@@ -1,7 +1,7 @@
 //! SSIS029: the disks of SQL Server should not hold other files or shares.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ssis:D-07"],
     page: include_str!("files_on_the_sql_disk.md"),
-    harm: Harm::None("this is advice on disk layout, and causes no failure by itself"),
+    harm: HarmDemonstration::None("this is advice on disk layout, and causes no failure by itself"),
     checks: &[Check::Estate(check_files_on_sql_disks)],
 };
 

@@ -1,7 +1,7 @@
 //! SSIS014: users must have List Folders and Write on the package folder.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::files::FolderFacts;
 use crate::survey::rights::Rights;
 use crate::survey::{ClientFacts, Survey};
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:069", "seed:085", "tension:T9", "ssis:S-14"],
     page: include_str!("folder_rights_missing.md"),
-    harm: Harm::Scenario("scenarios/ssis/package-folder/s13-folder-without-write.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/package-folder/s13-folder-without-write.toml"),
     checks: &[Check::Estate(check_package_folder_rights)],
 };
 

@@ -4,7 +4,7 @@ use callboard_sim::model::version::ssis_versions_of_service;
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:062", "seed:076", "tension:T3", "ssis:S-05"],
     page: include_str!("foreign_service_name.md"),
-    harm: Harm::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
     checks: &[Check::Estate(check_ssis_service_name)],
 };
 

@@ -1,7 +1,7 @@
 //! CLU003: every role should have at least two possible owner nodes.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:057", "wsfc:W-PLC-02"],
     page: include_str!("group_with_one_host.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/group-with-one-host.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/group-with-one-host.toml"),
     checks: &[Check::Estate(check_single_possible_owner)],
 };
 

@@ -2,7 +2,7 @@
 
 use super::wording::AVAILABILITY_GROUP_OWNERS_HELP;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:057", "wsfc:W-PLC-02"],
     page: include_str!("group_without_host.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/a-group-that-no-node-may-own.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/a-group-that-no-node-may-own.toml"),
     checks: &[Check::Estate(check_common_possible_owner)],
 };
 

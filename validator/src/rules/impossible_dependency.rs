@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateEdit};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::dependencies::DependencyProblem;
 
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:058", "wsfc:W-DEP-01", "wsfc:W-DEP-02"],
     page: include_str!("impossible_dependency.md"),
-    harm: Harm::Scenario("scenarios/ssis/dependencies/s08-dependency-across-groups.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/dependencies/s08-dependency-across-groups.toml"),
     checks: &[Check::Estate(check_dependencies)],
 };
 

@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ssis:D-09"],
     page: include_str!("instance_in_the_connect_box.md"),
-    harm: Harm::Scenario("scenarios/validation/instance-in-the-connect-box.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/instance-in-the-connect-box.toml"),
     checks: &[Check::Estate(check_client_server_names)],
 };
 

@@ -1,7 +1,7 @@
 //! CLU031: an IP address must be a host address of its network.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::identifiers::AddressError;
 
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-IP-01"],
     page: include_str!("invalid_address.md"),
-    harm: Harm::Scenario("scenarios/validation/invalid-address.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/invalid-address.toml"),
     checks: &[Check::Estate(check_ip_addresses)],
 };
 
@@ -35,7 +35,7 @@ fn check_ip_addresses(survey: &Survey, findings: &mut Findings<'_>) {
                 format!("`{text}` is not a subnet mask"),
                 "use the mask of its network, such as 255.255.255.0".to_owned(),
             ),
-            AddressError::Reserved => {
+            AddressError::ReservedAddress => {
                 (format!("{text} is a loopback, multicast or broadcast address"), free_address)
             }
             AddressError::NotAHostInSubnet { network, subnet } => (

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, keys};
 
 pub(super) static RULE: Rule = Rule {
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-CHK-10"],
     page: include_str!("key_shared_by_resources.md"),
-    harm: Harm::Scenario("scenarios/validation/key-shared-by-resources.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/key-shared-by-resources.toml"),
     checks: &[Check::Estate(check_shared_checkpoint_keys)],
 };
 
@@ -22,7 +22,7 @@ fn check_shared_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
     // The first checkpoints of two different resources are enough to find a conflict for any later one.
     let mut earlier_by_key = BTreeMap::<String, Vec<usize>>::new();
     for (position, second) in survey.checkpoints.iter().enumerate() {
-        let earlier = earlier_by_key.entry(keys::relative(&second.key.value).to_lowercase()).or_default();
+        let earlier = earlier_by_key.entry(keys::normalize_key(&second.key.value)).or_default();
         let first =
             earlier.iter().map(|at| &survey.checkpoints[*at]).find(|first| first.resource != second.resource);
         if earlier.is_empty() || earlier.len() == 1 && first.is_some() {

@@ -1,16 +1,16 @@
 //! SYN012: an acknowledgement should have a reason and should not have expired.
 
 use crate::finding::codes::SYN012;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN012.code,
+    code: SYN012.rule_code,
     name: "lapsed-acknowledgement",
     severity: SYN012.severity,
     summary: "an acknowledgement should have a reason and should not have expired",
-    grade: SYN012.grade,
-    sources: SYN012.sources,
+    grade: SYN012.evidence_grade,
+    sources: SYN012.documentation_ids,
     page: include_str!("lapsed_acknowledgement.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

@@ -1,16 +1,16 @@
-//! SYN011: a file should use only features of its Windows Server release. Reported by the readers.
+//! SYN011: a file should use only features of its Windows Server release. Reported while the files are read.
 
 use crate::finding::codes::SYN011;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN011.code,
+    code: SYN011.rule_code,
     name: "later-release",
     severity: SYN011.severity,
     summary: "a file should use only features of its Windows Server release",
-    grade: SYN011.grade,
-    sources: SYN011.sources,
+    grade: SYN011.evidence_grade,
+    sources: SYN011.documentation_ids,
     page: include_str!("later_release.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

@@ -5,7 +5,7 @@ use callboard_sim::model::version::WindowsVersion;
 use crate::document::values::Unit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::format_exact_duration;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-SQL-07", "ag:AG-26"],
     page: include_str!("lease_outlasts_heartbeats.md"),
-    harm: Harm::None("callboard does not simulate the moment with two primary replicas"),
+    harm: HarmDemonstration::None("callboard does not simulate the moment with two primary replicas"),
     checks: &[Check::Estate(check_lease_timeout)],
 };
 

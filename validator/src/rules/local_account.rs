@@ -1,7 +1,7 @@
 //! SSIS031: users who connect from a client computer should have domain accounts.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ssis:D-12"],
     page: include_str!("local_account.md"),
-    harm: Harm::None("callboard does not simulate local accounts on other computers"),
+    harm: HarmDemonstration::None("callboard does not simulate local accounts on other computers"),
     checks: &[Check::Estate(check_local_accounts)],
 };
 

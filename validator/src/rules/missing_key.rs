@@ -1,16 +1,16 @@
-//! SYN005: every required key must be present. Reported by the readers.
+//! SYN005: every required key must be present. Reported while the files are read.
 
 use crate::finding::codes::SYN005;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN005.code,
+    code: SYN005.rule_code,
     name: "missing-key",
     severity: SYN005.severity,
     summary: "every required key must be present",
-    grade: SYN005.grade,
-    sources: SYN005.sources,
+    grade: SYN005.evidence_grade,
+    sources: SYN005.documentation_ids,
     page: include_str!("missing_key.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

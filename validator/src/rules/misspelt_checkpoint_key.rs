@@ -1,7 +1,7 @@
 //! SSIS011: the registry checkpoint of SSIS must name the exact key, relative to HKEY_LOCAL_MACHINE.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, keys};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:065", "seed:081", "tension:T15", "ssis:S-10"],
     page: include_str!("misspelt_checkpoint_key.md"),
-    harm: Harm::Scenario("scenarios/ssis/registry-key/s11c-key-that-locates-nothing.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/registry-key/s11c-key-that-locates-nothing.toml"),
     checks: &[Check::Estate(check_ssis_checkpoint_keys)],
 };
 
@@ -22,7 +22,7 @@ fn check_ssis_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
         let Some(profile) = survey.profile_for(resource) else { continue };
         let replicated = survey
             .checkpoints_of(resource)
-            .any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, profile.configuration_key));
+            .any(|checkpoint| keys::checkpoint_covers_key(&checkpoint.key.value, profile.configuration_key));
         for checkpoint in survey.checkpoints_of(resource) {
             let key = &checkpoint.key;
             match keys::classify_checkpoint_key(&key.value, profile.configuration_key) {
@@ -37,9 +37,9 @@ fn check_ssis_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
                         .help(format!("change the checkpoint key to `{}`", profile.configuration_key))
                         .suggest(checkpoint.change_key_edit(profile.configuration_key));
                 }
-                keys::CheckpointKeyMatch::CoversExpected
-                | keys::CheckpointKeyMatch::OtherRelease(_)
-                | keys::CheckpointKeyMatch::Unrelated => {}
+                keys::CheckpointKeyMatch::CoversSsisKey
+                | keys::CheckpointKeyMatch::OtherSqlRelease(_)
+                | keys::CheckpointKeyMatch::UnrelatedToSsis => {}
                 keys::CheckpointKeyMatch::DoubledBackslashes => {
                     let message = format!("the checkpoint key `{}` has doubled backslashes", key.value);
                     findings
@@ -72,7 +72,7 @@ fn check_checkpoint_of_named_value(survey: &Survey, resource: usize, findings: &
     let Some(named) = values.iter().find(|found| found.named) else { return };
     for checkpoint in survey.checkpoints_of(resource) {
         if keys::classify_checkpoint_key(&checkpoint.key.value, profile.configuration_key)
-            == keys::CheckpointKeyMatch::CoversExpected
+            == keys::CheckpointKeyMatch::CoversSsisKey
             && checkpoint.key.value.to_lowercase().ends_with("serviceconfigfile")
         {
             let name = &survey.resources[resource].name.value;

@@ -4,7 +4,7 @@ use callboard_sim::model::promise::CoveredFaults;
 
 use crate::document::estate::PromiseDocument;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::replicas::InstanceRef;
 use crate::words::names::strip_prefix_ignore_case;
@@ -17,13 +17,13 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["ag:AG-09", "ag:AG-10"],
     page: include_str!("modes_contradict_promise.md"),
-    harm: Harm::None("`sweep` shows the faults that break the promise"),
+    harm: HarmDemonstration::None("`sweep` shows the faults that break the promise"),
     checks: &[Check::Estate(check_replica_modes)],
 };
 
 fn check_replica_modes(survey: &Survey, findings: &mut Findings<'_>) {
     for promise in &survey.document.promise {
-        let Some(resource) = promised_availability_group(survey, &promise.value) else { continue };
+        let Some(resource) = availability_group_in_promise(survey, &promise.value) else { continue };
         let Some(faults) = promise.value.after.text().and_then(CoveredFaults::named) else { continue };
         let losses = faults.most.unwrap_or(1);
         let Some((fact, help)) = explain_unkeepable_promise(survey, resource, losses) else { continue };
@@ -35,7 +35,7 @@ fn check_replica_modes(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Returns the availability group with replicas that a promise expects to be online, if any.
-fn promised_availability_group(survey: &Survey, promise: &PromiseDocument) -> Option<usize> {
+fn availability_group_in_promise(survey: &Survey, promise: &PromiseDocument) -> Option<usize> {
     let state = promise.is.text()?.trim();
     let of_resource = || survey.resources[survey.resource(promise.resource.text()?)?].group;
     let role = promise.group.text().and_then(|name| survey.group(name)).or_else(of_resource)?;
@@ -63,9 +63,9 @@ fn explain_unkeepable_promise(
     }
     let required =
         *survey.document.resource[resource].value.required_synchronized_secondaries_to_commit.value()?;
-    let synchronous = survey
-        .replicas_of(resource)
-        .filter(|one| one.modes.is_synchronous() && one.document_index != primary.document_index);
+    let synchronous = survey.replicas_of(resource).filter(|one| {
+        one.availability_and_failover_modes.is_synchronous() && one.document_index != primary.document_index
+    });
     let left = synchronous.count().saturating_sub(losses);
     (left < required as usize).then(|| {
         (

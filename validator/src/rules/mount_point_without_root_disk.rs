@@ -1,7 +1,7 @@
 //! CLU037: a mounted volume should depend on the disk that holds its folder.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::paths::{self, PathKind};
 
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-03"],
     page: include_str!("mount_point_without_root_disk.md"),
-    harm: Harm::None("the folders of mounted volumes are not simulated"),
+    harm: HarmDemonstration::None("the folders of mounted volumes are not simulated"),
     checks: &[Check::Estate(check_mount_points)],
 };
 

@@ -3,7 +3,7 @@
 use callboard_sim::states::ResourceState;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rehearsed, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun};
 use crate::source::Place;
 use crate::survey::script::{Line, Step};
 use crate::survey::{Survey, same_name};
@@ -16,11 +16,11 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:034", "seed:035", "seed:066", "seed:073", "seed:074", "ssis:S-19"],
     page: include_str!("never_brought_online.md"),
-    harm: Harm::Scenario("scenarios/validation/never-brought-online.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/never-brought-online.toml"),
     checks: &[Check::Rehearsal(check_ssis_ends_online)],
 };
 
-fn check_ssis_ends_online(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
+fn check_ssis_ends_online(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {
     let survey = rehearsed.survey;
     if rehearsed.script.lines.iter().any(|line| is_fault(&line.step)) {
         return;
@@ -70,7 +70,7 @@ fn starts_offline(survey: &Survey, ssis: usize) -> bool {
     stated.is_some_and(|state| same_name(state, "Offline"))
 }
 
-fn finding_location(rehearsed: &Rehearsed<'_>, ssis: usize) -> Place {
+fn finding_location(rehearsed: &ScenarioWithRun<'_>, ssis: usize) -> Place {
     let survey = rehearsed.survey;
     let last = rehearsed.script.lines.last().map(|line| line.place);
     let stated = survey.document.resource[ssis].value.state.place();

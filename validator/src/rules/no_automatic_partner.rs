@@ -3,7 +3,7 @@
 use callboard_sim::model::availability_group::SynchronizationState;
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 use crate::survey::{ResourceType, Survey};
 
@@ -15,11 +15,11 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ag:AG-04", "ag:AG-10"],
     page: include_str!("no_automatic_partner.md"),
-    harm: Harm::Scenario("scenarios/availability-groups/ag-04-a-manual-primary.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-04-a-manual-primary.toml"),
     checks: &[Check::Estate(check_automatic_failover)],
 };
 
-const SET_MODES_HELP: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";
+const SET_REPLICA_MODES_HELP: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";
 
 fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.resources_of_type(ResourceType::AvailabilityGroup) {
@@ -31,17 +31,19 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
         let partners = survey.automatic_failover_partners(resource);
         let reasons: Vec<String> =
             partners.iter().filter_map(|partner| explain_unready_partner(survey, partner)).collect();
-        let (reason, help) = if !primary.modes.is_automatic() {
-            (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), SET_MODES_HELP)
+        let (reason, help) = if !primary.availability_and_failover_modes.is_automatic() {
+            (
+                format!("its primary `{}` has the failover mode MANUAL", primary.name.value),
+                SET_REPLICA_MODES_HELP,
+            )
         } else if partners.is_empty() {
-            ("no secondary has the failover mode AUTOMATIC".to_owned(), SET_MODES_HELP)
+            ("no secondary has the failover mode AUTOMATIC".to_owned(), SET_REPLICA_MODES_HELP)
         } else if reasons.len() == partners.len() {
             (reasons.join(", and "), "repair that replica, and wait until it is SYNCHRONIZED")
         } else {
-            if partners
-                .iter()
-                .all(|partner| partner.state_is_unknown || explain_unready_partner(survey, partner).is_some())
-            {
+            if partners.iter().all(|partner| {
+                partner.is_sync_state_unknown || explain_unready_partner(survey, partner).is_some()
+            }) {
                 findings.not_checked(name, SkipReason::Unknown, "`synchronization-state` was not read");
             }
             continue;

@@ -1,7 +1,7 @@
 //! SSIS027: a resource in the SQL Server role should have its own network name and IP address.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ssis:D-04", "tension:T16"],
     page: include_str!("no_name_of_its_own.md"),
-    harm: Harm::None("callboard does not simulate SQL Server setup or updates"),
+    harm: HarmDemonstration::None("callboard does not simulate SQL Server setup or updates"),
     checks: &[Check::Estate(check_own_network_name)],
 };
 

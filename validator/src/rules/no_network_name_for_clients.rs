@@ -1,7 +1,7 @@
 //! SSIS026: SSIS in a separate role must have a network name for clients.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:017", "seed:042", "ssis:S-21"],
     page: include_str!("no_network_name_for_clients.md"),
-    harm: Harm::Scenario("scenarios/validation/no-network-name-for-clients.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/no-network-name-for-clients.toml"),
     checks: &[Check::Estate(check_role_has_network_name)],
 };
 

@@ -9,7 +9,7 @@ use callboard_sim::run;
 use callboard_sim::world::World;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rehearsed, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun};
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU008",
@@ -19,14 +19,14 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["seed:020", "seed:021", "tension:T5"],
     page: include_str!("no_room_on_the_survivor.md"),
-    harm: Harm::Scenario("scenarios/ssis/same-or-separate-role/s28-no-room-in-one-group.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/same-or-separate-role/s28-no-room-in-one-group.toml"),
     checks: &[Check::Rehearsal(check_node_capacity)],
 };
 
 /// The simulated time after a node loss, by which every failover has ended.
 const FAILOVER_TIMEOUT: Millis = Millis::hours(1);
 
-fn check_node_capacity(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
+fn check_node_capacity(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {
     let survey = rehearsed.survey;
     if !survey.states_capacity() {
         return;
@@ -67,7 +67,12 @@ fn node_loss_scenario(scenario: &Scenario, lost: NodeId) -> Scenario {
     }
 }
 
-fn report_overload(rehearsed: &Rehearsed<'_>, overload: &Overload, when: &str, findings: &mut Findings<'_>) {
+fn report_overload(
+    rehearsed: &ScenarioWithRun<'_>,
+    overload: &Overload,
+    when: &str,
+    findings: &mut Findings<'_>,
+) {
     let (survey, estate) = (rehearsed.survey, &rehearsed.scenario.estate);
     let index = survey
         .node(&estate.cluster.nodes[overload.node].name)

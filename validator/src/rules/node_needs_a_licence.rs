@@ -1,7 +1,7 @@
 //! SSIS033: every node that runs SSIS must have a SQL Server license, even a passive node.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ssis:D-17"],
     page: include_str!("node_needs_a_licence.md"),
-    harm: Harm::None("licenses do not affect a failover"),
+    harm: HarmDemonstration::None("licenses do not affect a failover"),
     checks: &[Check::Estate(check_node_licenses)],
 };
 

@@ -1,9 +1,9 @@
 //! CLU039: every node should be Up.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
-use crate::survey::unknown::TableRef;
+use crate::survey::unknown::EstateTableRef;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU039",
@@ -13,7 +13,9 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["wsfc:W-NODE-01"],
     page: include_str!("node_not_up.md"),
-    harm: Harm::None("it is a state of the cluster; `what-if` shows what one more failure would cost"),
+    harm: HarmDemonstration::None(
+        "it is a state of the cluster; `what-if` shows what one more failure would cost",
+    ),
     checks: &[Check::State(check_node_states)],
 };
 
@@ -39,7 +41,7 @@ fn check_node_states(survey: &Survey, findings: &mut Findings<'_>) {
         (0..survey.nodes.len()).filter(|node| !survey.is_node_in_state(*node, "Down")).collect();
     if let [last] = running[..]
         && survey.nodes.len() > 1
-        && !survey.is_unknown(TableRef::TopLevel, "node")
+        && !survey.is_unknown(EstateTableRef::TopLevel, "node")
     {
         let name = &survey.nodes[last].name;
         let message =

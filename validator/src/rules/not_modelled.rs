@@ -1,7 +1,7 @@
 //! CLU010: a resource of a type that callboard does not simulate should have an `online-time`.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Assumed,
     sources: &["wsfc:W-DEP-08"],
     page: include_str!("not_modelled.md"),
-    harm: Harm::Scenario("scenarios/validation/not-modelled.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/not-modelled.toml"),
     checks: &[Check::Estate(check_unsimulated_types)],
 };
 

@@ -1,7 +1,7 @@
 //! SSIS024: the SSIS resource must be in the role that `[ssis] group` names.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:029", "seed:050", "seed:056", "ssis:S-06"],
     page: include_str!("not_the_selected_group.md"),
-    harm: Harm::Scenario("scenarios/validation/not-the-selected-group.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/not-the-selected-group.toml"),
     checks: &[Check::Estate(check_ssis_role)],
 };
 

@@ -1,7 +1,7 @@
 //! CLU009: a cluster should have at least two nodes.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:045", "ssis:S-03"],
     page: include_str!("one_node_cluster.md"),
-    harm: Harm::None("with one node, an outage lasts until the node is repaired"),
+    harm: HarmDemonstration::None("with one node, an outage lasts until the node is repaired"),
     checks: &[Check::Estate(check_node_count)],
 };
 

@@ -1,16 +1,16 @@
-//! SYN008: files must stay within callboard's size limits. Reported by the readers.
+//! SYN008: files must stay within callboard's size limits. Reported while the files are read.
 
 use crate::finding::codes::SYN008;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN008.code,
+    code: SYN008.rule_code,
     name: "oversized-file",
     severity: SYN008.severity,
     summary: "files must stay within callboard's size limits",
-    grade: SYN008.grade,
-    sources: SYN008.sources,
+    grade: SYN008.evidence_grade,
+    sources: SYN008.documentation_ids,
     page: include_str!("oversized_file.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

@@ -1,7 +1,7 @@
 //! CLU026: the core group should hold only the cluster's name, addresses and witness.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-GRP-05"],
     page: include_str!("own_resource_in_core_group.md"),
-    harm: Harm::Scenario("scenarios/validation/own-resource-in-core-group.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/own-resource-in-core-group.toml"),
     checks: &[Check::Estate(check_core_group_members)],
 };
 

@@ -1,7 +1,7 @@
 //! SSIS005: every possible owner of SSIS must be a cluster node with SSIS installed.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:057", "ssis:S-07"],
     page: include_str!("owner_cannot_run_ssis.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
     checks: &[Check::Estate(check_ssis_possible_owners)],
 };
 
@@ -31,7 +31,7 @@ fn check_ssis_possible_owners(survey: &Survey, findings: &mut Findings<'_>) {
         }
         check_sql_server_owners(survey, resource, findings);
         let Some(version) = survey.intended_version(resource) else { continue };
-        let expected = version.literals().service_name;
+        let expected = version.ssis_names().service_name;
         let listed = survey.document.resource[resource].value.possible_owners.value();
         for owner in &facts.owners {
             let node = &survey.nodes[*owner];

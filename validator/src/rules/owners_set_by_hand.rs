@@ -6,7 +6,7 @@ use callboard_sim::model::availability_group::SynchronizationState;
 
 use super::wording::{AVAILABILITY_GROUP_OWNERS_HELP, quoted_list};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 use crate::survey::{ResourceType, Survey};
@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ag:AG-40", "ag:AG-41"],
     page: include_str!("owners_set_by_hand.md"),
-    harm: Harm::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
+    harm: HarmDemonstration::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
     checks: &[Check::Estate(check_availability_group_owners)],
 };
 
@@ -39,7 +39,7 @@ fn check_availability_group_owners(survey: &Survey, findings: &mut Findings<'_>)
             .collect();
         // SQL Server takes a partner off the list while it is not ready (`ag:AG-42`).
         let is_ready = |one: &&ReplicaFacts| {
-            one.synchronization_state == SynchronizationState::Synchronized && !one.state_is_unknown
+            one.synchronization_state == SynchronizationState::Synchronized && !one.is_sync_state_unknown
         };
         let required: BTreeSet<usize> = (partners.iter().copied().filter(is_ready).chain([primary]))
             .filter_map(|one| survey.initial_replica_node(one))

@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:060", "ssis:S-09"],
     page: include_str!("package_disk_not_required.md"),
-    harm: Harm::Scenario("scenarios/ssis/dependencies/s06-package-disk-not-required.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/dependencies/s06-package-disk-not-required.toml"),
     checks: &[Check::Estate(check_ssis_disk_dependencies)],
 };
 

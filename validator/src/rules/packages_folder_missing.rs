@@ -1,10 +1,10 @@
 //! SSIS013: the package folder must exist on the shared disk.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::stores::StoreFolder;
-use crate::survey::{SEED_STRICT, Survey};
+use crate::survey::{ORIGINAL_PROCEDURE_PROFILE, Survey};
 
 pub(super) static RULE: Rule = Rule {
     code: "SSIS013",
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:068", "seed:080", "ssis:S-13"],
     page: include_str!("packages_folder_missing.md"),
-    harm: Harm::Scenario("scenarios/ssis/package-folder/s13-folder-of-another-name.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/package-folder/s13-folder-of-another-name.toml"),
     checks: &[Check::Estate(check_package_folders)],
 };
 
@@ -57,7 +57,7 @@ fn check_package_folder(
                 "the package folder `{}` is not named `{DOCUMENTED_FOLDER_NAME}`, as in Microsoft's procedure",
                 store.path
             );
-            let strict = survey.profile_for(ssis) == Some(SEED_STRICT);
+            let strict = survey.profile_for(ssis) == Some(ORIGINAL_PROCEDURE_PROFILE);
             let severity = if strict { Severity::Error } else { Severity::Info };
             let help =
                 "any name works if `StorePath` matches; only the profile seed-strict requires `Packages`";

@@ -4,7 +4,7 @@ use crate::document::values::{Quantity, Unit};
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::format_exact_duration;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::{Survey, same_name};
 use crate::syntax::field::Field;
@@ -17,7 +17,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-RES-05", "wsfc:W-RES-04"],
     page: include_str!("pending_timeout_is_capped.md"),
-    harm: Harm::Scenario("scenarios/validation/pending-timeout-is-capped.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/pending-timeout-is-capped.toml"),
     checks: &[Check::Estate(check_pending_timeout)],
 };
 
@@ -27,7 +27,7 @@ const DEFAULT_DEADLOCK_TIMEOUT_MS: u64 = 300_000;
 fn check_pending_timeout(survey: &Survey, findings: &mut Findings<'_>) {
     for (resource, document) in survey.document.resource.iter().enumerate() {
         let document = &document.value;
-        let type_place = document.kind.text().and_then(|kind| deadlock_timeout_place(survey, kind));
+        let type_place = document.kind.text().and_then(|kind| deadlock_timeout_location(survey, kind));
         let place = document.pending_timeout.place().or(document.deadlock_timeout.place()).or(type_place);
         let Some(place) = place else { continue };
         let pending = field_milliseconds(&document.pending_timeout).unwrap_or(DEFAULT_PENDING_TIMEOUT_MS);
@@ -63,7 +63,7 @@ fn deadlock_timeout_of_type(survey: &Survey, kind: &str) -> Option<u64> {
 }
 
 /// Returns the source location of a resource type's `deadlock-timeout`.
-fn deadlock_timeout_place(survey: &Survey, kind: &str) -> Option<Place> {
+fn deadlock_timeout_location(survey: &Survey, kind: &str) -> Option<Place> {
     let types = survey.document.resource_type.iter().map(|of_type| &of_type.value);
     let mut own = types.filter(|of_type| of_type.name.text().is_some_and(|name| same_name(name, kind)));
     own.find_map(|of_type| of_type.deadlock_timeout.place())

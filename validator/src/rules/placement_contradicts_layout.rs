@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::placement::Placement;
 use crate::survey::{ResourceType, Survey};
 
@@ -14,21 +14,22 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:011", "seed:012", "seed:029", "seed:050", "seed:051", "seed:052"],
     page: include_str!("placement_contradicts_layout.md"),
-    harm: Harm::Scenario("scenarios/validation/placement-contradicts-layout.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/placement-contradicts-layout.toml"),
     checks: &[Check::Estate(check_ssis_placement)],
 };
 
 fn check_ssis_placement(survey: &Survey, findings: &mut Findings<'_>) {
     let resources = survey.ssis_resources();
-    let fits =
-        |stated: Placement| resources.iter().any(|resource| actual_placement(survey, *resource) == stated);
+    let fits = |stated: Placement| {
+        resources.iter().any(|resource| actual_ssis_placement(survey, *resource) == stated)
+    };
     for resource in resources.iter().copied() {
         let name = &survey.resources[resource].name;
         if survey.resources_of_type(ResourceType::SqlServer).next().is_none() {
             findings.not_checked(&name.value, SkipReason::NotApplicable, "the estate has no SQL Server");
             continue;
         }
-        let layout = actual_placement(survey, resource);
+        let layout = actual_ssis_placement(survey, resource);
         match survey.document.ssis.placement.located() {
             Some(written) if Placement::named(written.value).is_some_and(|stated| !fits(stated)) => {
                 report_wrong_placement(survey, resource, written.value, layout, findings);
@@ -54,7 +55,7 @@ fn check_ssis_placement(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Returns whether an SSIS resource actually shares its role with a SQL Server.
-fn actual_placement(survey: &Survey, ssis: usize) -> Placement {
+fn actual_ssis_placement(survey: &Survey, ssis: usize) -> Placement {
     match survey.resources_of_type(ResourceType::SqlServer).any(|sql| survey.shares_group(sql, ssis)) {
         true => Placement::SameGroup,
         false => Placement::DifferentGroup,

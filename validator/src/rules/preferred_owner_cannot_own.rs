@@ -3,7 +3,7 @@
 use super::wording::AVAILABILITY_GROUP_OWNERS_HELP;
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-PLC-01", "wsfc:W-PLC-02"],
     page: include_str!("preferred_owner_cannot_own.md"),
-    harm: Harm::Scenario("scenarios/validation/preferred-owner-cannot-own.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/preferred-owner-cannot-own.toml"),
     checks: &[Check::Estate(check_preferred_owners)],
 };
 

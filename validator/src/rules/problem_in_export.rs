@@ -1,7 +1,7 @@
 //! CLU041: the exports of a cluster should be readable, agree, and show no fault.
 
 use crate::finding::{Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(crate) static RULE: Rule = Rule {
     code: "CLU041",
@@ -11,6 +11,8 @@ pub(crate) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["wsfc:W-NODE-02"],
     page: include_str!("problem_in_export.md"),
-    harm: Harm::None("it is a state of the cluster; `what-if` shows what one more failure would cost"),
+    harm: HarmDemonstration::None(
+        "it is a state of the cluster; `what-if` shows what one more failure would cost",
+    ),
     checks: &[Check::Import],
 };

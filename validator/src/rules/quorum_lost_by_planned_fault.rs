@@ -8,7 +8,7 @@ use callboard_sim::record::RecordKind;
 use callboard_sim::world::{Partition, Votes};
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rehearsed, Rule, VotesAtStart};
+use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun, VotesAtStart};
 use crate::source::Place;
 use crate::survey::same_name;
 
@@ -20,11 +20,13 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-Q-01", "wsfc:W-Q-09", "wsfc:W-Q-13"],
     page: include_str!("quorum_lost_by_planned_fault.md"),
-    harm: Harm::Scenario("scenarios/ssis/keeping-quorum/s22-static-votes-lose-the-exercise.toml"),
+    harm: HarmDemonstration::Scenario(
+        "scenarios/ssis/keeping-quorum/s22-static-votes-lose-the-exercise.toml",
+    ),
     checks: &[Check::Rehearsal(check_quorum_loss)],
 };
 
-fn check_quorum_loss(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
+fn check_quorum_loss(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {
     let estate = rehearsed.scenario.estate_version(rehearsed.run.last.estate);
     let lost = rehearsed.run.trace.iter().find_map(|record| match record.what {
         RecordKind::QuorumLost { held, votes, cluster_stops: true } => Some((record.at, held, votes)),
@@ -38,13 +40,21 @@ fn check_quorum_loss(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
         votes.needed()
     );
     findings
-        .report(&estate.cluster.name, rehearsed.cause(at).unwrap_or(quorum_setting_place(rehearsed)), message)
+        .report(
+            &estate.cluster.name,
+            rehearsed.cause(at).unwrap_or(quorum_setting_location(rehearsed)),
+            message,
+        )
         .severity(Severity::Error)
         .help("add a witness, reorder the steps, or leave more time between them");
 }
 
 /// Reports single failures that would stop the cluster in its initial state.
-fn check_single_failures<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findings: &mut Findings<'_>) {
+fn check_single_failures<'a>(
+    rehearsed: &ScenarioWithRun<'a>,
+    estate: &'a Estate,
+    findings: &mut Findings<'_>,
+) {
     let quorum = InitialQuorum::new(rehearsed, estate);
     let cluster = &estate.cluster;
     if quorum.members.len() < 2 {
@@ -99,7 +109,7 @@ fn check_single_failures<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, find
     }
 }
 
-fn quorum_setting_place(rehearsed: &Rehearsed<'_>) -> Place {
+fn quorum_setting_location(rehearsed: &ScenarioWithRun<'_>) -> Place {
     let document = &rehearsed.survey.document;
     let place = document.quorum.quorum_resource.place().or(document.cluster.name.place());
     place.unwrap_or(rehearsed.survey.place)
@@ -107,7 +117,7 @@ fn quorum_setting_place(rehearsed: &Rehearsed<'_>) -> Place {
 
 /// Reports a quorum risk. It is an error if the estate has a promise that covers this many node losses.
 fn report_quorum_risk(
-    rehearsed: &Rehearsed<'_>,
+    rehearsed: &ScenarioWithRun<'_>,
     fact: &str,
     help: &str,
     losses: usize,
@@ -123,7 +133,7 @@ fn report_quorum_risk(
             .is_some_and(|after| after.covers(losses, true))
     });
     let name = &rehearsed.scenario.estate.cluster.name;
-    let finding = findings.report(name, quorum_setting_place(rehearsed), fact.to_owned());
+    let finding = findings.report(name, quorum_setting_location(rehearsed), fact.to_owned());
     finding.help(help);
     if promised {
         finding.severity(Severity::Error);
@@ -139,7 +149,7 @@ struct InitialQuorum<'a> {
 }
 
 impl<'a> InitialQuorum<'a> {
-    fn new(rehearsed: &Rehearsed<'a>, estate: &'a Estate) -> Self {
+    fn new(rehearsed: &ScenarioWithRun<'a>, estate: &'a Estate) -> Self {
         let VotesAtStart { view, weighing, witness } = rehearsed.start;
         let without = |node| {
             let mut votes = weighing.votes;
@@ -166,7 +176,7 @@ impl<'a> InitialQuorum<'a> {
     }
 
     /// Groups the nodes by site, or by subnet if they have no site.
-    fn fault_domains(&self, rehearsed: &Rehearsed<'_>) -> Vec<FaultDomain> {
+    fn fault_domains(&self, rehearsed: &ScenarioWithRun<'_>) -> Vec<FaultDomain> {
         let survey = rehearsed.survey;
         let witness_site = survey.witness_site();
         let mut parts: Vec<FaultDomain> = Vec::new();

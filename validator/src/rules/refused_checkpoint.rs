@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, keys};
 
 pub(super) static RULE: Rule = Rule {
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-CHK-01"],
     page: include_str!("refused_checkpoint.md"),
-    harm: Harm::Scenario("scenarios/validation/refused-checkpoint.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/refused-checkpoint.toml"),
     checks: &[Check::Estate(check_checkpoint_keys)],
 };
 
@@ -26,7 +26,7 @@ fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
         let key = &checkpoint.key;
         // SSIS011 reports keys that are meant to locate the SSIS configuration file.
         let is_ssis = keys::looks_like_ssis_key(&key.value) && survey.is_ssis(resource);
-        if let Some(why) = keys::rejection_reason(&key.value).filter(|_| !is_ssis) {
+        if let Some(why) = keys::checkpoint_rejection_reason(&key.value).filter(|_| !is_ssis) {
             let message = format!("the checkpoint key `{}` of `{name}` {why}", key.value);
             let relative_key = keys::relative(&key.value);
             let help = match relative_key.is_empty() {
@@ -38,11 +38,9 @@ fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
                 .help(help)
                 .suggest(checkpoint.change_key_edit(&relative_key));
         }
-        let first =
-            *first_positions.entry((resource, keys::relative(&key.value).to_lowercase())).or_insert(position);
+        let first = *first_positions.entry((resource, keys::normalize_key(&key.value))).or_insert(position);
         if first != position {
             let earlier = &survey.checkpoints[first].key;
-            debug_assert!(keys::is_same_key(&earlier.value, &key.value));
             let message = format!(
                 "`{name}` has two checkpoints for `{}`, which Windows rejects (error 183)",
                 key.value

@@ -1,10 +1,10 @@
 //! SSIS018: the registry checkpoint and every node must have the same configuration path.
 
-use callboard_sim::model::version::LITERALS;
+use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Artefacts, Check, Harm, Rule};
+use crate::rules::rule::{Check, FilesWithoutEstate, HarmDemonstration, Rule};
 use crate::survey::paths::{PathKind, canonical};
 use crate::survey::registry::{RegistryValue, values};
 use crate::survey::script::{Script, find_overwritten_edits};
@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["seed:032", "seed:072", "tension:T4", "tension:T7", "ssis:S-18", "ssis:D-06", "wsfc:W-CHK-03"],
     page: include_str!("registry_copies_disagree.md"),
-    harm: Harm::Scenario("scenarios/ssis/registry-key/s10-steps-to-the-letter.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/registry-key/s10-steps-to-the-letter.toml"),
     checks: &[
         Check::Estate(check_registry_copies),
         Check::Steps(check_overwritten_edits),
@@ -38,10 +38,10 @@ fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
             let name = &survey.nodes[*node].name.value;
             findings.not_checked(name, SkipReason::Unknown, "the estate has no registry export for it");
         }
-        let key = version.literals().configuration_key;
+        let key = version.ssis_names().configuration_key;
         let replicated = survey
             .checkpoints_of(resource)
-            .any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, key));
+            .any(|checkpoint| keys::checkpoint_covers_key(&checkpoint.key.value, key));
         if let Some(empty) = survey.checkpoint_without_path_value(resource, version) {
             let name = &survey.resources[resource].name.value;
             let message = format!(
@@ -53,7 +53,7 @@ fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
                 .help("remove the checkpoint, set the path on every node, and add the checkpoint again");
         } else if let Some(copy) = survey.checkpointed_path_value(resource, version) {
             compare_with_checkpoint(survey, resource, copy, &values, findings);
-        } else if let Some(reference) = reference_value(survey, resource, &values) {
+        } else if let Some(reference) = baseline_configuration_path(survey, resource, &values) {
             compare_node_paths(survey, resource, reference, &values, replicated, findings);
         }
     }
@@ -61,7 +61,7 @@ fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
 
 /// Picks the configuration path that the others are compared with: one on shared storage, or else the owner
 /// node's.
-fn reference_value<'a>(
+fn baseline_configuration_path<'a>(
     survey: &Survey,
     ssis: usize,
     values: &'a [ConfigurationValue<'a>],
@@ -86,25 +86,25 @@ fn compare_with_checkpoint(
         let node = &survey.nodes[found.node].name.value;
         let message = format!(
             "the configuration path on `{node}` is {}, but the checkpoint will overwrite it with {}",
-            describe_data(&found.value.data),
-            describe_data(&copy.data)
+            describe_registry_data(&found.value.data),
+            describe_registry_data(&copy.data)
         );
         findings
             .report(resource, found.value.place, message)
             .help("remove the checkpoint, set the path on every node, and add the checkpoint again")
-            .suggest(correcting_edit(found.value, correct_path))
-            .suggest(correcting_edit(copy, correct_path))
+            .suggest(path_correction_edit(found.value, correct_path))
+            .suggest(path_correction_edit(copy, correct_path))
             .add_related(copy.place, "the registry checkpoint");
     }
 }
 
 /// Describes the data of a registry value for a message.
-fn describe_data(data: &str) -> String {
+fn describe_registry_data(data: &str) -> String {
     if data.trim().is_empty() { "an empty value (event 274)".to_owned() } else { format!("`{data}`") }
 }
 
 /// Creates an edit that sets a registry value to the correct path, if that is known and differs.
-fn correcting_edit(value: &RegistryValue, correct_path: Option<&str>) -> Option<Edit> {
+fn path_correction_edit(value: &RegistryValue, correct_path: Option<&str>) -> Option<Edit> {
     let correct_path =
         correct_path.filter(|correct_path| canonical(correct_path) != canonical(&value.data))?;
     Some(Edit::registry_data(value.place, correct_path))
@@ -123,7 +123,7 @@ fn compare_node_paths(
     let has_other_ssis_path = |node| {
         survey
             .intended_version(ssis)
-            .is_some_and(|version| survey.has_path_of_other_ssis(ssis, version, node))
+            .is_some_and(|version| survey.registry_points_at_other_ssis(ssis, version, node))
     };
     for node in survey.resources[ssis]
         .owners
@@ -148,8 +148,8 @@ fn compare_node_paths(
                 let message = format!(
                     "the configuration path on `{}` is {}, but on `{other}` it is {}",
                     name.value,
-                    describe_data(&found.value.data),
-                    describe_data(&reference.value.data)
+                    describe_registry_data(&found.value.data),
+                    describe_registry_data(&reference.value.data)
                 );
                 findings
                     .report(&resource.value, found.value.place, message)
@@ -176,15 +176,16 @@ fn compare_node_paths(
 }
 
 /// Compares registry exports given without an estate, as if they came from the nodes of one cluster.
-fn check_exports_without_estate(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
-    for row in &LITERALS {
+fn check_exports_without_estate(artefacts: &FilesWithoutEstate<'_>, findings: &mut Findings<'_>) {
+    for row in &SSIS_RELEASE_NAMES {
         let entries = Survey::configuration_entries(row.version);
         let known: Vec<(&str, RegistryValue)> = artefacts
             .exports
             .iter()
             .filter_map(|(name, export)| {
-                let is_entry =
-                    |value: &RegistryValue| entries.iter().any(|(key, of_entry)| value.is(key, of_entry));
+                let is_entry = |value: &RegistryValue| {
+                    entries.iter().any(|(key, of_entry)| value.has_key_and_name(key, of_entry))
+                };
                 Some((name.as_str(), values(export).iter().find(|value| is_entry(value))?.clone()))
             })
             .collect();

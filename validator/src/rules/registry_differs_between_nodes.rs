@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use callboard_sim::model::registry::is_at_or_below;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::registry::RegistryValue;
 use crate::survey::{ResourceType, Survey, folded, keys, same_name};
@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["wsfc:W-CHK-01", "wsfc:W-CHK-04"],
     page: include_str!("registry_differs_between_nodes.md"),
-    harm: Harm::None("only the registry settings of SSIS are simulated"),
+    harm: HarmDemonstration::None("only the registry settings of SSIS are simulated"),
     checks: &[Check::Estate(check_registry_settings)],
 };
 
@@ -30,11 +30,11 @@ const SERVICES_KEY: &str = r"SYSTEM\CurrentControlSet\Services\";
 
 /// The service or SQL Server instance that reads a registry setting. Names are in lower case.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum SettingReader {
-    EveryInstance,
-    Instance(String),
+enum RegistrySettingConsumer {
+    EverySqlInstance,
+    SqlInstance(String),
     /// A SQL Server instance that neither the registry exports nor the estate name.
-    UnidentifiedInstance,
+    UnidentifiedSqlInstance,
     Service(String),
 }
 
@@ -60,23 +60,23 @@ fn check_registry_settings(survey: &Survey, findings: &mut Findings<'_>) {
                     && is_at_or_below(key, &keys::normalize_checkpoint_key(&checkpoint.key.value))
             })
         };
-        for read_by in setting_readers(survey, resource, &settings) {
-            let of_key = (read_by == SettingReader::EveryInstance)
+        for read_by in setting_consumers_for_resource(survey, resource, &settings) {
+            let of_key = (read_by == RegistrySettingConsumer::EverySqlInstance)
                 .then(|| missing_crypto_provider(survey, hosts, &has_provider))
                 .flatten();
             let of_values = settings
                 .get(&read_by)
                 .into_iter()
                 .flatten()
-                .filter_map(|(_, values)| differing_value(survey, hosts, values));
+                .filter_map(|(_, values)| value_differing_between_nodes(survey, hosts, values));
             let differences: Vec<RegistryDifference<'_>> =
                 of_key.map_or_else(|| of_values.collect(), |one| vec![one]);
-            for RegistryDifference { key, place, text } in
+            for RegistryDifference { key, source_location: place, description: text } in
                 differences.into_iter().filter(|one| !is_replicated(one.key))
             {
                 let name = &facts.name.value;
                 let message = match read_by {
-                    SettingReader::UnidentifiedInstance => {
+                    RegistrySettingConsumer::UnidentifiedSqlInstance => {
                         format!("{text}, and the exports do not say whether its key belongs to `{name}`")
                     }
                     _ => format!("{text}, and no checkpoint of `{name}` covers it"),
@@ -91,8 +91,8 @@ fn check_registry_settings(survey: &Survey, findings: &mut Findings<'_>) {
 
 struct RegistryDifference<'a> {
     key: &'a str,
-    place: Place,
-    text: String,
+    source_location: Place,
+    description: String,
 }
 
 fn missing_crypto_provider(
@@ -107,10 +107,10 @@ fn missing_crypto_provider(
         "the registry key of the encryption provider is on `{}` but not on `{}`",
         with.value, without.value
     );
-    Some(RegistryDifference { key: CRYPTO_PROVIDER_KEY, place: without.place, text })
+    Some(RegistryDifference { key: CRYPTO_PROVIDER_KEY, source_location: without.place, description: text })
 }
 
-fn differing_value<'a>(
+fn value_differing_between_nodes<'a>(
     survey: &Survey,
     hosts: &[usize],
     values: &BTreeMap<usize, &'a RegistryValue>,
@@ -134,46 +134,49 @@ fn differing_value<'a>(
     let name = if value.name.is_empty() { "(Default)" } else { &value.name };
     Some(RegistryDifference {
         key: &value.key,
-        place: survey.nodes[other].name.place,
-        text: format!("the registry value `{name}` {how}"),
+        source_location: survey.nodes[other].name.place,
+        description: format!("the registry value `{name}` {how}"),
     })
 }
 
 /// Returns the services or instances whose registry settings apply to a resource. An instance whose own key
 /// was not found may own any unassigned key.
-fn setting_readers(
+fn setting_consumers_for_resource(
     survey: &Survey,
     resource: usize,
-    settings: &BTreeMap<SettingReader, ValuesByNode<'_>>,
-) -> Vec<SettingReader> {
+    settings: &BTreeMap<RegistrySettingConsumer, ValuesByNode<'_>>,
+) -> Vec<RegistrySettingConsumer> {
     let document = &survey.document.resource[resource].value;
     match survey.resources[resource].kind {
         ResourceType::SqlServer => {
-            let own = SettingReader::Instance(folded_instance_name(survey, resource));
-            let unidentified = (!settings.contains_key(&own)).then_some(SettingReader::UnidentifiedInstance);
-            [SettingReader::EveryInstance, own].into_iter().chain(unidentified).collect()
+            let own = RegistrySettingConsumer::SqlInstance(case_folded_instance_name(survey, resource));
+            let unidentified =
+                (!settings.contains_key(&own)).then_some(RegistrySettingConsumer::UnidentifiedSqlInstance);
+            [RegistrySettingConsumer::EverySqlInstance, own].into_iter().chain(unidentified).collect()
         }
-        ResourceType::AvailabilityGroup => vec![SettingReader::EveryInstance],
+        ResourceType::AvailabilityGroup => vec![RegistrySettingConsumer::EverySqlInstance],
         ResourceType::GenericService => document
             .service_name
             .text()
-            .map(|name| SettingReader::Service(folded(name)))
+            .map(|name| RegistrySettingConsumer::Service(folded(name)))
             .into_iter()
             .collect(),
         _ => Vec::new(),
     }
 }
 
-fn folded_instance_name(survey: &Survey, sql: usize) -> String {
+fn case_folded_instance_name(survey: &Survey, sql: usize) -> String {
     folded(names::instance(survey.document.resource[sql].value.instance_name.text().unwrap_or_default()))
 }
 
-fn collect_registry_settings(survey: &Survey) -> BTreeMap<SettingReader, ValuesByNode<'_>> {
+fn collect_registry_settings(survey: &Survey) -> BTreeMap<RegistrySettingConsumer, ValuesByNode<'_>> {
     let instances = instances_by_key(survey);
-    let mut all: BTreeMap<SettingReader, ValuesByNode<'_>> = BTreeMap::new();
+    let mut all: BTreeMap<RegistrySettingConsumer, ValuesByNode<'_>> = BTreeMap::new();
     for (node, facts) in survey.nodes.iter().enumerate() {
-        for (read_by, value) in
-            facts.registry.iter().filter_map(|value| Some((reader_of_value(value, &instances)?, value)))
+        for (read_by, value) in facts
+            .registry
+            .iter()
+            .filter_map(|value| Some((consumer_of_registry_value(value, &instances)?, value)))
         {
             all.entry(read_by)
                 .or_default()
@@ -188,7 +191,7 @@ fn collect_registry_settings(survey: &Survey) -> BTreeMap<SettingReader, ValuesB
 /// Maps the registry key name or ID of each SQL Server instance to the instance name, all in lower case.
 fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
     let clustered =
-        survey.resources_of_type(ResourceType::SqlServer).map(|sql| folded_instance_name(survey, sql));
+        survey.resources_of_type(ResourceType::SqlServer).map(|sql| case_folded_instance_name(survey, sql));
     let services = survey.nodes.iter().flat_map(|node| &node.services).map(|service| &service.name.value);
     let stand_alone = services
         .filter(|name| {
@@ -205,7 +208,7 @@ fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
             Some((key, folded(&value.data)))
         } else if same_name(below, "Cluster") && same_name(&value.name, "ClusterName") {
             let server = survey.sql_servers().iter().find(|(_, name, _)| same_name(name, &value.data));
-            server.map(|(sql, ..)| (key, folded_instance_name(survey, *sql)))
+            server.map(|(sql, ..)| (key, case_folded_instance_name(survey, *sql)))
         } else {
             None
         };
@@ -227,13 +230,18 @@ fn split_sql_server_key(key: &str) -> Option<(&str, &str)> {
     Some(rest.split_once('\\').unwrap_or((rest, "")))
 }
 
-fn reader_of_value(value: &RegistryValue, instances: &BTreeMap<String, String>) -> Option<SettingReader> {
+fn consumer_of_registry_value(
+    value: &RegistryValue,
+    instances: &BTreeMap<String, String>,
+) -> Option<RegistrySettingConsumer> {
     if let Some(rest) = strip_prefix_ignore_case(&value.key, SERVICES_KEY) {
         let (service, below) = rest.split_once('\\')?;
-        return is_at_or_below(below, "Parameters").then(|| SettingReader::Service(folded(service)));
+        return is_at_or_below(below, "Parameters")
+            .then(|| RegistrySettingConsumer::Service(folded(service)));
     }
     let Some((key, below)) = split_sql_server_key(&value.key) else {
-        return is_at_or_below(&value.key, CRYPTO_PROVIDER_KEY).then_some(SettingReader::EveryInstance);
+        return is_at_or_below(&value.key, CRYPTO_PROVIDER_KEY)
+            .then_some(RegistrySettingConsumer::EverySqlInstance);
     };
     let is_setting =
         ["MSSQLServer", "Providers", "SQLServerAgent"].iter().any(|key| is_at_or_below(below, key));
@@ -249,6 +257,6 @@ fn reader_of_value(value: &RegistryValue, instances: &BTreeMap<String, String>) 
             .get(&folded(key))
             .or_else(by_id)
             .cloned()
-            .map_or(SettingReader::UnidentifiedInstance, SettingReader::Instance),
+            .map_or(RegistrySettingConsumer::UnidentifiedSqlInstance, RegistrySettingConsumer::SqlInstance),
     )
 }

@@ -1,11 +1,11 @@
 //! SSIS017: the registry entry must be the full path of the shared configuration file.
 
-use callboard_sim::model::version::LITERALS;
+use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
 use crate::artefact::registry_export::RegistryExport;
 use crate::finding::suggestion::Edit;
 use crate::finding::{Finding, Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::Survey;
 use crate::survey::files::FileLocation;
@@ -21,10 +21,10 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:030", "seed:072", "seed:079", "seed:082", "ssis:S-17"],
     page: include_str!("registry_entry_misses_file.md"),
-    harm: Harm::Scenario("scenarios/validation/entry-without-file-name.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/entry-without-file-name.toml"),
     checks: &[
         Check::Estate(check_configuration_entry),
-        Check::Registry(check_export),
+        Check::Registry(check_registry_export),
         Check::NeedsEstateForRegistry,
     ],
 };
@@ -43,7 +43,7 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
         let unchanged = values.iter().all(|found| is_default_or_blank(&found.value.data));
         match values.first() {
             None => {
-                let key = version.literals().configuration_key;
+                let key = version.ssis_names().configuration_key;
                 let message = format!(
                     "no node has the registry entry `{key}`, so SSIS loads each node's local configuration file"
                 );
@@ -51,7 +51,8 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
                     owners.iter().flat_map(|node| survey.misplaced_path_values(*node, key)).collect();
                 let place = elsewhere.first().map_or(name.place, |(value, _)| value.place);
                 let finding = findings.report(&name.value, place, message);
-                finding.help(format!("set the entry to {} on every node", describe_path(correct_path)));
+                finding
+                    .help(format!("set the entry to {} on every node", describe_correct_path(correct_path)));
                 for (value, label) in elsewhere {
                     finding.add_related(value.place, label);
                 }
@@ -65,8 +66,9 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
                     ),
                 };
                 let finding = findings.report(&name.value, found.value.place, message);
-                finding.help(format!("set the entry to {} on every node", describe_path(correct_path)));
-                suggest_path(finding, &values, correct_path);
+                finding
+                    .help(format!("set the entry to {} on every node", describe_correct_path(correct_path)));
+                suggest_correct_path(finding, &values, correct_path);
             }
             Some(_) => {
                 for found in values.iter().filter(|found| !is_default_or_blank(&found.value.data)) {
@@ -74,7 +76,7 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
                         if let Some(correct_path) = correct_path {
                             finding.help(format!("set the entry to `{correct_path}`"));
                         }
-                        suggest_path(finding, &values, correct_path);
+                        suggest_correct_path(finding, &values, correct_path);
                     }
                 }
             }
@@ -88,14 +90,18 @@ fn is_default_or_blank(path: &str) -> bool {
 }
 
 /// Describes the correct configuration path for a help text, naming it if it is known.
-fn describe_path(correct_path: Option<&str>) -> String {
+fn describe_correct_path(correct_path: Option<&str>) -> String {
     correct_path.map_or("the full path of the file on the shared disk".to_owned(), |correct_path| {
         format!("`{correct_path}`")
     })
 }
 
 /// Adds edits that set the correct path on every node that has another.
-fn suggest_path(finding: &mut Finding, values: &[ConfigurationValue<'_>], correct_path: Option<&str>) {
+fn suggest_correct_path(
+    finding: &mut Finding,
+    values: &[ConfigurationValue<'_>],
+    correct_path: Option<&str>,
+) {
     for (found, correct_path) in values.iter().zip(std::iter::repeat(correct_path)) {
         let differs = |correct_path: &&str| canonical(correct_path) != canonical(&found.value.data);
         finding.suggest(
@@ -167,7 +173,7 @@ fn is_file_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> 
 /// registry.
 fn is_configuration_path_of_any_release(value: &RegistryValue) -> bool {
     let key = value.key.to_lowercase().replace(r"software\wow6432node\", r"software\");
-    LITERALS
+    SSIS_RELEASE_NAMES
         .iter()
         .flat_map(|row| Survey::configuration_entries(row.version))
         .any(|(entry, name)| entry.eq_ignore_ascii_case(&key) && name.eq_ignore_ascii_case(&value.name))
@@ -175,7 +181,7 @@ fn is_configuration_path_of_any_release(value: &RegistryValue) -> bool {
 
 /// Checks a registry export without an estate: reports where the configuration path is stored, and any
 /// obvious error in it.
-fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
+fn check_registry_export(export: &RegistryExport, findings: &mut Findings<'_>) {
     let values = values(export);
     let mut checked: Vec<Place> = Vec::new();
     if !values.iter().any(is_configuration_path_of_any_release) {
@@ -184,11 +190,13 @@ fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
             .severity(Severity::Info)
             .help(r"check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`");
     }
-    for row in &LITERALS {
+    for row in &SSIS_RELEASE_NAMES {
         let [key, named] = Survey::configuration_entries(row.version);
         let of_32_bit = key.0.replacen(r"SOFTWARE\", r"SOFTWARE\WOW6432Node\", 1);
-        let is_there = values.iter().any(|value| value.is(&key.0, &key.1) || value.is(&named.0, &named.1));
-        for value in values.iter().filter(|value| value.is(&of_32_bit, "") && !is_there) {
+        let is_there = values.iter().any(|value| {
+            value.has_key_and_name(&key.0, &key.1) || value.has_key_and_name(&named.0, &named.1)
+        });
+        for value in values.iter().filter(|value| value.has_key_and_name(&of_32_bit, "") && !is_there) {
             let message = "the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit service does not read";
             findings
                 .report(&*value.key, value.place, message)
@@ -197,7 +205,7 @@ fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
                 .help(format!("set the entry in `{}`", key.0));
         }
         for (is_key, (path, name)) in [(true, key), (false, named)] {
-            if let Some(value) = values.iter().find(|value| value.is(&path, &name))
+            if let Some(value) = values.iter().find(|value| value.has_key_and_name(&path, &name))
                 && !checked.contains(&value.place)
             {
                 checked.push(value.place);

@@ -1,16 +1,17 @@
-//! SYN010: a registry export must have the format that `reg export` writes. Reported by the readers.
+//! SYN010: a registry export must have the format that `reg export` writes. Reported while the files are
+//! read.
 
 use crate::finding::codes::SYN010;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN010.code,
+    code: SYN010.rule_code,
     name: "registry-export-syntax",
     severity: SYN010.severity,
     summary: "a registry export must have the format that `reg export` writes",
-    grade: SYN010.grade,
-    sources: SYN010.sources,
+    grade: SYN010.evidence_grade,
+    sources: SYN010.documentation_ids,
     page: include_str!("registry_export_syntax.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

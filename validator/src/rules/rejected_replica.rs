@@ -3,10 +3,10 @@
 use callboard_sim::model::availability_group::ReplicaLimits;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
-use crate::survey::unknown::TableRef;
+use crate::survey::unknown::EstateTableRef;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU047",
@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ag:AG-02", "ag:AG-93"],
     page: include_str!("rejected_replica.md"),
-    harm: Harm::None("SQL Server refuses such a replica, or drops it"),
+    harm: HarmDemonstration::None("SQL Server refuses such a replica, or drops it"),
     checks: &[Check::Estate(check_replicas)],
 };
 
@@ -38,16 +38,22 @@ fn check_replica_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &m
     let limits = ReplicaLimits::for_release(survey.sql);
     let release = survey.sql.map(|release| format!(" {release}")).unwrap_or_default();
     let beyond = [
-        ("replicas", limits.replicas, replicas.get(limits.replicas)),
+        ("replicas", limits.max_replicas, replicas.get(limits.max_replicas)),
         (
             "synchronous replicas",
-            limits.synchronous,
-            replicas.iter().filter(|one| one.modes.is_synchronous()).nth(limits.synchronous),
+            limits.max_synchronous_replicas,
+            replicas
+                .iter()
+                .filter(|one| one.availability_and_failover_modes.is_synchronous())
+                .nth(limits.max_synchronous_replicas),
         ),
         (
             "replicas with automatic failover",
-            limits.automatic,
-            replicas.iter().filter(|one| one.modes.is_automatic()).nth(limits.automatic),
+            limits.max_automatic_failover_replicas,
+            replicas
+                .iter()
+                .filter(|one| one.availability_and_failover_modes.is_automatic())
+                .nth(limits.max_automatic_failover_replicas),
         ),
     ];
     for (what, limit, replica) in beyond {
@@ -69,7 +75,7 @@ fn check_shared_node(
     findings: &mut Findings<'_>,
 ) {
     let InstanceRef::Clustered(instance) = replica.instance else { return };
-    if survey.is_unknown(TableRef::Resource(instance), "possible-owners") {
+    if survey.is_unknown(EstateTableRef::Resource(instance), "possible-owners") {
         return;
     }
     let own = survey.possible_replica_nodes(replica);

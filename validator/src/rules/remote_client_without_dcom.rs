@@ -1,7 +1,7 @@
 //! SSIS020: remote users should have DCOM access to SSIS on every possible owner.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::server_names::split_server_name;
 use crate::survey::{ClientFacts, ResourceType, Survey, same_name};
 
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["seed:036", "seed:037", "ssis:S-20"],
     page: include_str!("remote_client_without_dcom.md"),
-    harm: Harm::Scenario("scenarios/ssis/client-access/s25-dcom-granted-on-one-node.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/client-access/s25-dcom-granted-on-one-node.toml"),
     checks: &[Check::Estate(check_dcom_access)],
 };
 

@@ -1,7 +1,7 @@
 //! CLU045: the replicas of an availability group with a listener should run under one account.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 use crate::words::accounts::same_account;
 
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ag:AG-80"],
     page: include_str!("replica_accounts_differ.md"),
-    harm: Harm::None("logons through a listener are not simulated"),
+    harm: HarmDemonstration::None("logons through a listener are not simulated"),
     checks: &[Check::Estate(check_replica_accounts)],
 };
 

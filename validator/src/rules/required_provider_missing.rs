@@ -1,7 +1,7 @@
 //! CLU016: a resource must have the dependencies that its type requires.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-08", "wsfc:W-NN-01"],
     page: include_str!("required_provider_missing.md"),
-    harm: Harm::Scenario("scenarios/validation/required-provider-missing.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/required-provider-missing.toml"),
     checks: &[Check::Estate(check_required_dependencies)],
 };
 

@@ -4,8 +4,8 @@ use callboard_sim::model::availability_group::SynchronizationState;
 
 use super::wording::quoted_list;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::unknown::TableRef;
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
+use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -16,7 +16,9 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["wsfc:W-RES-01"],
     page: include_str!("resource_not_online.md"),
-    harm: Harm::None("it is a state of the cluster; `what-if` shows what one more failure would cost"),
+    harm: HarmDemonstration::None(
+        "it is a state of the cluster; `what-if` shows what one more failure would cost",
+    ),
     checks: &[Check::State(check_resources_online)],
 };
 
@@ -87,7 +89,7 @@ fn check_owner_node(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
     let is_barred = |one: &usize| {
         !survey.resources[*one].owners.contains(&owner)
             && survey.should_be_online(*one) == Some(true)
-            && !survey.is_unknown(TableRef::Resource(*one), "possible-owners")
+            && !survey.is_unknown(EstateTableRef::Resource(*one), "possible-owners")
             && survey.is_required_by_role(*one, |lost| !survey.resources[lost].owners.contains(&owner))
     };
     let barred: Vec<&String> =

@@ -4,7 +4,7 @@ use crate::document::values::{Quantity, Unit};
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::format_exact_duration;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::syntax::field::Field;
 
@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-RST-13", "wsfc:W-RST-09"],
     page: include_str!("retry_before_restart_period.md"),
-    harm: Harm::None("the only effect is a retry without restarts"),
+    harm: HarmDemonstration::None("the only effect is a retry without restarts"),
     checks: &[Check::Estate(check_retry_period)],
 };
 

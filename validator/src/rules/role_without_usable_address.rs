@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::document::values::Quantity;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-IP-01", "wsfc:W-DEP-06"],
     page: include_str!("role_without_usable_address.md"),
-    harm: Harm::Scenario(
+    harm: HarmDemonstration::Scenario(
         "scenarios/failures-and-recovery/ordinary-clusters/role-without-usable-address.toml",
     ),
     checks: &[Check::Estate(check_usable_addresses)],
@@ -80,14 +80,14 @@ fn unusable_address(survey: &Survey, role: usize, node: usize) -> Option<usize> 
 }
 
 fn has_client_network(survey: &Survey, address: usize, node: usize) -> bool {
-    const CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
+    const NETWORK_ROLE_CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
     let serves = |network: usize| {
         survey.networks[network].nodes.contains(&node)
             && survey.document.network[network]
                 .value
                 .role
                 .value()
-                .is_none_or(|role| *role == CLUSTER_AND_CLIENT)
+                .is_none_or(|role| *role == NETWORK_ROLE_CLUSTER_AND_CLIENT)
     };
     match survey.document.resource[address].value.network.text() {
         // SYN006 reports an unknown network name.

@@ -35,7 +35,7 @@ pub struct Rule {
     /// The Markdown page that `explain` shows. Tests run its examples.
     pub page: &'static str,
     /// The scenario that demonstrates the consequences of a violation, or why there is none.
-    pub harm: Harm,
+    pub harm: HarmDemonstration,
     /// The check functions, one for each kind of input that the rule applies to.
     pub checks: &'static [Check],
 }
@@ -43,14 +43,19 @@ pub struct Rule {
 impl Rule {
     /// Returns the metadata that the rule's findings inherit.
     pub(crate) fn finding_defaults(&self) -> FindingDefaults {
-        FindingDefaults { code: self.code, severity: self.severity, grade: self.grade, sources: self.sources }
+        FindingDefaults {
+            rule_code: self.code,
+            severity: self.severity,
+            evidence_grade: self.grade,
+            documentation_ids: self.sources,
+        }
     }
 }
 
 /// A demonstration of what happens if a rule is violated. Every SSIS, DEL and CLU rule that is an error by
 /// default has a scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Harm {
+pub enum HarmDemonstration {
     /// The path of the smallest built-in scenario that shows the consequences.
     Scenario(&'static str),
     /// No scenario shows the consequences of violating the rule, for the given reason.
@@ -59,7 +64,7 @@ pub enum Harm {
 
 /// The input for rules that need a simulation: a scenario and its run with typical values.
 #[derive(Debug, Clone, Copy)]
-pub struct Rehearsed<'a> {
+pub struct ScenarioWithRun<'a> {
     /// The estate file with its names resolved, which gives the source locations for findings.
     pub survey: &'a Survey,
     /// The scenario's script with its names resolved, which gives the source locations for findings.
@@ -92,7 +97,7 @@ impl VotesAtStart {
     }
 }
 
-impl Rehearsed<'_> {
+impl ScenarioWithRun<'_> {
     /// Returns the source location of the last script step at or before `at`. Client requests and package
     /// runs cause no failures, so they are skipped.
     pub fn cause(&self, at: SimTime) -> Option<Place> {
@@ -104,7 +109,7 @@ impl Rehearsed<'_> {
 
 /// Configuration files and registry exports that were given together, without an estate.
 #[derive(Debug, Clone, Copy)]
-pub struct Artefacts<'a> {
+pub struct FilesWithoutEstate<'a> {
     /// The parsed SSIS configuration files.
     pub configurations: &'a [ConfigurationFile],
     /// Registry exports, each with the name it was given under.
@@ -123,14 +128,14 @@ pub enum Check {
     /// Checks a registry export that is given without an estate.
     Registry(fn(&RegistryExport, &mut Findings<'_>)),
     /// Compares files that are given together, as if they came from the nodes of one cluster.
-    Together(fn(&Artefacts<'_>, &mut Findings<'_>)),
+    Together(fn(&FilesWithoutEstate<'_>, &mut Findings<'_>)),
     /// Checks the configuration in an estate.
     Estate(fn(&Survey, &mut Findings<'_>)),
     /// Checks the steps of a scenario's script, given the estate before them.
     Steps(fn(&Survey, &Script, &mut Findings<'_>)),
     /// Checks a simulation with typical times, of a scenario or of an estate without faults. Skipped if the
     /// files cannot be simulated.
-    Rehearsal(fn(&Rehearsed<'_>, &mut Findings<'_>)),
+    Rehearsal(fn(&ScenarioWithRun<'_>, &mut Findings<'_>)),
     /// Lists the rule as not checked when a configuration file is given without an estate.
     NeedsEstateForConfiguration,
     /// Lists the rule as not checked when a registry export is given without an estate.
@@ -149,3 +154,18 @@ impl Finding {
         Finding::with_defaults(rule.finding_defaults(), object, place, message)
     }
 }
+
+/// Former name of [`ScenarioWithRun`].
+#[deprecated(note = "renamed: `ScenarioWithRun`")]
+#[doc(hidden)]
+pub use self::ScenarioWithRun as Rehearsed;
+
+/// Former name of [`HarmDemonstration`].
+#[deprecated(note = "renamed: `HarmDemonstration`")]
+#[doc(hidden)]
+pub use self::HarmDemonstration as Harm;
+
+/// Former name of [`FilesWithoutEstate`].
+#[deprecated(note = "renamed: `FilesWithoutEstate`")]
+#[doc(hidden)]
+pub use self::FilesWithoutEstate as Artefacts;

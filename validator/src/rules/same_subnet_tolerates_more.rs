@@ -5,7 +5,7 @@ use callboard_sim::model::version::WindowsVersion;
 use crate::document::values::{Quantity, Unit};
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::Survey;
 use crate::syntax::field::Field;
@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-HB-06"],
     page: include_str!("same_subnet_tolerates_more.md"),
-    harm: Harm::None("the settings change only how soon the cluster notices a lost node"),
+    harm: HarmDemonstration::None("the settings change only how soon the cluster notices a lost node"),
     checks: &[Check::Estate(check_heartbeat_settings)],
 };
 

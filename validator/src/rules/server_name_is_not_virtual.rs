@@ -4,9 +4,9 @@ use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::server_names::{Host, server_name_matches, split_server_name};
-use crate::survey::unknown::TableRef;
+use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -17,10 +17,10 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:031", "seed:070", "seed:083", "tension:T2", "ssis:S-15", "ssis:D-15"],
     page: include_str!("server_name_is_not_virtual.md"),
-    harm: Harm::Scenario("scenarios/ssis/configuration-file/s15a-server-name-is-dot.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s15a-server-name-is-dot.toml"),
     checks: &[
         Check::Estate(check_server_names),
-        Check::Alone(check_without_estate),
+        Check::Alone(check_file_without_estate),
         Check::NeedsEstateForConfiguration,
     ],
 };
@@ -42,7 +42,7 @@ fn check_server_names(survey: &Survey, findings: &mut Findings<'_>) {
             folder.location.as_ref().is_some_and(|name| survey.find_sql_server(&name.value) == Some(sql))
         };
         if survey
-            .configuration_of_other_role(resource)
+            .ssis_configuration_in_other_role(resource)
             .is_some_and(|file| !file.folders(FolderKind::SqlServer).any(names_it))
         {
             let message = format!(
@@ -61,14 +61,14 @@ fn check_server_names(survey: &Survey, findings: &mut Findings<'_>) {
         let is_stated =
             survey.intended_configuration_for(resource).is_some_and(|stated| stated.server_name.0.is_some());
         if !survey.shares_group(sql, resource) && !is_stated {
-            report_assumed_server(survey, resource, sql, findings);
+            report_assumed_sql_server(survey, resource, sql, findings);
         }
     }
 }
 
 /// Notes a local `ServerName` such as `.` in a file without an estate. It can be correct, so this is only
 /// information.
-fn check_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
+fn check_file_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     const LOCAL_HOST_NAMES: [&str; 3] = [".", "(local)", "localhost"];
     for name in file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref()) {
         let (host, _) = split_server_name(&name.value);
@@ -83,7 +83,7 @@ fn check_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
 
 /// Notes which SQL Server callboard assumes for SSIS in a separate role, a case that Microsoft's procedure
 /// leaves open (`tension:T2`).
-fn report_assumed_server(survey: &Survey, ssis: usize, sql: usize, findings: &mut Findings<'_>) {
+fn report_assumed_sql_server(survey: &Survey, ssis: usize, sql: usize, findings: &mut Findings<'_>) {
     let (name, sql) = (&survey.resources[ssis].name, &survey.resources[sql].name);
     let message = format!(
         "there is no SQL Server in the role of `{}`; callboard assumes that it serves `{}`",
@@ -97,7 +97,13 @@ fn report_assumed_server(survey: &Survey, ssis: usize, sql: usize, findings: &mu
 }
 
 /// Returns the severity and message for a `ServerName` that is not the network name of SQL Server.
-fn describe_problem(survey: &Survey, ssis: usize, sql: usize, name: &str, host: Host) -> (Severity, String) {
+fn describe_server_name_problem(
+    survey: &Survey,
+    ssis: usize,
+    sql: usize,
+    name: &str,
+    host: Host,
+) -> (Severity, String) {
     let shown = format!("`ServerName` `{name}`");
     match host {
         _ if name.trim().is_empty() => (Severity::Error, "`ServerName` is empty".to_owned()),
@@ -150,7 +156,7 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
                 .find(|(.., of)| is_meant(of))
                 .map(|(_, name, of)| format_server_name(name, of));
             let service = instance.map_or("MSSQLSERVER".to_owned(), |instance| format!("MSSQL${instance}"));
-            if survey.is_unknown(TableRef::Node(on), "service")
+            if survey.is_unknown(EstateTableRef::Node(on), "service")
                 || survey.nodes[on].services.iter().any(|known| same_name(&known.name.value, &service))
             {
                 continue;
@@ -204,7 +210,7 @@ fn check_configuration_file(
         if served && !blank && matches!(host, Host::Other | Host::Address(_)) {
             continue;
         }
-        let (severity, fact) = describe_problem(survey, ssis, sql, &name.value, host);
+        let (severity, fact) = describe_server_name_problem(survey, ssis, sql, &name.value, host);
         findings
             .report(&file.name, name.place, format!("{fact}; expected `{wanted}`"))
             .severity(severity)

@@ -1,7 +1,7 @@
 //! SSIS036: SSIS should run under the same account on every possible owner.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Located;
 use crate::survey::Survey;
 use crate::survey::services::same_account;
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Observed,
     sources: &["ssis:F-03"],
     page: include_str!("service_accounts_differ.md"),
-    harm: Harm::None("callboard does not simulate the permissions of a service account"),
+    harm: HarmDemonstration::None("callboard does not simulate the permissions of a service account"),
     checks: &[Check::Estate(check_ssis_accounts)],
 };
 

@@ -1,7 +1,7 @@
 //! CLU021: a clustered service should be installed on every possible owner.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-GS-02", "wsfc:W-GS-07"],
     page: include_str!("service_not_installed.md"),
-    harm: Harm::Scenario("scenarios/validation/service-not-installed.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/service-not-installed.toml"),
     checks: &[Check::Estate(check_service_installation)],
 };
 

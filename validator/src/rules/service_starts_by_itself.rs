@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,9 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["ssis:F-01", "wsfc:W-GS-07"],
     page: include_str!("service_starts_by_itself.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/a-service-started-at-boot-keeps-its-defaults.toml"),
+    harm: HarmDemonstration::Scenario(
+        "scenarios/failures-and-recovery/a-service-started-at-boot-keeps-its-defaults.toml",
+    ),
     checks: &[Check::Estate(check_ssis_startup_type)],
 };
 

@@ -1,10 +1,11 @@
-//! CLU030: a failure of a side service should not fail over the main service of its role.
+//! CLU030: a failure of an auxiliary service should not fail over a more important service in its role, such
+//! as a database.
 
 use std::collections::BTreeSet;
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -15,28 +16,29 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-RST-06"],
     page: include_str!("side_service_fails_the_role_over.md"),
-    harm: Harm::Scenario(
+    harm: HarmDemonstration::Scenario(
         "scenarios/failures-and-recovery/ordinary-clusters/side-service-fails-the-role-over.toml",
     ),
-    checks: &[Check::Estate(check_side_services)],
+    checks: &[Check::Estate(check_auxiliary_services)],
 };
 
-/// The importance of a service within its role, lowest first.
+/// The rank of a service when a role has several, lowest first: generic programs, then file servers and DTC,
+/// then databases.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum ServiceImportance {
-    Program,
-    Server,
+    GenericServiceOrApplication,
+    FileServerOrDtc,
     Database,
 }
 
-fn check_side_services(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_auxiliary_services(survey: &Survey, findings: &mut Findings<'_>) {
     for role in 0..survey.groups.len() {
         let services =
             || survey.resources_in(role).filter_map(|one| Some((service_importance(survey, one)?, one)));
         let Some((highest, main)) = services().max() else { continue };
         let mut sides = services()
             .filter(|(rank, _)| *rank < highest)
-            .filter_map(|(_, side)| Some((side, survey.failover_reason(side)?)))
+            .filter_map(|(_, side)| Some((side, survey.why_failure_causes_failover(side)?)))
             .peekable();
         if sides.peek().is_none() {
             continue;
@@ -64,16 +66,16 @@ fn check_side_services(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Returns the importance of a resource that is a service. SSIS and SQL Server Agent are left to CLU004 and
-/// SSIS028. Unknown types are skipped, because they may be storage.
+/// Ranks a resource among the services of its role, by its type; `None` if it is not a service. SSIS and SQL
+/// Server Agent are left to CLU004 and SSIS028. Unknown types are skipped, because they may be storage.
 fn service_importance(survey: &Survey, resource: usize) -> Option<ServiceImportance> {
     match survey.resources[resource].kind {
         ResourceType::SqlServer | ResourceType::AvailabilityGroup => Some(ServiceImportance::Database),
         ResourceType::FileServer | ResourceType::DistributedTransactionCoordinator => {
-            Some(ServiceImportance::Server)
+            Some(ServiceImportance::FileServerOrDtc)
         }
         ResourceType::GenericService | ResourceType::GenericApplication if !survey.is_ssis(resource) => {
-            Some(ServiceImportance::Program)
+            Some(ServiceImportance::GenericServiceOrApplication)
         }
         _ => None,
     }

@@ -9,7 +9,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service_type::AcceptedProtocols;
 
 use crate::finding::{Finding, Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::directory::DeclaredSpn;
 use crate::survey::sql_hosts::{self, SqlHost};
 use crate::survey::{Survey, folded, same_name};
@@ -22,12 +22,12 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["delegation:D-32", "delegation:D-35"],
     page: include_str!("spn_on_wrong_account.md"),
-    harm: Harm::None("`callboard hop` shows the connections that are refused"),
+    harm: HarmDemonstration::None("`callboard hop` shows the connections that are refused"),
     checks: &[Check::Estate(check_sql_server_spns), Check::Calls(check_service_spns)],
 };
 
 fn check_sql_server_spns(survey: &Survey, findings: &mut Findings<'_>) {
-    let stated = unique_spns(survey);
+    let stated = spns_without_duplicates(survey);
     for (entry, description, account) in misplaced_sql_spns(survey, &stated) {
         report_misplaced_spn(entry, &format!("{description} runs as `{account}`"), findings)
             .help(move_spn_help(entry, &account));
@@ -54,7 +54,7 @@ fn misplaced_sql_spns<'a>(
         let server = servers
             .get(&folded(parts.short_host()))?
             .iter()
-            .find(|server| server.matches_endpoint(parts.endpoint))?;
+            .find(|server| server.matches_endpoint(parts.port_or_instance))?;
         let is_right = server.service_accounts.iter().any(|account| same_name(account, &entry.owner_account));
         Some((
             entry,
@@ -65,21 +65,22 @@ fn misplaced_sql_spns<'a>(
     stated.iter().filter_map(misplaced).collect()
 }
 
-/// Checks the SPNs that calls ask for, and the default SPN of each service that nobody calls.
+/// Checks the SPNs that the estate's service calls request tickets for, and the default SPN of each service
+/// that nobody calls.
 fn check_service_spns(survey: &Survey, estate: &Estate, findings: &mut Findings<'_>) {
-    let stated = unique_spns(survey);
+    let stated = spns_without_duplicates(survey);
     let reported: BTreeSet<&str> =
         misplaced_sql_spns(survey, &stated).iter().map(|(entry, ..)| entry.spn.value).collect();
     let users = services_by_spn(estate);
     for entry in stated.iter().filter(|entry| !reported.contains(entry.spn.value)) {
         let Some(services) = users.get(&folded(entry.spn.value)) else { continue };
         let fits = |service: &&CalledService| {
-            key_accounts(estate, service).iter().any(|key| same_name(key, &entry.owner_account))
+            ticket_decrypting_accounts(estate, service).iter().any(|key| same_name(key, &entry.owner_account))
         };
         let (right, wrong): (Vec<&CalledService>, Vec<&CalledService>) =
             services.iter().copied().partition(fits);
         for service in wrong {
-            let Some(key) = key_accounts(estate, service).into_iter().next() else { continue };
+            let Some(key) = ticket_decrypting_accounts(estate, service).into_iter().next() else { continue };
             let help = match right.first() {
                 Some(other) => format!(
                     "`{}` needs it there: give one of the two services a host name of its own",
@@ -105,8 +106,8 @@ fn services_by_spn(estate: &Estate) -> BTreeMap<String, Vec<&CalledService>> {
     let graph = &estate.call_graph;
     let mut asked: Vec<BTreeSet<String>> = vec![BTreeSet::new(); graph.services.len()];
     for call in &graph.calls {
-        asked[call.to].extend(
-            service_endpoints(estate, &graph.services[call.to])
+        asked[call.target_service_index].extend(
+            service_endpoints(estate, &graph.services[call.target_service_index])
                 .take(1)
                 .filter_map(|one| one.requested_spn(call)),
         );
@@ -129,7 +130,7 @@ fn service_endpoints<'a>(
     service: &'a CalledService,
 ) -> impl Iterator<Item = Endpoint<'a>> {
     let dns_name = estate.domain.dns_name.as_deref();
-    service.identities.iter().map(move |identity| Endpoint {
+    service.identity_per_node.iter().map(move |identity| Endpoint {
         service,
         computer: &service.host,
         identity,
@@ -139,9 +140,9 @@ fn service_endpoints<'a>(
 
 /// Returns the accounts whose Kerberos tickets the service can decrypt on some node. Empty if that is not
 /// known, or if it takes no tickets.
-fn key_accounts(estate: &Estate, service: &CalledService) -> Vec<String> {
+fn ticket_decrypting_accounts(estate: &Estate, service: &CalledService) -> Vec<String> {
     let takes_tickets = |endpoint: &Endpoint<'_>| {
-        !matches!(endpoint.identity, ProcessIdentity::NotStated(_))
+        !matches!(endpoint.identity, ProcessIdentity::UnknownSqlAccount(_))
             && endpoint.accepted_protocols() != AcceptedProtocols::None
     };
     service_endpoints(estate, service)
@@ -152,7 +153,7 @@ fn key_accounts(estate: &Estate, service: &CalledService) -> Vec<String> {
 
 /// Returns the estate's SPNs without those registered on two accounts, which DEL004 reports and for which no
 /// ticket is issued.
-fn unique_spns(survey: &Survey) -> Vec<DeclaredSpn<'_>> {
+fn spns_without_duplicates(survey: &Survey) -> Vec<DeclaredSpn<'_>> {
     let mut by_spn: BTreeMap<String, Vec<DeclaredSpn<'_>>> = BTreeMap::new();
     for entry in survey.declared_spns() {
         by_spn.entry(folded(entry.spn.value)).or_default().push(entry);

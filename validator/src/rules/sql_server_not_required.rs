@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:059", "ssis:S-08", "ssis:D-05"],
     page: include_str!("sql_server_not_required.md"),
-    harm: Harm::Scenario("scenarios/ssis/dependencies/s07-sql-server-not-required.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/dependencies/s07-sql-server-not-required.toml"),
     checks: &[Check::Estate(check_sql_server_dependency)],
 };
 

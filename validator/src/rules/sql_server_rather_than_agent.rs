@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ssis:D-05", "tension:T16"],
     page: include_str!("sql_server_rather_than_agent.md"),
-    harm: Harm::None("the start order is right either way"),
+    harm: HarmDemonstration::None("the start order is right either way"),
     checks: &[Check::Estate(check_agent_dependency)],
 };
 

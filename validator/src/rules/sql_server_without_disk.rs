@@ -2,7 +2,7 @@
 
 use super::wording::quoted_list;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-09"],
     page: include_str!("sql_server_without_disk.md"),
-    harm: Harm::None("an estate does not say on which disk a database is"),
+    harm: HarmDemonstration::None("an estate does not say on which disk a database is"),
     checks: &[Check::Estate(check_sql_server_has_disk)],
 };
 

@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["tension:T6", "wsfc:W-RST-06", "ssis:D-03"],
     page: include_str!("ssis_fails_sql_server_over.md"),
-    harm: Harm::Scenario("scenarios/ssis/failover/s17-ssis-affects-the-group.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/failover/s17-ssis-affects-the-group.toml"),
     checks: &[Check::Estate(check_ssis_restart_action)],
 };
 
@@ -28,7 +28,7 @@ fn check_ssis_restart_action(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         };
         let written = &survey.document.resource[ssis].value.restart_action;
-        let Some(how) = survey.failover_reason(ssis) else { continue };
+        let Some(how) = survey.why_failure_causes_failover(ssis) else { continue };
         let sql = &survey.resources[sql].name;
         let message = format!(
             "{how}, repeated failures of `{}` fail over its whole role and interrupt `{}`",

@@ -3,9 +3,9 @@
 use callboard_sim::model::version::ssis_versions_of_service;
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Located;
-use crate::survey::unknown::TableRef;
+use crate::survey::unknown::EstateTableRef;
 use crate::survey::{Survey, same_name};
 use crate::syntax::nearest::nearest;
 
@@ -17,7 +17,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:008", "seed:009", "seed:047", "ssis:S-02", "wsfc:W-GS-07"],
     page: include_str!("ssis_not_installed_on_node.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
     checks: &[Check::Estate(check_ssis_installation)],
 };
 
@@ -31,7 +31,7 @@ fn check_ssis_installation(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(name, SkipReason::Unknown, "the SQL Server release is not known");
             continue;
         };
-        let expected = version.literals().service_name;
+        let expected = version.ssis_names().service_name;
         for (index, node) in survey.nodes.iter().enumerate() {
             if node.services.iter().any(|service| same_name(&service.name.value, expected)) {
                 continue;
@@ -67,13 +67,13 @@ fn check_ssis_installation(survey: &Survey, findings: &mut Findings<'_>) {
 fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
     let ssis_nodes = survey.ssis_nodes();
     let (Some(first), Some(version)) = (ssis_nodes.first(), survey.sql) else { return };
-    let expected = version.literals().service_name;
+    let expected = version.ssis_names().service_name;
     for (node, facts) in survey.nodes.iter().enumerate() {
         if facts.services.iter().any(|service| same_name(&service.name.value, expected)) {
             continue;
         }
         let name = &facts.name;
-        if survey.is_unknown(TableRef::Node(node), "service") {
+        if survey.is_unknown(EstateTableRef::Node(node), "service") {
             findings.not_checked(&name.value, SkipReason::Unknown, "`service` was not read");
             continue;
         }

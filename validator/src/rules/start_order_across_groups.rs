@@ -1,7 +1,7 @@
 //! SSIS008: SSIS must be in the role of SQL Server to depend on it.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:012", "seed:059", "tension:T1", "ssis:S-08"],
     page: include_str!("start_order_across_groups.md"),
-    harm: Harm::Scenario("scenarios/ssis/failover/s02-different-group-failover.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/failover/s02-different-group-failover.toml"),
     checks: &[Check::Estate(check_ssis_start_order)],
 };
 

@@ -4,7 +4,7 @@ use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::paths::{PathKind, Volumes, canonical, has_drive, kind};
 
@@ -16,10 +16,10 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:031", "seed:071", "ssis:S-16", "ssis:F-06"],
     page: include_str!("store_path_is_not_shared.md"),
-    harm: Harm::Scenario("scenarios/ssis/package-folder/s14-relative-store-path.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/package-folder/s14-relative-store-path.toml"),
     checks: &[
         Check::Estate(check_store_paths),
-        Check::Alone(check_without_estate),
+        Check::Alone(check_file_without_estate),
         Check::NeedsEstateForConfiguration,
     ],
 };
@@ -27,7 +27,7 @@ pub(super) static RULE: Rule = Rule {
 fn check_store_paths(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         if survey
-            .configuration_of_other_role(resource)
+            .ssis_configuration_in_other_role(resource)
             .is_some_and(|file| file.folders(FolderKind::FileSystem).next().is_some())
         {
             let name = &survey.resources[resource].name;
@@ -55,7 +55,7 @@ fn check_store_paths(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Notes a relative `StorePath` in a file without an estate. It can be correct, so this is only information.
-fn check_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
+fn check_file_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     for path in file.folders(FolderKind::FileSystem).filter_map(|folder| folder.location.as_ref()) {
         if kind(&path.value, &Volumes::default()) == PathKind::Relative {
             let message =
@@ -84,9 +84,10 @@ fn check_configuration_file(
     let located: Vec<&Folder> =
         file.folders(FolderKind::FileSystem).filter(|folder| folder.location.is_some()).collect();
     let path = |folder: &Folder| folder.location.as_ref().map_or("", |path| &path.value).to_owned();
-    let has_valid_path = located.iter().any(|folder| path_problem(survey, ssis, &path(folder)).is_none());
+    let has_valid_path =
+        located.iter().any(|folder| store_path_problem(survey, ssis, &path(folder)).is_none());
     for folder in &located {
-        let Some(fault) = path_problem(survey, ssis, &path(folder)) else { continue };
+        let Some(fault) = store_path_problem(survey, ssis, &path(folder)) else { continue };
         let place = folder.location.as_ref().map_or(folder.place, |path| path.place);
         let severity = if has_valid_path { fault.severity.min(Severity::Warning) } else { fault.severity };
         let correct_path = survey.only_packages_folder(ssis).filter(|_| !path(folder).trim().is_empty());
@@ -104,7 +105,7 @@ fn check_configuration_file(
     }
 }
 
-fn path_problem(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
+fn store_path_problem(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
     let error = |fact: String, help: &str| {
         Some(PathProblem { severity: Severity::Error, message: fact, help: help.to_owned() })
     };

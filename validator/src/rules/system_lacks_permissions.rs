@@ -1,9 +1,10 @@
-//! CLU043: the local system account should have its three permissions on every replica.
+//! CLU043: `NT AUTHORITY\SYSTEM` should have the SQL Server permissions that automatic failover needs, on
+//! every replica.
 
 use callboard_sim::model::availability_group::SystemPermission;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
@@ -14,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ag:AG-90"],
     page: include_str!("system_lacks_permissions.md"),
-    harm: Harm::Scenario("scenarios/availability-groups/ag-90-system-lacks-permissions.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-90-system-lacks-permissions.toml"),
     checks: &[Check::Estate(check_system_permissions)],
 };
 

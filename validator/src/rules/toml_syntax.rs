@@ -1,16 +1,16 @@
-//! SYN001: the file must be valid TOML. Reported by the readers.
+//! SYN001: the file must be valid TOML. Reported while the files are read.
 
 use crate::finding::codes::SYN001;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN001.code,
+    code: SYN001.rule_code,
     name: "toml-syntax",
     severity: SYN001.severity,
     summary: "the file must be valid TOML",
-    grade: SYN001.grade,
-    sources: SYN001.sources,
+    grade: SYN001.evidence_grade,
+    sources: SYN001.documentation_ids,
     page: include_str!("toml_syntax.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

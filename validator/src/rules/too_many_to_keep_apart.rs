@@ -6,7 +6,7 @@ use callboard_sim::model::version::WindowsVersion;
 
 use crate::document::estate::AffinityRuleDocument;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::{Survey, same_name};
 
@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-PLC-10"],
     page: include_str!("too_many_to_keep_apart.md"),
-    harm: Harm::Scenario("scenarios/validation/too-many-to-keep-apart.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/too-many-to-keep-apart.toml"),
     checks: &[Check::Estate(check_anti_affinity_capacity)],
 };
 
@@ -26,7 +26,9 @@ fn check_anti_affinity_capacity(survey: &Survey, findings: &mut Findings<'_>) {
     if !survey.document.cluster.cluster_enforced_anti_affinity.value().is_some_and(|flag| flag.0) {
         return;
     }
-    for (class, members) in anti_affinity_classes(survey).into_iter().chain(different_node_rules(survey)) {
+    for (class, members) in
+        anti_affinity_classes(survey).into_iter().chain(different_node_affinity_rules(survey))
+    {
         let groups: Vec<usize> = members.iter().map(|(group, _)| *group).collect();
         let mut hosts: Vec<usize> =
             groups.iter().flat_map(|group| survey.hosts_of(*group)).copied().collect();
@@ -50,11 +52,11 @@ fn check_anti_affinity_capacity(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Role indexes, each with the source location that lists the role.
-type RolesWithPlaces = Vec<(usize, Place)>;
+type RolesWithSourceLocations = Vec<(usize, Place)>;
 
 /// Returns the non-empty roles of each anti-affinity class.
-fn anti_affinity_classes(survey: &Survey) -> BTreeMap<String, RolesWithPlaces> {
-    let mut anti_affinity_classes: BTreeMap<String, (String, RolesWithPlaces)> = BTreeMap::new();
+fn anti_affinity_classes(survey: &Survey) -> BTreeMap<String, RolesWithSourceLocations> {
+    let mut anti_affinity_classes: BTreeMap<String, (String, RolesWithSourceLocations)> = BTreeMap::new();
     for (group, document) in survey.document.group.iter().enumerate() {
         for class in document.value.anti_affinity_class_names.value().into_iter().flatten() {
             let name = class.value.trim();
@@ -71,7 +73,7 @@ fn anti_affinity_classes(survey: &Survey) -> BTreeMap<String, RolesWithPlaces> {
 }
 
 /// Returns the non-empty roles of each enabled `DifferentNode` affinity rule (`wsfc:W-PLC-11`).
-fn different_node_rules(survey: &Survey) -> Vec<(String, RolesWithPlaces)> {
+fn different_node_affinity_rules(survey: &Survey) -> Vec<(String, RolesWithSourceLocations)> {
     if !survey.windows.is_some_and(WindowsVersion::has_affinity_rules) {
         return Vec::new();
     }
@@ -82,7 +84,9 @@ fn different_node_rules(survey: &Survey) -> Vec<(String, RolesWithPlaces)> {
     });
     let members = |rule: &AffinityRuleDocument| {
         let groups = rule.groups.iter().filter_map(|group| Some((survey.group(&group.value)?, group.place)));
-        groups.filter(|(group, _)| !survey.groups[*group].members.is_empty()).collect::<RolesWithPlaces>()
+        groups
+            .filter(|(group, _)| !survey.groups[*group].members.is_empty())
+            .collect::<RolesWithSourceLocations>()
     };
     apart.map(|rule| (rule.name.text().unwrap_or("DifferentNode").to_owned(), members(rule))).collect()
 }

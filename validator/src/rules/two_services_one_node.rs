@@ -1,7 +1,7 @@
 //! SSIS023: two resources for the same SSIS service must not share a possible owner.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["tension:T11", "ssis:D-03"],
     page: include_str!("two_services_one_node.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/two-services-one-node.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/two-services-one-node.toml"),
     checks: &[Check::Estate(check_shared_ssis_service)],
 };
 
@@ -20,12 +20,12 @@ fn check_shared_ssis_service(survey: &Survey, findings: &mut Findings<'_>) {
     let ssis = survey.ssis_resources();
     for (position, second) in ssis.iter().enumerate() {
         for first in &ssis[..position] {
-            report_collision(survey, *first, *second, findings);
+            report_shared_service(survey, *first, *second, findings);
         }
     }
 }
 
-fn report_collision(survey: &Survey, first: usize, second: usize, findings: &mut Findings<'_>) {
+fn report_shared_service(survey: &Survey, first: usize, second: usize, findings: &mut Findings<'_>) {
     let same_service = match (survey.service_name(first), survey.service_name(second)) {
         (Some(a), Some(b)) => same_name(a.value, b.value),
         _ => false,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::{Located, Place};
 use crate::survey::files::FileLocation;
 use crate::survey::paths::canonical;
@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-Q-26"],
     page: include_str!("unfit_witness.md"),
-    harm: Harm::Scenario("scenarios/validation/unfit-witness.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/unfit-witness.toml"),
     checks: &[Check::Estate(check_witness)],
 };
 
@@ -144,7 +144,7 @@ fn check_file_share_witness(survey: &Survey, witness: usize, findings: &mut Find
     let fact = survey.find_share_server(&host).map(|server| match server {
         ShareServer::Node(node) => on_node(&survey.nodes[node].name.value),
         ShareServer::Localhost => on_node("localhost"),
-        ShareServer::AccessPoint(_) | ShareServer::Cluster => {
+        ShareServer::ClientAccessPoint(_) | ShareServer::ClusterName => {
             format!("is a share on `{host}`, which is online only while this cluster runs")
         }
     });

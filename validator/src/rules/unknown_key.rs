@@ -1,16 +1,16 @@
-//! SYN002: a file must use only known keys. Reported by the readers.
+//! SYN002: a file must use only known keys. Reported while the files are read.
 
 use crate::finding::codes::SYN002;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN002.code,
+    code: SYN002.rule_code,
     name: "unknown-key",
     severity: SYN002.severity,
     summary: "a file must use only known keys",
-    grade: SYN002.grade,
-    sources: SYN002.sources,
+    grade: SYN002.evidence_grade,
+    sources: SYN002.documentation_ids,
     page: include_str!("unknown_key.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

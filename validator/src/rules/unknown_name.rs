@@ -1,16 +1,16 @@
-//! SYN006: every name must refer to something that exists. Reported by the readers.
+//! SYN006: every name must refer to something that exists. Reported while the files are read.
 
 use crate::finding::codes::SYN006;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN006.code,
+    code: SYN006.rule_code,
     name: "unknown-name",
     severity: SYN006.severity,
     summary: "every name must refer to something that exists",
-    grade: SYN006.grade,
-    sources: SYN006.sources,
+    grade: SYN006.evidence_grade,
+    sources: SYN006.documentation_ids,
     page: include_str!("unknown_name.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

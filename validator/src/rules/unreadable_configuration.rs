@@ -4,7 +4,7 @@ use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::{ESCAPED_BRACKETS_HELP, ProblemClass};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
     code: "SSIS021",
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:070", "seed:083", "tension:T13", "ssis:F-07"],
     page: include_str!("unreadable_configuration.md"),
-    harm: Harm::Scenario("scenarios/ssis/configuration-file/s27-one-bracket-short.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s27-one-bracket-short.toml"),
     checks: &[Check::Configuration(check_configuration_syntax)],
 };
 

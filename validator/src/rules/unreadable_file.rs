@@ -1,16 +1,16 @@
-//! SYN007: every file that is referred to must be readable. Reported by the readers.
+//! SYN007: every file that is referred to must be readable. Reported while the files are read.
 
 use crate::finding::codes::SYN007;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN007.code,
+    code: SYN007.rule_code,
     name: "unreadable-file",
     severity: SYN007.severity,
     summary: "every file that is referred to must be readable",
-    grade: SYN007.grade,
-    sources: SYN007.sources,
+    grade: SYN007.evidence_grade,
+    sources: SYN007.documentation_ids,
     page: include_str!("unreadable_file.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

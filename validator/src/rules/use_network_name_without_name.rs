@@ -1,7 +1,7 @@
 //! CLU020: a service with UseNetworkName should depend on a network name.
 
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-GS-06", "ssis:D-08"],
     page: include_str!("use_network_name_without_name.md"),
-    harm: Harm::Scenario("scenarios/validation/use-network-name-without-name.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/use-network-name-without-name.toml"),
     checks: &[Check::Estate(check_use_network_name)],
 };
 

@@ -4,7 +4,7 @@ use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Profile, Survey, keys, profile_of, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:002", "seed:067", "seed:077", "seed:078", "tension:T3"],
     page: include_str!("version_skew.md"),
-    harm: Harm::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
     checks: &[Check::Estate(check_release_consistency)],
 };
 
@@ -32,9 +32,9 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
         };
         let is_replicated = survey
             .checkpoints_of(resource)
-            .any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, profile.configuration_key));
+            .any(|checkpoint| keys::checkpoint_covers_key(&checkpoint.key.value, profile.configuration_key));
         for checkpoint in survey.checkpoints_of(resource) {
-            if let keys::CheckpointKeyMatch::OtherRelease(other) =
+            if let keys::CheckpointKeyMatch::OtherSqlRelease(other) =
                 keys::classify_checkpoint_key(&checkpoint.key.value, profile.configuration_key)
             {
                 let message = format!(
@@ -69,7 +69,7 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
         }
         for found in survey.configuration_values(resource, sql) {
             let other = Survey::release_of_default_file(&found.value.data)
-                .filter(|row| row.number != sql.literals().number);
+                .filter(|row| row.number != sql.ssis_names().number);
             if let Some(other) = other {
                 let node = &survey.nodes[found.node].name.value;
                 let message = format!(
@@ -84,7 +84,7 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Describes the expected release or profile for a message.
+/// Describes the SQL Server release that the estate has, or the SSIS profile that it selects, for a message.
 fn describe_expected_release(survey: &Survey, profile: Profile, sql: SqlVersion) -> String {
     match survey.document.profile.value() {
         Some(_) => format!("the estate uses profile {}", profile.name),

@@ -3,7 +3,7 @@
 use crate::finding::{Findings, Severity};
 use crate::source::Place;
 use crate::survey::Survey;
-use crate::survey::identifiers::{DuplicateIdentifier, NameHolder};
+use crate::survey::identifiers::{ComputerNameOwner, DuplicateIdentifier};
 use crate::syntax::nearest::join_names;
 
 /// The help text for an availability group, for which the usual advice to change the owners does not work.
@@ -25,17 +25,17 @@ pub(super) fn report_duplicate_identifier(
     help: &str,
     findings: &mut Findings<'_>,
 ) {
-    let DuplicateIdentifier { kind, value, reserved_by, .. } = clash;
+    let DuplicateIdentifier { kind, value, existing_name_owner: reserved_by, .. } = clash;
     let name = |resource: usize| &survey.resources[resource].name.value;
     let all: Vec<(usize, Place)> =
-        clash.resources.iter().copied().zip(clash.places.iter().copied()).collect();
+        clash.resources.iter().copied().zip(clash.source_locations.iter().copied()).collect();
     let names = quoted_list(clash.resources.iter().map(|resource| name(*resource)));
     let Some(&(last, place)) = all.last() else { return };
     let (message, severity) = match reserved_by {
         Some(computer) => {
             let computer = match computer {
-                NameHolder::Node(node) => format!("node `{}`", survey.nodes[*node].name.value),
-                NameHolder::Cluster => "the cluster".to_owned(),
+                ComputerNameOwner::Node(node) => format!("node `{}`", survey.nodes[*node].name.value),
+                ComputerNameOwner::Cluster => "the cluster".to_owned(),
             };
             let is_needed = |one: &usize| survey.is_required_by_role(*one, |lost| lost == *one);
             (
@@ -45,7 +45,7 @@ pub(super) fn report_duplicate_identifier(
         }
         None => (
             format!("the {kind} `{value}` is used by {names}, and only one of them can be online"),
-            severity_among_resources(survey, &clash.resources),
+            duplicate_identifier_severity(survey, &clash.resources),
         ),
     };
     let finding = findings.report(name(last), place, message).severity(severity).help(help);
@@ -54,9 +54,9 @@ pub(super) fn report_duplicate_identifier(
     }
 }
 
-/// Rates a duplicate by how many of its resources must be online. An offline spare or an unused alternative
-/// is common, and so is less severe.
-fn severity_among_resources(survey: &Survey, resources: &[usize]) -> Severity {
+/// Returns the severity of an address or name that several resources share, by how many of them must be
+/// online. An offline spare or an unused alternative is common, and so is less severe.
+fn duplicate_identifier_severity(survey: &Survey, resources: &[usize]) -> Severity {
     let wanted = resources.iter().copied().filter(|one| survey.should_be_online(*one) != Some(false));
     let is_core = |one: usize| survey.resources[one].group.is_some_and(|role| survey.groups[role].is_core());
     let is_certain = |one: &usize| {

@@ -2,7 +2,7 @@
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["seed:055", "seed:075", "ssis:S-04"],
     page: include_str!("wrong_resource_type.md"),
-    harm: Harm::Scenario("scenarios/validation/wrong-resource-type.toml"),
+    harm: HarmDemonstration::Scenario("scenarios/validation/wrong-resource-type.toml"),
     checks: &[Check::Estate(check_ssis_resource_type)],
 };
 

@@ -1,16 +1,16 @@
-//! SYN003: every value must have the type and range that its key allows. Reported by the readers.
+//! SYN003: every value must have the type and range that its key allows. Reported while the files are read.
 
 use crate::finding::codes::SYN003;
-use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
 pub(super) static RULE: Rule = Rule {
-    code: SYN003.code,
+    code: SYN003.rule_code,
     name: "wrong-value",
     severity: SYN003.severity,
     summary: "every value must have the type and range that its key allows",
-    grade: SYN003.grade,
-    sources: SYN003.sources,
+    grade: SYN003.evidence_grade,
+    sources: SYN003.documentation_ids,
     page: include_str!("wrong_value.md"),
-    harm: Harm::None("the finding is about the file, not the cluster"),
+    harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

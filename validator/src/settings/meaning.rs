@@ -11,28 +11,29 @@ use crate::words::{accounts, lists, times};
 #[derive(Clone)]
 pub(super) struct ComparableValue {
     /// The value as it is shown to the user.
-    pub(super) displayed: String,
+    pub(super) display_form: String,
     /// The normalized value that is compared.
-    pub(super) normalized: String,
+    pub(super) comparison_form: String,
 }
 
 impl ComparableValue {
-    /// Creates the placeholder for an unread value. Its capital letter keeps it distinct from all normalized
-    /// values.
+    /// Creates the placeholder for a setting whose value is unknown. Its capital letter keeps it distinct
+    /// from all normalized values.
     pub(super) fn unknown() -> ComparableValue {
-        ComparableValue { displayed: "unknown".to_owned(), normalized: "Unknown".to_owned() }
+        ComparableValue { display_form: "unknown".to_owned(), comparison_form: "Unknown".to_owned() }
     }
 
     /// Normalizes a setting's value according to its key. The key is `None` for an entry of `[timings]` or
     /// `[assumptions]`.
     pub(super) fn from_tree(key: Option<Key>, tree: &Tree) -> ComparableValue {
         match key.map_or(ValueType::TimeDistribution(Unit::Milliseconds), |key| key.row().value_type) {
-            ValueType::Text(StringKind::Secret) => {
-                ComparableValue { displayed: "not shown".to_owned(), normalized: display_text(tree) }
+            ValueType::Text(StringKind::SecretCommandLine) => {
+                ComparableValue { display_form: "not shown".to_owned(), comparison_form: display_text(tree) }
             }
-            form => {
-                ComparableValue { displayed: display_text(tree), normalized: normalized_text(form, tree) }
-            }
+            form => ComparableValue {
+                display_form: display_text(tree),
+                comparison_form: normalized_text(form, tree),
+            },
         }
     }
 }
@@ -56,7 +57,11 @@ fn normalized_text(form: ValueType, tree: &Tree) -> String {
         (Node::Array(items), _) => {
             let item_form = form.string_kind().map_or(form, ValueType::Text);
             let items: Vec<String> = items.iter().map(|item| normalized_text(item_form, item)).collect();
-            if matches!(form, ValueType::Sequence(_)) { items.join("\n") } else { join_as_set(items, "\n") }
+            if matches!(form, ValueType::OrderedList(_)) {
+                items.join("\n")
+            } else {
+                join_sorted_unique(items, "\n")
+            }
         }
         (Node::Table(entries), _) => {
             entries.iter().map(|(spread, time)| spread.value.clone() + &normalized_text(form, time)).collect()
@@ -66,8 +71,8 @@ fn normalized_text(form: ValueType, tree: &Tree) -> String {
                 lists::items(text).into_iter().map(|name| vec![name.to_owned()]).collect()
             });
             let alternatives =
-                |part: &Vec<String>| join_as_set(part.iter().map(|name| folded(name)).collect(), "\t");
-            join_as_set(parts.iter().map(alternatives).collect(), "\n")
+                |part: &Vec<String>| join_sorted_unique(part.iter().map(|name| folded(name)).collect(), "\t");
+            join_sorted_unique(parts.iter().map(alternatives).collect(), "\n")
         }
         (Node::String(text), ValueType::Text(StringKind::Path | StringKind::Volume)) => paths::volume(text),
         (Node::String(text), ValueType::Text(StringKind::AccountList)) => {
@@ -78,14 +83,14 @@ fn normalized_text(form: ValueType, tree: &Tree) -> String {
             let text = display_text(tree);
             // For a number that is not a duration, milliseconds act as a factor of 1.
             let unit = form.unit().unwrap_or(Unit::Milliseconds);
-            let from_number = || Quantity::Number(form.stored_number(&text)?.try_into().ok()?).time(unit);
+            let from_number = || Quantity::Number(form.to_windows_number(&text)?.try_into().ok()?).time(unit);
             let time = times::parse_time(&text).or_else(from_number);
             time.map_or_else(|| folded(&text), |time| time.0.to_string())
         }
     }
 }
 
-fn join_as_set(mut items: Vec<String>, separator: &str) -> String {
+fn join_sorted_unique(mut items: Vec<String>, separator: &str) -> String {
     items.sort();
     items.dedup();
     items.join(separator)

@@ -33,8 +33,8 @@ pub fn differences(files: &dyn Files, a: &str, b: &str) -> Vec<ChangedSetting> {
 fn push_differences(object: &str, a: &SettingsTable, b: &SettingsTable, changed: &mut Vec<ChangedSetting>) {
     for key in a.settings.keys().chain(b.settings.keys()).collect::<BTreeSet<_>>() {
         let (a, b) = (a.settings.get(key), b.settings.get(key));
-        if a.map(|value| &value.normalized) != b.map(|value| &value.normalized) {
-            let [a, b] = [a, b].map(|value| value.map(|value| value.displayed.clone()));
+        if a.map(|value| &value.comparison_form) != b.map(|value| &value.comparison_form) {
+            let [a, b] = [a, b].map(|value| value.map(|value| value.display_form.clone()));
             let object = if object.is_empty() { "estate" } else { object };
             changed.push(ChangedSetting { object: object.to_owned(), key: Some(key.clone()), a, b });
         }

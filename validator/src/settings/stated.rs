@@ -15,7 +15,7 @@ use crate::words::names::folded;
 
 /// The keys that identify an entry of an array of tables if it has no `name`.
 #[rustfmt::skip]
-const IDENTIFYING_KEYS: [&str; 18] = [
+const ENTRY_IDENTIFYING_KEYS: [&str; 18] = [
     "path", "from", "to", "rule", "resource", "key", "group", "client", "can", "after", "do", "target", "targets", "between", "node", "package",
     "availability-group", "replica-server-name",
 ];
@@ -39,14 +39,15 @@ pub(super) fn read_settings(files: &dyn Files, estate: &str) -> SettingsTable {
     normalize_table("", &mut tree, &mut Vec::new());
     // The estate's `name` is only a title, not a setting of the cluster.
     tree.take("name");
-    SettingsReader { estate, reader, file_cache: BTreeMap::new() }.read_table("", String::new(), &tree)
+    SettingsReader { estate_file_name: estate, reader, settings_by_referenced_file: BTreeMap::new() }
+        .read_table("", String::new(), &tree)
 }
 
 struct SettingsReader<'a> {
-    estate: &'a str,
+    estate_file_name: &'a str,
     reader: Reader<'a>,
     /// A cache of the settings in each referenced file, because many nodes may share one large export.
-    file_cache: BTreeMap<String, Vec<(String, ComparableValue)>>,
+    settings_by_referenced_file: BTreeMap<String, Vec<(String, ComparableValue)>>,
 }
 
 impl SettingsReader<'_> {
@@ -57,7 +58,7 @@ impl SettingsReader<'_> {
             let (key, known) = (key.value.as_str(), look_up_key(header, &key.value));
             let form = known.map(|key| key.row().value_type);
             match &value.node {
-                Node::Table(_) if !is_distribution(value) => {
+                Node::Table(_) if !is_probability_distribution(value) => {
                     object.subtables.insert((key.to_owned(), 0), self.read_table(key, key.to_owned(), value));
                 }
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
@@ -82,9 +83,9 @@ impl SettingsReader<'_> {
                     let read = if form == Some(ValueType::Text(StringKind::RegistryFile)) {
                         registry_settings
                     } else {
-                        configuration_settings
+                        ssis_configuration_settings
                     };
-                    let known = self.file_cache.entry(resolve(self.estate, path));
+                    let known = self.settings_by_referenced_file.entry(resolve(self.estate_file_name, path));
                     object.settings.extend(
                         known.or_insert_with_key(|name| read(&mut self.reader, name, value.place)).clone(),
                     );
@@ -104,15 +105,15 @@ impl SettingsReader<'_> {
         let kind = if key == "group" { "role" } else { key };
         let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
         for table in tables {
-            let keys = if table.get("name").is_some() { &["name"][..] } else { &IDENTIFYING_KEYS };
+            let keys = if table.get("name").is_some() { &["name"][..] } else { &ENTRY_IDENTIFYING_KEYS };
             let (mut label, mut identity) = (kind.to_owned(), kind.to_owned());
             // `from` identifies a call, but is only a setting of a file.
             let keys = keys.iter().filter(|name| **name != "from" || key == "call");
             for value in keys.filter_map(|name| {
                 Some(ComparableValue::from_tree(look_up_key(header, name), table.get(name)?))
             }) {
-                label = format!("{label} {}", value.displayed);
-                identity = format!("{identity} {}", value.normalized);
+                label = format!("{label} {}", value.display_form);
+                identity = format!("{identity} {}", value.comparison_form);
             }
             let count = name_counts.entry(identity.clone()).or_default();
             *count += 1;
@@ -129,7 +130,7 @@ fn look_up_key(header: &str, name: &str) -> Option<Key> {
     TableKind::from_header(header)?.key(name).or_else(|| Key::find_in_any_table(name))
 }
 
-fn is_distribution(table: &Tree) -> bool {
+fn is_probability_distribution(table: &Tree) -> bool {
     ["fixed", "uniform", "exponential"].iter().any(|key| table.get(key).is_some())
 }
 
@@ -150,19 +151,25 @@ fn registry_settings(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(
                 .replace(r"microsoft sql server\", "");
             (
                 format!("registry key {key}"),
-                ComparableValue { displayed: value.data.clone(), normalized: paths::canonical(&value.data) },
+                ComparableValue {
+                    display_form: value.data.clone(),
+                    comparison_form: paths::canonical(&value.data),
+                },
             )
         })
         .collect()
 }
 
-fn configuration_settings(
+fn ssis_configuration_settings(
     reader: &mut Reader<'_>,
     name: &str,
     place: Place,
 ) -> Vec<(String, ComparableValue)> {
     let setting = |key: &str, text: &str| {
-        (key.to_owned(), ComparableValue { displayed: text.to_owned(), normalized: paths::canonical(text) })
+        (
+            key.to_owned(),
+            ComparableValue { display_form: text.to_owned(), comparison_form: paths::canonical(text) },
+        )
     };
     let Some(configuration) = reader.configuration(name, Some(place)).and_then(|file| file.configuration)
     else {

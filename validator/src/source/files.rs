@@ -41,7 +41,7 @@ pub trait Files {
 pub enum Origin {
     /// The user typed the file name, so it may be a pipe.
     Typed,
-    /// Another file refers to the file, or it was found in a folder.
+    /// The user did not type the file name: another file refers to the file, or it was found in a folder.
     Named,
 }
 

@@ -101,8 +101,8 @@ fn open_with_header<'a>(
     origin: Origin,
 ) -> Result<(Vec<u8>, OpenFile<'a>), ReadError> {
     let mut file = files.open(name, origin).map_err(ReadError::Unreadable)?;
-    let mut start = Vec::with_capacity(text::HEADER_LEN);
-    file.bytes.by_ref().take(text::HEADER_LEN as u64).read_to_end(&mut start)?;
+    let mut start = Vec::with_capacity(text::FORMAT_DETECTION_LEN);
+    file.bytes.by_ref().take(text::FORMAT_DETECTION_LEN as u64).read_to_end(&mut start)?;
     Ok((start, file))
 }
 
@@ -113,7 +113,7 @@ pub fn bytes(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, R
     let format = FileFormat::of("", &text::decode_header(&bytes));
     let size = usize::try_from(file.size.unwrap_or_default()).unwrap_or(usize::MAX);
     // After a short read, do not read again: a terminal would wait for more input even after end of file.
-    if size <= format.limit() && bytes.len() == text::HEADER_LEN {
+    if size <= format.limit() && bytes.len() == text::FORMAT_DETECTION_LEN {
         bytes.reserve_exact(size);
         file.bytes.take(format.limit() as u64).read_to_end(&mut bytes)?;
     }

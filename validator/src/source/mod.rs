@@ -47,7 +47,8 @@ impl Place {
         Place { source: SourceId(source), start, end }
     }
 
-    /// Adds `offset` to the file index, for use after two [`Sources`] were merged.
+    /// Returns this source location with `offset` added to its file index, for use after its file list
+    /// ([`Sources`]) was appended to another.
     pub(crate) fn with_source_offset(self, offset: u32) -> Self {
         Place { source: SourceId(self.source.0 + offset), ..self }
     }

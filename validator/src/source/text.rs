@@ -9,7 +9,7 @@ use memchr::{memchr, memmem};
 use super::input::FileFormat;
 
 /// The number of leading bytes from which the format and encoding of a file are detected.
-pub(super) const HEADER_LEN: usize = 1024;
+pub(super) const FORMAT_DETECTION_LEN: usize = 1024;
 
 /// The decoded text of a file, with its original encoding.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -130,7 +130,7 @@ fn declared_code_page(text: &str) -> Option<&'static encoding_rs::Encoding> {
 
 /// Decodes the first bytes of a file, replacing invalid ones.
 pub(crate) fn decode_header(bytes: &[u8]) -> String {
-    detect_unicode_encoding(bytes).decode(&bytes[..bytes.len().min(HEADER_LEN)]).0.into_owned()
+    detect_unicode_encoding(bytes).decode(&bytes[..bytes.len().min(FORMAT_DETECTION_LEN)]).0.into_owned()
 }
 
 pub(super) fn detect_unicode_encoding(bytes: &[u8]) -> &'static encoding_rs::Encoding {

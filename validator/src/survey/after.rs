@@ -1,4 +1,5 @@
-//! Applies a script's configuration changes to a survey, so that rules can check the final configuration.
+//! Applies a script's configuration changes to a name-resolved estate, so that rules can check the final
+//! configuration.
 
 use super::Survey;
 use super::files::{ConfigurationFile, FileFacts, FileLocation};
@@ -8,7 +9,7 @@ use crate::source::Located;
 use crate::survey::script::{Script, Step};
 
 impl Survey {
-    /// Returns a copy of the survey with all configuration changes of a script applied.
+    /// Returns a copy of this name-resolved estate with all configuration changes of a script applied.
     pub fn with_script_applied(&self, script: &Script) -> Survey {
         let mut survey = self.clone();
         for line in &script.lines {
@@ -30,7 +31,7 @@ impl Survey {
         match step {
             Step::RegistryEdit { node, key, value_name, data } => {
                 let registry = &mut self.nodes[*node].registry;
-                registry.retain(|value| !value.is(key, value_name));
+                registry.retain(|value| !value.has_key_and_name(key, value_name));
                 if let Some(data) = data {
                     registry.push(RegistryValue {
                         key: key.as_str().into(),
@@ -64,9 +65,10 @@ impl Survey {
                 if let Some(replica) =
                     self.replicas.iter_mut().find(|replica| Some(replica.document_index) == position)
                 {
-                    replica.modes = Some(change.apply_to(replica.modes))
-                        .filter(|modes| modes.is_valid())
-                        .unwrap_or(replica.modes);
+                    replica.availability_and_failover_modes =
+                        Some(change.apply_to(replica.availability_and_failover_modes))
+                            .filter(|modes| modes.is_valid())
+                            .unwrap_or(replica.availability_and_failover_modes);
                 }
             }
             _ => {}

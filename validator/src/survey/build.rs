@@ -5,7 +5,7 @@ mod storage;
 use std::collections::BTreeSet;
 
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::model::version::{LITERALS, SqlVersion, WindowsVersion};
+use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion, WindowsVersion};
 
 use super::dependencies::Expression;
 use super::placement::Placement;
@@ -48,8 +48,8 @@ impl Survey {
             dependency_problems: Vec::new(),
             identifier_problems: OnceLock::new(),
             all_nodes: Owners::default(),
-            assumed_services: BTreeSet::new(),
-            unknown_keys: BTreeSet::new(),
+            services_assumed_installed: BTreeSet::new(),
+            keys_not_read: BTreeSet::new(),
             locations_with_file_lists: BTreeSet::new(),
             node_names: NameIndex::default(),
             network_names: NameIndex::default(),
@@ -58,7 +58,7 @@ impl Survey {
             client_names: NameIndex::default(),
             document: EstateDocument::default(),
         };
-        survey.resolve_versions(&document, reader);
+        survey.resolve_windows_and_sql_versions(&document, reader);
         survey.resolve_unknown_keys(&mut document, reader);
         survey.resolve_nodes(&document, reader);
         survey.all_nodes = (0..survey.nodes.len().min(NodeSet::CAPACITY)).collect();
@@ -67,7 +67,7 @@ impl Survey {
         survey.resolve_resources(&document, reader);
         survey.resolve_files(&document, reader);
         survey.resolve_checkpoints(&document, reader);
-        let positions = survey.extract_callers(&mut document);
+        let positions = survey.extract_calling_clients(&mut document);
         survey.resolve_clients(&document, &positions);
         survey.document = document;
         survey.resolve_ssis_resources(reader);
@@ -96,7 +96,7 @@ impl Survey {
         }
     }
 
-    fn resolve_versions(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
+    fn resolve_windows_and_sql_versions(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         self.windows = parse_keyword_field(
             reader,
             &document.windows_server,
@@ -107,10 +107,13 @@ impl Survey {
             reader,
             &document.sql_server,
             SqlVersion::named,
-            &LITERALS.map(|row| row.name),
+            &SSIS_RELEASE_NAMES.map(|row| row.name),
         );
-        let profiles: Vec<Profile> =
-            LITERALS.iter().map(|row| profile_of(row.version)).chain([SEED_STRICT]).collect();
+        let profiles: Vec<Profile> = SSIS_RELEASE_NAMES
+            .iter()
+            .map(|row| profile_of(row.version))
+            .chain([ORIGINAL_PROCEDURE_PROFILE])
+            .collect();
         let names: Vec<&str> = profiles.iter().map(|profile| profile.name).collect();
         let named =
             |name: &str| profiles.iter().copied().find(|profile| profile.name.eq_ignore_ascii_case(name));
@@ -133,7 +136,7 @@ impl Survey {
 
     /// Returns the name of a node, role or other object, and records a problem if it is missing or a
     /// duplicate. `register` stores the name and returns the location of an earlier use.
-    fn register_name(
+    fn register_unique_name(
         &mut self,
         kind: &'static str,
         name: &Field<String>,
@@ -178,8 +181,8 @@ impl Survey {
         }
         let mut numbers = BTreeSet::new();
         for (position, node) in document.node.iter().enumerate() {
-            let name = self.register_name("node", &node.value.name, node.place, |survey, name| {
-                let first = survey.node_names.insert_first(name, survey.nodes.len())?;
+            let name = self.register_unique_name("node", &node.value.name, node.place, |survey, name| {
+                let first = survey.node_names.insert_if_absent(name, survey.nodes.len())?;
                 Some(survey.nodes[first].name.place)
             });
             let number = node.value.node_id.value().copied();
@@ -255,10 +258,11 @@ impl Survey {
 
     fn resolve_networks(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         for network in &document.network {
-            let name = self.register_name("network", &network.value.name, network.place, |survey, name| {
-                let first = survey.network_names.insert_first(name, survey.networks.len())?;
-                Some(survey.networks[first].name.place)
-            });
+            let name =
+                self.register_unique_name("network", &network.value.name, network.place, |survey, name| {
+                    let first = survey.network_names.insert_if_absent(name, survey.networks.len())?;
+                    Some(survey.networks[first].name.place)
+                });
             let nodes = match network.value.nodes.value() {
                 None => self.all_nodes.to_vec(),
                 Some(named) => {
@@ -269,7 +273,7 @@ impl Survey {
         }
         if document.network.is_empty() {
             let name = Located::new(ONLY_NETWORK.to_owned(), self.place);
-            self.network_names.insert_first(ONLY_NETWORK, 0);
+            self.network_names.insert_if_absent(ONLY_NETWORK, 0);
             self.networks.push(NetworkFacts { name, nodes: self.all_nodes.to_vec() });
         }
     }
@@ -277,8 +281,8 @@ impl Survey {
     fn resolve_groups(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         self.groups.reserve(document.group.len());
         for group in &document.group {
-            let name = self.register_name("group", &group.value.name, group.place, |survey, name| {
-                let first = survey.group_names.insert_first(name, survey.groups.len())?;
+            let name = self.register_unique_name("group", &group.value.name, group.place, |survey, name| {
+                let first = survey.group_names.insert_if_absent(name, survey.groups.len())?;
                 Some(survey.groups[first].name.place)
             });
             let owner = group.value.owner_node.located().and_then(|owner| self.resolve_node(owner, reader));
@@ -299,11 +303,15 @@ impl Survey {
         self.resources.reserve(document.resource.len());
         self.resource_names.0.reserve(document.resource.len());
         for resource in &document.resource {
-            let name =
-                self.register_name("resource", &resource.value.name, resource.place, |survey, name| {
-                    let first = survey.resource_names.insert_first(name, survey.resources.len())?;
+            let name = self.register_unique_name(
+                "resource",
+                &resource.value.name,
+                resource.place,
+                |survey, name| {
+                    let first = survey.resource_names.insert_if_absent(name, survey.resources.len())?;
                     Some(survey.resources[first].name.place)
-                });
+                },
+            );
             let group = self.resolve_resource_group(&resource.value.group, &name, reader);
             let kind = self.resolve_resource_type(&resource.value.kind, &name, reader);
             let listed = resource.value.possible_owners.value().map_or(&[][..], Vec::as_slice);
@@ -369,7 +377,7 @@ impl Survey {
         reader: &mut Reader<'_>,
     ) -> ResourceType {
         let Some(written) = kind.located() else {
-            if self.is_unknown(unknown::TableRef::Resource(self.resources.len()), "type") {
+            if self.is_unknown(unknown::EstateTableRef::Resource(self.resources.len()), "type") {
                 return ResourceType::Other;
             }
             let message = format!("the resource `{}` has no `type`", resource.value);
@@ -417,10 +425,11 @@ impl Survey {
 
     fn resolve_clients(&mut self, document: &EstateDocument, positions: &[usize]) {
         for (client, &position) in document.client.iter().zip(positions) {
-            let name = self.register_name("client", &client.value.name, client.place, |survey, name| {
-                let first = survey.client_names.insert_first(name, survey.clients.len())?;
-                Some(survey.clients[first].name.place)
-            });
+            let name =
+                self.register_unique_name("client", &client.value.name, client.place, |survey, name| {
+                    let first = survey.client_names.insert_if_absent(name, survey.clients.len())?;
+                    Some(survey.clients[first].name.place)
+                });
             let computer = client.value.computer.text().unwrap_or(&name.value).to_owned();
             let user = client.value.user.text().unwrap_or(&name.value).to_owned();
             let groups = client.value.groups.iter().map(|group| group.value.clone());

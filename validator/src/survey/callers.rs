@@ -24,7 +24,7 @@ impl Survey {
 
     /// Collects the clients that start a `[[call]]`, and removes them from `document` unless they use SSIS as
     /// well. Returns the original indexes of the clients that remain.
-    pub(super) fn extract_callers(&mut self, document: &mut EstateDocument) -> Vec<usize> {
+    pub(super) fn extract_calling_clients(&mut self, document: &mut EstateDocument) -> Vec<usize> {
         let name = |field: &Field<String>| field.text().map(folded);
         let calling: HashSet<String> =
             document.call.iter().filter_map(|call| name(&call.value.from)).collect();

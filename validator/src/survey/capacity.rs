@@ -7,7 +7,7 @@ use crate::document::estate::{NodeDocument, UnitsDocument};
 use crate::source::Place;
 
 /// Converts a `capacity` or `load` table to the model's type.
-fn to_units(document: &UnitsDocument) -> Units {
+fn to_capacity_units(document: &UnitsDocument) -> Units {
     Units { cpu: document.cpu.value().copied(), memory: document.memory.value().copied() }
 }
 
@@ -31,7 +31,7 @@ impl Load {
         self.0.iter().filter_map(|(_, units)| of(units)).map(u64::from).sum()
     }
 
-    /// Returns the resources that have a nonzero load in one dimension.
+    /// Returns the resources on the node that use any of one kind of capacity, CPU or memory.
     pub fn who(&self, of: UnitOf) -> Vec<usize> {
         self.0
             .iter()
@@ -50,14 +50,14 @@ impl Survey {
 
     /// Returns the capacity of a node, falling back to the default in `[nodes]`.
     pub fn capacity_of(&self, node: usize) -> Units {
-        let own = to_units(&self.document.node[node].value.capacity);
-        let common = to_units(&self.document.nodes.capacity);
+        let own = to_capacity_units(&self.document.node[node].value.capacity);
+        let common = to_capacity_units(&self.document.nodes.capacity);
         Units { cpu: own.cpu.or(common.cpu), memory: own.memory.or(common.memory) }
     }
 
     /// Returns the CPU and memory that a resource needs while it is online.
     pub fn load_of(&self, resource: usize) -> Units {
-        to_units(&self.document.resource[resource].value.load)
+        to_capacity_units(&self.document.resource[resource].value.load)
     }
 }
 

@@ -6,7 +6,7 @@ use petgraph::algo::kosaraju_scc;
 use petgraph::graph::DiGraph;
 
 use super::Survey;
-use super::unknown::TableRef;
+use super::unknown::EstateTableRef;
 use crate::document::values::Dependencies;
 use crate::source::{Located, Place};
 use crate::words::lists;
@@ -14,7 +14,8 @@ use crate::words::lists;
 /// The dependencies of a resource: an AND of parts, each an OR of resource names.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Expression {
-    /// The OR lists of the dependency expression. Each list needs at least one of its resources online.
+    /// The AND-ed parts of the dependency expression. Each lists alternatives (OR), of which at least one
+    /// resource must be online.
     pub parts: Vec<Vec<Provider>>,
     /// The syntax error, if the dependency expression could not be parsed.
     pub error: Option<Located<String>>,
@@ -279,7 +280,7 @@ impl Survey {
     /// reports invalid ones.
     pub fn dependencies_are_known(&self, resource: usize) -> bool {
         let expression = &self.resources[resource].depends_on;
-        !self.is_unknown(TableRef::Resource(resource), "depends-on")
+        !self.is_unknown(EstateTableRef::Resource(resource), "depends-on")
             && expression.error.is_none()
             && expression.providers().all(|provider| provider.resource.is_some())
     }

@@ -21,17 +21,18 @@ pub(crate) struct DeclaredSpn<'a> {
 /// Active Directory Users and Computers shows computers and managed service accounts without their `$`. A
 /// name therefore gets one if the estate uses the account with `$` and has no account without it.
 #[derive(Debug)]
-pub(crate) struct AccountNames {
-    /// The lowercase names of the accounts for which the estate shows whether they end in `$`.
-    known_names: BTreeSet<String>,
+pub(crate) struct AccountNameResolver {
+    /// The lowercase names of the accounts for which the estate shows whether they end in `$`, as those of
+    /// computers and managed service accounts do.
+    unambiguous_account_names: BTreeSet<String>,
 }
 
-impl AccountNames {
+impl AccountNameResolver {
     /// Returns the `sAMAccountName` that an entry in a list of accounts and groups refers to.
     pub(crate) fn resolve_name(&self, written: &str) -> String {
         let name = strip_domain(written);
         let with_dollar = format!("{name}$");
-        let is_known = |name: &str| self.known_names.contains(&folded(name));
+        let is_known = |name: &str| self.unambiguous_account_names.contains(&folded(name));
         if is_known(&with_dollar) && !is_known(&name) { with_dollar } else { name }
     }
 
@@ -43,7 +44,7 @@ impl AccountNames {
 }
 
 impl Survey {
-    pub(crate) fn account_names(&self) -> AccountNames {
+    pub(crate) fn account_names(&self) -> AccountNameResolver {
         let document = &self.document;
         let nodes = self.nodes.iter().map(|node| node.name.value.clone());
         let network_names =
@@ -63,8 +64,12 @@ impl Survey {
         let logons = services.filter_map(|account| account.text()).chain(users).map(strip_domain);
         let stated =
             document.directory.account.iter().filter_map(|account| unambiguous_account_name(&account.value));
-        AccountNames {
-            known_names: computers.chain(logons).chain(stated).map(|name| folded(&name)).collect(),
+        AccountNameResolver {
+            unambiguous_account_names: computers
+                .chain(logons)
+                .chain(stated)
+                .map(|name| folded(&name))
+                .collect(),
         }
     }
 

@@ -36,8 +36,8 @@ impl Survey {
         self.resources_in(role).filter(is_used).collect()
     }
 
-    /// Whether a resource depends on a disk, directly or transitively. An invalid dependency counts, because
-    /// it may be on a disk.
+    /// Whether a resource depends on any disk resource, directly or transitively. An invalid dependency
+    /// counts, because it may have meant a disk.
     pub(crate) fn depends_on_disk(&self, resource: usize) -> bool {
         let may_be_disk = |index: &usize| {
             let facts = &self.resources[*index];

@@ -26,7 +26,8 @@ impl Survey {
         Some(keywords::find_keyword(&stated.to_string(), &["missing"]).is_none())
     }
 
-    /// Returns the value that `[assumptions]` gives an assumption, under any spelling of its name.
+    /// Returns the value with which the estate's `[assumptions]` table overrides one of the simulator's
+    /// assumptions, under any spelling of its name.
     pub(crate) fn stated_assumption(&self, assumption: Assumption) -> Option<&Quantity> {
         let mut entries = self.document.assumptions.0.iter();
         let (_, value) =

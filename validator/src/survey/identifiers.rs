@@ -4,22 +4,22 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr};
 
-use super::unknown::TableRef;
+use super::unknown::EstateTableRef;
 use super::{ResourceType, Survey, folded, paths};
 use crate::document::values::Quantity;
 use crate::source::{Located, Place};
 use crate::words::names::computer;
 use crate::words::subnets::{Subnet, parse_prefix_length};
 
-/// The invalid and duplicate IP addresses, DNS names and volumes of an estate. Keys that were not read are
-/// ignored.
+/// The invalid and duplicate IP addresses, DNS names and volumes of an estate. Keys that were not read from
+/// the real cluster are ignored.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct IdentifierProblems {
     /// The IP Address resources that can never come online, each with the reason.
     pub(crate) invalid_addresses: Vec<(usize, AddressError)>,
     /// The duplicate IP addresses, DNS names and volumes, regardless of the states and owners of their
     /// resources.
-    pub(crate) duplicates: Vec<DuplicateIdentifier>,
+    pub(crate) duplicate_identifiers: Vec<DuplicateIdentifier>,
 }
 
 /// The reason why an IP Address resource cannot come online.
@@ -28,7 +28,7 @@ pub(crate) enum AddressError {
     Malformed,
     MalformedMask,
     /// A loopback, multicast or broadcast address.
-    Reserved,
+    ReservedAddress,
     /// The address is outside the subnet of its network, or is the subnet's first or last address.
     NotAHostInSubnet {
         network: usize,
@@ -58,14 +58,14 @@ pub(crate) struct DuplicateIdentifier {
     /// The indexes of the resources that share the address, name or volume, in file order.
     pub(crate) resources: Vec<usize>,
     /// The source location where each resource uses the duplicate identifier.
-    pub(crate) places: Vec<Place>,
+    pub(crate) source_locations: Vec<Place>,
     /// The node or cluster that already has this DNS name, so that no resource can register it.
-    pub(crate) reserved_by: Option<NameHolder>,
+    pub(crate) existing_name_owner: Option<ComputerNameOwner>,
 }
 
 /// A node or the cluster itself, whose computer name no role can use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NameHolder {
+pub(crate) enum ComputerNameOwner {
     Node(usize),
     Cluster,
 }
@@ -85,7 +85,7 @@ impl IdentifierProblems {
         &self,
         kind: UniqueIdentifierKind,
     ) -> impl Iterator<Item = &DuplicateIdentifier> {
-        self.duplicates.iter().filter(move |clash| clash.kind == kind)
+        self.duplicate_identifiers.iter().filter(move |clash| clash.kind == kind)
     }
 }
 
@@ -98,20 +98,20 @@ impl Survey {
                 |address| Some((address, self.find_address_error(address, client_subnets.as_deref())?));
             IdentifierProblems {
                 invalid_addresses: self.resources_of_type(ResourceType::IpAddress).filter_map(flaw).collect(),
-                duplicates: self.find_duplicate_identifiers(),
+                duplicate_identifiers: self.find_duplicate_identifiers(),
             }
         })
     }
 
     /// Returns the trimmed text of a resource's key, unless it is empty or listed as unknown.
-    fn known_key_text(&self, resource: usize, key: &'static str) -> Option<Located<&str>> {
+    fn resource_key_text_if_known(&self, resource: usize, key: &'static str) -> Option<Located<&str>> {
         let document = &self.document.resource[resource].value;
         let field = match key {
             "address" => &document.address,
             "subnet-mask" => &document.subnet_mask,
             _ => &document.dns_name,
         };
-        let text = field.located().filter(|_| !self.is_unknown(TableRef::Resource(resource), key))?;
+        let text = field.located().filter(|_| !self.is_unknown(EstateTableRef::Resource(resource), key))?;
         Some(text.map(|text| text.trim())).filter(|text| !text.value.is_empty())
     }
 
@@ -120,18 +120,20 @@ impl Survey {
         resource: usize,
         client_subnets: Option<&[(usize, Subnet)]>,
     ) -> Option<AddressError> {
-        let Some(address) = parse_address(self.known_key_text(resource, "address")?.value) else {
+        let Some(address) = parse_address(self.resource_key_text_if_known(resource, "address")?.value) else {
             return Some(AddressError::Malformed);
         };
         if address.is_loopback() || address.is_multicast() || address == Ipv4Addr::BROADCAST {
-            return Some(AddressError::Reserved);
+            return Some(AddressError::ReservedAddress);
         }
         // A DHCP address is 0.0.0.0 until the resource is online.
         let IpAddr::V4(address) = address else { return None };
         if address.is_unspecified() {
             return None;
         }
-        let prefix = self.known_key_text(resource, "subnet-mask").map(|mask| parse_prefix_length(mask.value));
+        let prefix = self
+            .resource_key_text_if_known(resource, "subnet-mask")
+            .map(|mask| parse_prefix_length(mask.value));
         if prefix == Some(None) {
             return Some(AddressError::MalformedMask);
         }
@@ -139,7 +141,7 @@ impl Survey {
         // lie outside the subnet.
         let document = &self.document.resource[resource].value;
         let is_probed = document.probe_port.value().is_some_and(|port| *port != 0);
-        let is_unread = |key| self.is_unknown(TableRef::Resource(resource), key);
+        let is_unread = |key| self.is_unknown(EstateTableRef::Resource(resource), key);
         if prefix == Some(Some(32)) || is_probed || address.is_link_local() || is_unread("subnet-mask") {
             return None;
         }
@@ -162,20 +164,22 @@ impl Survey {
 
     fn network_subnet(&self, network: usize) -> Option<Subnet> {
         let document = &self.document.network.get(network)?.value;
-        let is_read = |key| !self.is_unknown(TableRef::Network(network), key);
+        let is_read = |key| !self.is_unknown(EstateTableRef::Network(network), key);
         Subnet::parse(document.address.text()?, document.address_mask.text())
             .filter(|_| is_read("address") && is_read("address-mask"))
     }
 
     /// Returns the subnets of the client networks, if all of them are known.
     fn client_subnets(&self) -> Option<Vec<(usize, Subnet)>> {
-        const CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
-        if self.is_unknown(TableRef::TopLevel, "network") {
+        const CLUSTER_AND_CLIENT_ROLE: Quantity = Quantity::Number(3);
+        if self.is_unknown(EstateTableRef::TopLevel, "network") {
             return None;
         }
         let networks = self.document.network.iter().enumerate();
         networks
-            .filter(|(_, network)| network.value.role.value().is_none_or(|role| *role == CLUSTER_AND_CLIENT))
+            .filter(|(_, network)| {
+                network.value.role.value().is_none_or(|role| *role == CLUSTER_AND_CLIENT_ROLE)
+            })
             .map(|(network, _)| Some((network, self.network_subnet(network)?)))
             .collect()
     }
@@ -188,44 +192,49 @@ impl Survey {
                     kind,
                     value: written.value.to_owned(),
                     resources: Vec::new(),
-                    places: Vec::new(),
-                    reserved_by: None,
+                    source_locations: Vec::new(),
+                    existing_name_owner: None,
                 });
                 if clash.resources.last() != Some(&resource) {
                     clash.resources.push(resource);
-                    clash.places.push(written.place);
+                    clash.source_locations.push(written.place);
                 }
             }
         }
-        let cluster = self.document.cluster.name.text().map(|name| (name, NameHolder::Cluster));
-        let nodes =
-            self.nodes.iter().zip(0..).map(|(node, at)| (node.name.value.as_str(), NameHolder::Node(at)));
+        let cluster = self.document.cluster.name.text().map(|name| (name, ComputerNameOwner::Cluster));
+        let nodes = self
+            .nodes
+            .iter()
+            .zip(0..)
+            .map(|(node, at)| (node.name.value.as_str(), ComputerNameOwner::Node(at)));
         for (name, owner) in cluster.into_iter().chain(nodes) {
             let Some(clash) = users.get_mut(&(UniqueIdentifierKind::DnsName, folded(computer(name)))) else {
                 continue;
             };
-            clash.reserved_by = Some(owner);
+            clash.existing_name_owner = Some(owner);
             // One network name in the core group is expected to have the cluster's name.
             let is_core =
                 |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
-            if let (NameHolder::Cluster, Some(own)) = (owner, clash.resources.iter().position(is_core)) {
+            if let (ComputerNameOwner::Cluster, Some(own)) = (owner, clash.resources.iter().position(is_core))
+            {
                 clash.resources.remove(own);
-                clash.places.remove(own);
+                clash.source_locations.remove(own);
             }
         }
-        let count =
-            |clash: &DuplicateIdentifier| clash.resources.len() + usize::from(clash.reserved_by.is_some());
+        let count = |clash: &DuplicateIdentifier| {
+            clash.resources.len() + usize::from(clash.existing_name_owner.is_some())
+        };
         users.into_values().filter(|clash| count(clash) > 1).collect()
     }
 
     /// Returns the identifiers of a resource as (kind, normalized form, written form).
     fn resource_identifiers(&self, resource: usize) -> Vec<(UniqueIdentifierKind, String, Located<&str>)> {
         let facts = &self.resources[resource];
-        let is_read = |key| !self.is_unknown(TableRef::Resource(resource), key);
+        let is_read = |key| !self.is_unknown(EstateTableRef::Resource(resource), key);
         let dns_name = |name: Located<&str>| folded(computer(name.value));
         match facts.kind {
             ResourceType::IpAddress => {
-                Vec::from_iter(self.known_key_text(resource, "address").and_then(|written| {
+                Vec::from_iter(self.resource_key_text_if_known(resource, "address").and_then(|written| {
                     let address = parse_address(written.value).filter(|address| !address.is_unspecified())?;
                     Some((UniqueIdentifierKind::Address, address.to_string(), written))
                 }))
@@ -233,7 +242,7 @@ impl Survey {
             ResourceType::NetworkName | ResourceType::DistributedNetworkName if is_read("dns-name") => {
                 let by_default = (facts.kind == ResourceType::NetworkName)
                     .then(|| Located::new(facts.name.value.as_str(), facts.name.place));
-                let name = self.known_key_text(resource, "dns-name").or(by_default);
+                let name = self.resource_key_text_if_known(resource, "dns-name").or(by_default);
                 Vec::from_iter(name.map(|name| (UniqueIdentifierKind::DnsName, dns_name(name), name)))
             }
             ResourceType::PhysicalDisk if is_read("volumes") => {

@@ -1,6 +1,6 @@
 //! Queries about initial states: which resources are meant to be online, and which of them a role needs.
 
-use super::unknown::TableRef;
+use super::unknown::EstateTableRef;
 use super::{Survey, same_name};
 
 impl Survey {
@@ -14,11 +14,11 @@ impl Survey {
         self.document.resource[resource].value.state.text().is_some_and(|stated| same_name(stated, state))
     }
 
-    /// Whether a resource is meant to be online; `None` if its state was not read.
+    /// Whether a resource is meant to be online; `None` if its state was not read from the real cluster.
     pub(crate) fn should_be_online(&self, resource: usize) -> Option<bool> {
         let document = &self.document.resource[resource].value;
         let is_offline = self.is_resource_in_state(resource, "Offline");
-        let by_state = (!self.is_unknown(TableRef::Resource(resource), "state")).then_some(!is_offline);
+        let by_state = (!self.is_unknown(EstateTableRef::Resource(resource), "state")).then_some(!is_offline);
         match document.persistent_state.value() {
             Some(persistent) if persistent.0 => Some(true),
             _ => by_state,
@@ -36,7 +36,7 @@ impl Survey {
             .flat_map(|member| &self.resources[member].depends_on.parts)
             .filter(|part| part.iter().any(|provider| provider.resource == Some(resource)))
             .peekable();
-        let is_read = |member| !self.is_unknown(TableRef::Resource(member), "depends-on");
+        let is_read = |member| !self.is_unknown(EstateTableRef::Resource(member), "depends-on");
         let is_needed = match parts.peek() {
             None => self.resources_in(role).all(is_read),
             Some(_) => parts.any(|part| part.iter().all(|provider| provider.resource.is_some_and(&is_lost))),

@@ -2,7 +2,7 @@
 //! configuration file.
 
 use callboard_sim::model::registry::is_at_or_below;
-use callboard_sim::model::version::{LITERALS, SqlVersion};
+use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion};
 
 use super::registry::relative_to_hklm;
 pub(crate) use crate::words::registry::key as relative;
@@ -11,24 +11,26 @@ pub(crate) use crate::words::registry::key as relative;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum CheckpointKeyMatch {
     /// The checkpoint's registry key is the SSIS configuration key, or a parent of it.
-    CoversExpected,
-    /// The registry key is correct except for doubled backslashes, as copied from Markdown source.
+    CoversSsisKey,
+    /// The checkpoint's registry key is the SSIS configuration key except for doubled backslashes, as when it
+    /// is copied from Markdown source.
     DoubledBackslashes,
     /// The registry key is the SSIS configuration key of another SQL Server release.
-    OtherRelease(SqlVersion),
+    OtherSqlRelease(SqlVersion),
     /// The registry key has nothing to do with SSIS.
-    Unrelated,
-    /// The key looks like an SSIS key, but does not contain the configuration entry.
+    UnrelatedToSsis,
+    /// The checkpoint's registry key looks like an SSIS key, but does not include the value with the path of
+    /// the configuration file.
     MissesConfigurationPath,
     /// Windows would reject the registry key as a checkpoint, for the given reason.
     Invalid(&'static str),
 }
 
 /// Whether a checkpoint of `key` includes the registry key `expected`.
-pub(crate) fn checkpoint_covers(key: &str, expected: &str) -> bool {
+pub(crate) fn checkpoint_covers_key(key: &str, expected: &str) -> bool {
     matches!(
         classify_checkpoint_key(key, expected),
-        CheckpointKeyMatch::CoversExpected | CheckpointKeyMatch::DoubledBackslashes
+        CheckpointKeyMatch::CoversSsisKey | CheckpointKeyMatch::DoubledBackslashes
     )
 }
 
@@ -48,9 +50,9 @@ pub(crate) fn looks_like_ssis_key(key: &str) -> bool {
 }
 
 /// Returns the reason why Windows would reject a key as a checkpoint, if it would (`wsfc:W-CHK-01`).
-pub(crate) fn rejection_reason(key: &str) -> Option<&'static str> {
+pub(crate) fn checkpoint_rejection_reason(key: &str) -> Option<&'static str> {
     let trimmed = key.trim();
-    const OTHER_HIVES: [&str; 8] =
+    const NON_HKLM_HIVES: [&str; 8] =
         ["hkcu", "hkcr", "hku", "hkcc", "hkey_current_user", "hkey_users", "hkey_classes_root", "computer"];
     if trimmed.is_empty() {
         return Some("is empty");
@@ -61,38 +63,39 @@ pub(crate) fn rejection_reason(key: &str) -> Option<&'static str> {
         return Some("begins with the hive, but must be relative to HKEY_LOCAL_MACHINE");
     }
     let first = trimmed.split(['\\', ':']).next().unwrap_or_default().to_lowercase();
-    if OTHER_HIVES.contains(&first.as_str()) || first == "registry" && trimmed.contains("::") {
+    if NON_HKLM_HIVES.contains(&first.as_str()) || first == "registry" && trimmed.contains("::") {
         return Some("begins with a hive, but must be below HKEY_LOCAL_MACHINE and relative to it");
     }
     trimmed.starts_with('\\').then_some("begins with a backslash, which Windows rejects")
 }
 
-/// Whether two spellings denote the same registry key.
-pub(crate) fn is_same_key(a: &str, b: &str) -> bool {
-    let normal = |key: &str| relative(key).to_lowercase();
-    normal(a) == normal(b)
+/// Returns the form in which all spellings of one registry key are equal.
+pub(crate) fn normalize_key(key: &str) -> String {
+    relative(key).to_lowercase()
 }
 
 pub(crate) fn classify_checkpoint_key(key: &str, expected: &str) -> CheckpointKeyMatch {
-    if let Some(why) = rejection_reason(key) {
+    if let Some(why) = checkpoint_rejection_reason(key) {
         return CheckpointKeyMatch::Invalid(why);
     }
     let trimmed = key.trim().trim_end_matches('\\');
     let single = collapse_backslashes(trimmed);
     if is_at_or_below(expected, &single) && !single.is_empty() {
         return if single == trimmed {
-            CheckpointKeyMatch::CoversExpected
+            CheckpointKeyMatch::CoversSsisKey
         } else {
             CheckpointKeyMatch::DoubledBackslashes
         };
     }
-    if let Some(row) = LITERALS.iter().find(|row| row.configuration_key.eq_ignore_ascii_case(&single)) {
-        return CheckpointKeyMatch::OtherRelease(row.version);
+    if let Some(row) =
+        SSIS_RELEASE_NAMES.iter().find(|row| row.configuration_key.eq_ignore_ascii_case(&single))
+    {
+        return CheckpointKeyMatch::OtherSqlRelease(row.version);
     }
     if looks_like_ssis_key(&single) {
         return CheckpointKeyMatch::MissesConfigurationPath;
     }
-    CheckpointKeyMatch::Unrelated
+    CheckpointKeyMatch::UnrelatedToSsis
 }
 
 /// Normalizes a checkpoint key: lower case, single backslashes, and no trailing backslash.
@@ -119,15 +122,15 @@ mod tests {
     fn checkpoint_keys_are_classified() {
         assert_eq!(
             classify_checkpoint_key(CONFIGURATION_KEY, CONFIGURATION_KEY),
-            CheckpointKeyMatch::CoversExpected
+            CheckpointKeyMatch::CoversSsisKey
         );
         assert_eq!(
             classify_checkpoint_key(&CONFIGURATION_KEY.to_lowercase(), CONFIGURATION_KEY),
-            CheckpointKeyMatch::CoversExpected
+            CheckpointKeyMatch::CoversSsisKey
         );
         assert_eq!(
             classify_checkpoint_key(r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS", CONFIGURATION_KEY),
-            CheckpointKeyMatch::CoversExpected,
+            CheckpointKeyMatch::CoversSsisKey,
             "a parent covers it"
         );
         assert_eq!(
@@ -136,11 +139,11 @@ mod tests {
         );
         assert_eq!(
             classify_checkpoint_key(&CONFIGURATION_KEY.replace("130", "100"), CONFIGURATION_KEY),
-            CheckpointKeyMatch::OtherRelease(SqlVersion::Sql2008)
+            CheckpointKeyMatch::OtherSqlRelease(SqlVersion::Sql2008)
         );
         assert_eq!(
             classify_checkpoint_key(r"SOFTWARE\Contoso\Assistant", CONFIGURATION_KEY),
-            CheckpointKeyMatch::Unrelated
+            CheckpointKeyMatch::UnrelatedToSsis
         );
         for wrong in [
             format!(r"HKEY_LOCAL_MACHINE\{CONFIGURATION_KEY}"),
@@ -156,7 +159,7 @@ mod tests {
                 ),
                 "{wrong}"
             );
-            assert!(!checkpoint_covers(&wrong, CONFIGURATION_KEY));
+            assert!(!checkpoint_covers_key(&wrong, CONFIGURATION_KEY));
         }
     }
 }

@@ -35,7 +35,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
-use callboard_sim::model::version::{Literals, SqlVersion, WindowsVersion};
+use callboard_sim::model::version::{SqlVersion, SsisReleaseNames, WindowsVersion};
 
 use crate::document::estate::{ClientDocument, EstateDocument};
 use crate::source::{Located, Place};
@@ -50,7 +50,8 @@ pub use crate::words::resource_types::ResourceType;
 /// The version-specific SSIS service name and registry key that validation rules expect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Profile {
-    /// The name of the profile of expected SSIS names, such as `seed-strict` or `sql2016`.
+    /// The name of this set of expected SSIS names (service and registry key), such as `seed-strict` or
+    /// `sql2016`.
     pub name: &'static str,
     /// The expected name of the SSIS Windows service.
     pub service_name: &'static str,
@@ -60,18 +61,23 @@ pub struct Profile {
     pub configuration_key: &'static str,
 }
 
-/// The profile that expects the exact names in Microsoft's original SSIS procedure, whichever release is
-/// installed.
-pub const SEED_STRICT: Profile = Profile {
+/// The SSIS service name and registry key exactly as Microsoft's original procedure for clustering SSIS gives
+/// them, whichever release is installed.
+pub const ORIGINAL_PROCEDURE_PROFILE: Profile = Profile {
     name: "seed-strict",
     service_name: "MsDtsServer",
     number: "100",
     configuration_key: r"SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS\ServiceConfigFile",
 };
 
-/// Returns the SSIS names that rules expect for a SQL Server release.
+/// Former name of [`ORIGINAL_PROCEDURE_PROFILE`].
+#[deprecated(note = "renamed: `ORIGINAL_PROCEDURE_PROFILE`")]
+#[doc(hidden)]
+pub use self::ORIGINAL_PROCEDURE_PROFILE as SEED_STRICT;
+
+/// Returns the SSIS service name and registry key that validation rules expect for a SQL Server release.
 pub fn profile_of(version: SqlVersion) -> Profile {
-    const NAMES: [&str; 10] = [
+    const PROFILE_NAMES: [&str; 10] = [
         "sql2005",
         "sql2008",
         "sql2008r2",
@@ -83,8 +89,8 @@ pub fn profile_of(version: SqlVersion) -> Profile {
         "sql2022",
         "sql2025",
     ];
-    let Literals { number, service_name, configuration_key, .. } = *version.literals();
-    Profile { name: NAMES[version as usize], service_name, number, configuration_key }
+    let SsisReleaseNames { number, service_name, configuration_key, .. } = *version.ssis_names();
+    Profile { name: PROFILE_NAMES[version as usize], service_name, number, configuration_key }
 }
 
 /// An estate file after name resolution: objects refer to each other by index, and referenced files are
@@ -116,8 +122,8 @@ pub struct Survey {
     pub folders: Vec<FolderFacts>,
     /// The registry checkpoints of all resources.
     pub checkpoints: Vec<CheckpointFacts>,
-    /// The clients that use SSIS, in file order. Clients that only start a `[[call]]` are left out, also from
-    /// `document`.
+    /// The clients that use SSIS, in file order. Clients that only make a `[[call]]` to another service are
+    /// in `calling_clients` instead, and are removed from `document` too.
     pub clients: Vec<ClientFacts>,
     /// The clients that start a `[[call]]` to a service, in file order.
     pub(crate) calling_clients: Vec<Located<ClientDocument>>,
@@ -137,9 +143,9 @@ pub struct Survey {
     all_nodes: Owners,
     /// The services that are assumed to be installed because the node's services were not read, as (node
     /// index, name).
-    pub(crate) assumed_services: BTreeSet<(usize, String)>,
+    pub(crate) services_assumed_installed: BTreeSet<(usize, String)>,
     /// The keys listed under `unknown`, whose values were not read from the real cluster.
-    pub(crate) unknown_keys: BTreeSet<(unknown::TableRef, &'static str)>,
+    pub(crate) keys_not_read: BTreeSet<(unknown::EstateTableRef, &'static str)>,
     /// The nodes, disks and shares for which the estate lists files or folders, even if the list is empty.
     locations_with_file_lists: BTreeSet<files::FileLocation>,
     node_names: NameIndex,
@@ -167,7 +173,7 @@ impl NameIndex {
     }
 
     /// Registers a name for `index`. If it is already in use, returns the index of the earlier object.
-    fn insert_first(&mut self, name: &str, index: usize) -> Option<usize> {
+    fn insert_if_absent(&mut self, name: &str, index: usize) -> Option<usize> {
         let first = *self.0.entry(folded(name)).or_insert(index);
         (first != index).then_some(first)
     }
@@ -322,7 +328,7 @@ impl ClientFacts {
     /// Whether an access list entry matches the client's user or one of the user's groups.
     pub fn matches_principal(&self, name: &str) -> bool {
         accounts::entry_includes(name, &self.user)
-            || self.principals.iter().any(|group| accounts::entry_names_account(name, group))
+            || self.principals.iter().any(|group| accounts::acl_entry_names_account(name, group))
     }
 
     /// Former name of [`Self::matches_principal`].
@@ -362,7 +368,7 @@ impl Survey {
         self.resource_names.get(name).or_else(|| self.resource_names.get(names::strip_resource_prefix(name)?))
     }
 
-    /// Iterates over the clients that have an explicit `user`.
+    /// Iterates over the clients for which the estate file states a user account (the key `user`).
     pub fn clients_with_explicit_user(&self) -> impl Iterator<Item = &ClientFacts> {
         let stated =
             |(_, document): &(&ClientFacts, &Located<ClientDocument>)| document.value.user.0.is_some();
@@ -376,7 +382,7 @@ impl Survey {
         self.clients_with_explicit_user()
     }
 
-    /// Lists the clients that are not cluster nodes, for use in a message.
+    /// Lists the client computers that are not cluster nodes, for use in a message.
     pub fn describe_client_computers(&self) -> String {
         let non_nodes = self.clients.iter().filter(|client| client.node.is_none());
         let names: Vec<&str> = non_nodes.map(|client| client.name.value.as_str()).collect();
@@ -449,7 +455,14 @@ impl Survey {
 
     /// Whether all names are unique and all dependencies are valid, so that the estate can be converted to
     /// the simulator's model.
-    pub fn is_sound(&self) -> bool {
+    pub fn is_structurally_valid(&self) -> bool {
         self.name_problems.is_empty() && self.dependency_problems.is_empty()
+    }
+
+    /// Former name of [`Self::is_structurally_valid`].
+    #[deprecated(note = "renamed: `is_structurally_valid`")]
+    #[doc(hidden)]
+    pub fn is_sound(&self) -> bool {
+        self.is_structurally_valid()
     }
 }

@@ -7,13 +7,16 @@ impl Survey {
     /// Returns the secondary replicas that can take over automatically, according to their modes and the
     /// primary's (`ag:AG-04`).
     pub(crate) fn automatic_failover_partners(&self, resource: usize) -> Vec<&ReplicaFacts> {
-        let Some(primary) = self.initial_primary(resource).filter(|primary| primary.modes.is_automatic())
+        let Some(primary) = self
+            .initial_primary(resource)
+            .filter(|primary| primary.availability_and_failover_modes.is_automatic())
         else {
             return Vec::new();
         };
         self.replicas_of(resource)
             .filter(|replica| {
-                replica.document_index != primary.document_index && replica.modes.is_automatic()
+                replica.document_index != primary.document_index
+                    && replica.availability_and_failover_modes.is_automatic()
             })
             .collect()
     }

@@ -39,7 +39,7 @@ impl Survey {
     }
 
     /// Returns a phrase that says why failures of a resource make its role fail over. `None` if they do not.
-    pub(crate) fn failover_reason(&self, resource: usize) -> Option<&'static str> {
+    pub(crate) fn why_failure_causes_failover(&self, resource: usize) -> Option<&'static str> {
         match self.document.resource[resource].value.restart_action.value().map(Quantity::to_string) {
             None => Some("by default"),
             Some(action) => (action == "2" || action.eq_ignore_ascii_case("RestartNotify"))

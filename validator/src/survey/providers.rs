@@ -10,8 +10,8 @@ const REQUIRED_DEPENDENCIES: [(ResourceType, ResourceType, &str); 3] = [
 ];
 
 impl Survey {
-    /// Lists the resource types that a resource must depend on, but does not. An unresolved dependency may be
-    /// of any type.
+    /// Lists the resource types that a resource must depend on, but does not. A dependency on an unknown name
+    /// is given the benefit of the doubt: it may be of any type.
     pub(crate) fn missing_dependency_types(&self, resource: usize) -> impl Iterator<Item = &'static str> {
         let facts = &self.resources[resource];
         let has = move |required: ResourceType| {

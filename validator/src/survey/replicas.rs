@@ -15,7 +15,7 @@ use crate::words::accounts::same_account;
 use crate::words::keywords::same_word;
 use crate::words::names::{self, DEFAULT_INSTANCE};
 
-/// The only key of a replica that `unknown` can list.
+/// The only key of a `[[replica]]` that may be listed under `unknown`, as not read from the real cluster.
 const SYNCHRONIZATION_STATE_KEY: &str = "synchronization-state";
 
 /// A replica of an availability group, with its instance resolved.
@@ -30,11 +30,11 @@ pub(crate) struct ReplicaFacts {
     /// The SQL Server instance that hosts the replica.
     pub(crate) instance: InstanceRef,
     /// The replica's availability mode and failover mode.
-    pub(crate) modes: ReplicaModes,
+    pub(crate) availability_and_failover_modes: ReplicaModes,
     /// The replica's initial synchronization state, as stated or derived from its availability mode.
     pub(crate) synchronization_state: SynchronizationState,
     /// Whether the synchronization state was not read from the real cluster.
-    pub(crate) state_is_unknown: bool,
+    pub(crate) is_sync_state_unknown: bool,
     /// The SQL Server service account, as stated on the replica or on its instance.
     pub(crate) service_account: Option<Located<String>>,
     /// The SQL Server permissions that `NT AUTHORITY\SYSTEM` lacks. `None` if the estate does not state them.
@@ -181,7 +181,7 @@ impl Survey {
         let availability = parse_sql_keyword(reader, &document.availability_mode, AvailabilityMode::NAMED);
         let failover = parse_sql_keyword(reader, &document.failover_mode, FailoverMode::NAMED);
         let stated = parse_sql_keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
-        let modes = ReplicaModes { availability: availability?, failover: failover? };
+        let modes = ReplicaModes { availability_mode: availability?, failover_mode: failover? };
         let default_state = match modes.is_synchronous() {
             true => SynchronizationState::Synchronized,
             false => SynchronizationState::Synchronizing,
@@ -191,9 +191,9 @@ impl Survey {
             availability_group: resource?,
             name: name?.map(Clone::clone),
             instance: instance?,
-            modes,
+            availability_and_failover_modes: modes,
             synchronization_state: stated.unwrap_or(default_state),
-            state_is_unknown: lists_state_as_unknown(document, reader) && stated.is_none(),
+            is_sync_state_unknown: lists_state_as_unknown(document, reader) && stated.is_none(),
             service_account: self.resolve_service_account(instance?, &document.account, reader),
             missing_permissions: find_missing_permissions(document, reader),
         };
@@ -227,7 +227,7 @@ impl Survey {
         };
         if let Some(node) = self.node(host) {
             let service = Located::new(sql_service_name(instance.unwrap_or(DEFAULT_INSTANCE)), name.place);
-            return Some(InstanceRef::StandAlone(node, self.ensure_service(node, service)));
+            return Some(InstanceRef::StandAlone(node, self.find_or_add_service(node, service)));
         }
         let clustered = self.sql_servers.iter().find(|(_, virtual_name, its_instance)| {
             same_name(virtual_name, names::computer(host))
@@ -242,7 +242,7 @@ impl Survey {
     }
 
     /// Returns the index of a service on a node, and adds the service if the estate does not list it.
-    fn ensure_service(&mut self, node: usize, name: Located<String>) -> usize {
+    fn find_or_add_service(&mut self, node: usize, name: Located<String>) -> usize {
         let places = self.service_installations.entry(folded(&name.value)).or_default();
         let at = match places.binary_search_by_key(&node, |(node, _)| *node) {
             Ok(known) => return places[known].1,
@@ -351,11 +351,14 @@ fn find_missing_permissions(
     Some(SystemPermission::NAMED.iter().map(|(_, one)| *one).filter(|one| !granted.contains(one)).collect())
 }
 
-/// Reports modes that SQL Server does not accept (`ag:AG-04`, `AG-91`).
+/// Reports a replica's combination of availability mode, failover mode and instance if SQL Server does not
+/// accept it (`ag:AG-04`, `AG-91`).
 fn check_replica_modes(replica: &ReplicaFacts, document: &ReplicaDocument, reader: &mut Reader<'_>) {
     let (what, help) = match replica.instance {
-        _ if !replica.modes.is_valid() => ("asynchronous", "use MANUAL, or SYNCHRONOUS_COMMIT"),
-        InstanceRef::Clustered(_) if replica.modes.is_automatic() => {
+        _ if !replica.availability_and_failover_modes.is_valid() => {
+            ("asynchronous", "use MANUAL, or SYNCHRONOUS_COMMIT")
+        }
+        InstanceRef::Clustered(_) if replica.availability_and_failover_modes.is_automatic() => {
             ("a failover cluster instance", "use MANUAL")
         }
         _ => return,

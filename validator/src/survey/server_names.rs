@@ -9,11 +9,12 @@ pub enum Host {
     Here,
     /// The cluster node with this index.
     Node(usize),
-    /// The cluster's own name, which follows `Cluster Group`.
+    /// The cluster's own network name, which leads to the node that owns the core role `Cluster Group`.
     Cluster,
     /// The address of the IP Address resource with this index.
     Address(usize),
-    /// Any other host, including the network names of roles.
+    /// A host that is none of the local computer, a node, the cluster or an IP Address resource. The network
+    /// names of roles count as such.
     Other,
 }
 

@@ -57,7 +57,8 @@ impl Survey {
     pub fn stand_alone_path_value(&self, node: usize) -> Option<&RegistryValue> {
         let entries = Survey::configuration_entries(self.ssis_release_on(node)?);
         self.nodes[node].registry.iter().find(|value| {
-            !value.data.trim().is_empty() && entries.iter().any(|(key, name)| value.is(key, name))
+            !value.data.trim().is_empty()
+                && entries.iter().any(|(key, name)| value.has_key_and_name(key, name))
         })
     }
 

@@ -18,8 +18,8 @@ pub(crate) struct SqlHost {
 }
 
 impl SqlHost {
-    /// Whether clients reach this SQL Server under a port or instance name. The port of a named instance is
-    /// not known.
+    /// Whether a port or instance name that a client uses leads to this SQL Server. The port of a named
+    /// instance is not known.
     pub(crate) fn matches_endpoint(&self, endpoint: Option<&str>) -> bool {
         match (self.instance.as_deref(), endpoint) {
             (None, _) => true,

@@ -1,7 +1,7 @@
 //! Queries about the SSIS service: which resources run it, and which registry values and files configure it.
 
 use callboard_sim::model::version::{
-    LITERALS, Literals, PROGRAM_FILES, SqlVersion, ssis_versions_of_service,
+    PROGRAM_FILES, SSIS_RELEASE_NAMES, SqlVersion, SsisReleaseNames, ssis_versions_of_service,
 };
 
 use super::files::{ConfigurationFile, FileFacts, FileLocation};
@@ -18,11 +18,12 @@ use crate::syntax::nearest::nearest;
 /// The registry value on one node that holds the path of the SSIS configuration file.
 #[derive(Debug, Clone, Copy)]
 pub struct ConfigurationValue<'a> {
-    /// The index of the node.
+    /// The index of the node whose registry has the value.
     pub node: usize,
-    /// The registry value that holds the path.
+    /// The registry value that holds the path of the SSIS configuration file.
     pub value: &'a RegistryValue,
-    /// Whether the path is a named value under `SSIS`, and not the default value of a subkey (`tension:T15`).
+    /// Whether the configuration file's path is stored as a named value of the registry key `SSIS`, and not
+    /// as the default value of a subkey (`tension:T15`).
     pub named: bool,
 }
 
@@ -72,7 +73,7 @@ impl Survey {
                 let lower = name.value.trim().to_lowercase();
                 lower.starts_with("msdts")
                     || lower.contains("integration services")
-                    || nearest(name.value, LITERALS.iter().map(|row| row.service_name)).is_some()
+                    || nearest(name.value, SSIS_RELEASE_NAMES.iter().map(|row| row.service_name)).is_some()
             })
     }
 
@@ -91,22 +92,22 @@ impl Survey {
     /// resource names another release that is installed side by side (`ssis:D-03`).
     pub fn intended_version(&self, resource: usize) -> Option<SqlVersion> {
         let own = self.ssis_version(resource);
-        if own.is_some_and(|own| self.is_side_by_side_release(resource, own)) {
+        if own.is_some_and(|own| self.is_release_installed_side_by_side(resource, own)) {
             own
         } else {
             self.sql.or(own)
         }
     }
 
-    fn is_side_by_side_release(&self, resource: usize, version: SqlVersion) -> bool {
-        let service = version.literals().service_name;
+    fn is_release_installed_side_by_side(&self, resource: usize, version: SqlVersion) -> bool {
+        let service = version.ssis_names().service_name;
         let installed = |node: &usize| {
             self.nodes[*node].services.iter().any(|known| same_name(&known.name.value, service))
         };
         let named = self.service_name(resource).is_some_and(|name| same_name(name.value, service));
         // Releases are side by side only if the stated one is installed too. Otherwise it is a version
         // mismatch (SSIS022).
-        let stated = self.sql.map(|stated| stated.literals().service_name);
+        let stated = self.sql.map(|stated| stated.ssis_names().service_name);
         let has_stated_release = stated.is_none_or(|stated| {
             let has =
                 |node: &NodeFacts| node.services.iter().any(|known| same_name(&known.name.value, stated));
@@ -115,8 +116,8 @@ impl Survey {
         named && has_stated_release && self.resources[resource].owners.iter().any(installed)
     }
 
-    /// Returns the SSIS names to expect for a resource: the stated `profile`, or else those of its intended
-    /// release.
+    /// Returns the SSIS service name and registry key to expect for a resource: those of the estate's
+    /// `profile`, or else of the SQL Server release that the resource should run.
     pub fn profile_for(&self, resource: usize) -> Option<Profile> {
         match self.document.profile.value() {
             Some(_) => self.profile,
@@ -184,16 +185,16 @@ impl Survey {
         self.resources[disk].group
     }
 
-    /// Whether a path lies in another role that has its own SSIS resource.
+    /// Whether a path is on a disk of a role that has an SSIS resource and is not the role of `ssis`.
     fn is_in_other_ssis_role(&self, ssis: usize, path: &str) -> bool {
         self.ssis_resource_indexes.iter().any(|other| {
             !self.shares_group(*other, ssis) && self.resources[*other].group == self.role_of_path(path)
         })
     }
 
-    /// Returns the configuration file of an SSIS resource in another role, if the registry points this
-    /// resource at it.
-    pub(crate) fn configuration_of_other_role(&self, ssis: usize) -> Option<&ConfigurationFile> {
+    /// Returns the SSIS configuration file that the registry names for the resource `ssis`, if that file lies
+    /// on a disk of another role with its own SSIS resource.
+    pub(crate) fn ssis_configuration_in_other_role(&self, ssis: usize) -> Option<&ConfigurationFile> {
         let (node, path) = self
             .configured_paths(ssis)
             .into_iter()
@@ -201,9 +202,9 @@ impl Survey {
         self.file_at(&path, node)?.content.as_ref()
     }
 
-    /// Whether the registry assigns a configuration file to another SSIS resource of the same role, and not
-    /// to this one.
-    pub(crate) fn belongs_to_other_ssis(&self, ssis: usize, file: &FileFacts) -> bool {
+    /// Whether the registry names `file` as the configuration file of another SSIS resource in the same role
+    /// as `ssis`, and not of `ssis` itself.
+    pub(crate) fn is_file_of_other_ssis(&self, ssis: usize, file: &FileFacts) -> bool {
         let reads = |resource: usize| {
             self.configured_paths(resource)
                 .iter()
@@ -220,18 +221,25 @@ impl Survey {
             .filter(move |other| *other != ssis && self.shares_group(*other, ssis))
     }
 
-    /// Whether a node's configuration path belongs to another SSIS resource of the same service. This
-    /// resource's checkpoint overwrites that path when it moves to the node.
-    pub(crate) fn has_path_of_other_ssis(&self, ssis: usize, version: SqlVersion, node: usize) -> bool {
+    /// Whether the SSIS configuration path in a node's registry points into the role of another SSIS
+    /// resource. The checkpoint of the resource `ssis` overwrites that path when it moves to the node.
+    pub(crate) fn registry_points_at_other_ssis(
+        &self,
+        ssis: usize,
+        version: SqlVersion,
+        node: usize,
+    ) -> bool {
         let owner = self.resources[ssis].group.and_then(|group| self.groups[group].owner);
-        let key = version.literals().configuration_key;
+        let key = version.ssis_names().configuration_key;
         self.ssis_resource_indexes.len() > 1
             && owner != Some(node)
-            && self.checkpoints_of(ssis).any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, key))
+            && self
+                .checkpoints_of(ssis)
+                .any(|checkpoint| keys::checkpoint_covers_key(&checkpoint.key.value, key))
             && self.nodes[node]
                 .registry
                 .iter()
-                .any(|value| value.is(key, "") && self.is_in_other_ssis_role(ssis, &value.data))
+                .any(|value| value.has_key_and_name(key, "") && self.is_in_other_ssis_role(ssis, &value.data))
     }
 
     /// Finds the SQL Server resource that a server name refers to.
@@ -282,10 +290,10 @@ impl Survey {
         self.configured_sql_servers(ssis)
     }
 
-    /// Returns the two (key, value name) pairs under which the registry can hold the path of a release's
-    /// configuration file.
+    /// Returns the two (key, value name) pairs under which the registry can hold the path of the SSIS
+    /// configuration file of a SQL Server release.
     pub fn configuration_entries(version: SqlVersion) -> [(String, String); 2] {
-        let key = version.literals().configuration_key;
+        let key = version.ssis_names().configuration_key;
         let (parent, name) = key.rsplit_once('\\').expect("every configuration key has a parent");
         [(key.to_owned(), String::new()), (parent.to_owned(), name.to_owned())]
     }
@@ -296,7 +304,7 @@ impl Survey {
         let [key, named] = Self::configuration_entries(version);
         let on_node = |node: usize| {
             let find = |(key, name): &(String, String)| {
-                self.nodes[node].registry.iter().find(|value| value.is(key, name))
+                self.nodes[node].registry.iter().find(|value| value.has_key_and_name(key, name))
             };
             find(&key)
                 .map(|value| ConfigurationValue { node, value, named: false })
@@ -306,28 +314,29 @@ impl Survey {
             .owners
             .iter()
             .copied()
-            .filter(|node| !self.has_path_of_other_ssis(ssis, version, *node))
+            .filter(|node| !self.registry_points_at_other_ssis(ssis, version, *node))
             .filter_map(on_node)
             .collect()
     }
 
-    /// Finds registry values on a node that could be mistaken for the one at `key`, such as in the 32-bit
-    /// registry or of another release. Each comes with a label.
+    /// Finds registry values on a node that could be mistaken for the SSIS configuration path at `key`, such
+    /// as one in the 32-bit registry or of another release. Each comes with a label that says why it does not
+    /// count.
     pub fn misplaced_path_values(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
         const IN_32_BIT_REGISTRY_LABEL: &str =
             "only in the 32-bit registry, which the 64-bit service does not read";
         const OTHER_RELEASE_LABEL: &str = "the entry of another release";
-        const NAMED_VALUE_LABEL: &str =
+        const NON_DEFAULT_VALUE_LABEL: &str =
             "a value with that name, but the entry must be the key's default value";
         let wow64_key = key.replacen(r"SOFTWARE\", r"SOFTWARE\WOW6432Node\", 1);
         let label = |value: &RegistryValue| {
-            let is_other = |row: &Literals| value.key.eq_ignore_ascii_case(row.configuration_key);
+            let is_other = |row: &SsisReleaseNames| value.key.eq_ignore_ascii_case(row.configuration_key);
             match () {
                 () if value.key.eq_ignore_ascii_case(&wow64_key) => Some(IN_32_BIT_REGISTRY_LABEL),
                 () if value.key.eq_ignore_ascii_case(key) => {
-                    (!value.name.is_empty()).then_some(NAMED_VALUE_LABEL)
+                    (!value.name.is_empty()).then_some(NON_DEFAULT_VALUE_LABEL)
                 }
-                () => LITERALS.iter().any(is_other).then_some(OTHER_RELEASE_LABEL),
+                () => SSIS_RELEASE_NAMES.iter().any(is_other).then_some(OTHER_RELEASE_LABEL),
             }
         };
         self.nodes[node].registry.iter().filter_map(|value| Some((value, label(value)?))).collect()
@@ -356,18 +365,20 @@ impl Survey {
     }
 
     /// Returns the SQL Server release whose default SSIS configuration file is at `path`, if any.
-    pub fn release_of_default_file(path: &str) -> Option<&'static Literals> {
+    pub fn release_of_default_file(path: &str) -> Option<&'static SsisReleaseNames> {
         let canonical = paths::canonical(path);
         if !canonical.starts_with(&paths::canonical(PROGRAM_FILES)) {
             return None;
         }
-        LITERALS.iter().find(|row| paths::canonical(&row.version.default_configuration_file()) == canonical)
+        SSIS_RELEASE_NAMES
+            .iter()
+            .find(|row| paths::canonical(&row.version.default_configuration_file()) == canonical)
     }
 
     /// Former name of [`Self::release_of_default_file`].
     #[deprecated(note = "renamed: `release_of_default_file`")]
     #[doc(hidden)]
-    pub fn is_default_configuration_file(path: &str) -> Option<&'static Literals> {
+    pub fn is_default_configuration_file(path: &str) -> Option<&'static SsisReleaseNames> {
         Self::release_of_default_file(path)
     }
 
@@ -396,11 +407,11 @@ impl Survey {
         let own_disk = matches!(file.at, FileLocation::Disk(disk) if self.shares_group(disk, ssis));
         own_disk
             && file.path.value.to_lowercase().ends_with(".ini.xml")
-            && !self.belongs_to_other_ssis(ssis, file)
+            && !self.is_file_of_other_ssis(ssis, file)
     }
 
-    /// Returns each configuration path that a node's registry or a checkpoint names, with the node on which
-    /// it is resolved.
+    /// Returns each path of an SSIS configuration file that a node's registry or a registry checkpoint names,
+    /// with the node on which the path is resolved.
     pub fn configured_paths(&self, ssis: usize) -> Vec<(usize, String)> {
         let Some(version) = self.intended_version(ssis) else { return Vec::new() };
         let mut paths: Vec<(usize, String)> = self
@@ -411,7 +422,7 @@ impl Survey {
         let entries = Self::configuration_entries(version);
         for checkpoint in self.checkpoints_of(ssis) {
             for value in checkpoint.copy.iter().flatten() {
-                if entries.iter().any(|(key, name)| value.is(key, name)) {
+                if entries.iter().any(|(key, name)| value.has_key_and_name(key, name)) {
                     paths.push((0, value.data.clone()));
                 }
             }
@@ -419,12 +430,12 @@ impl Survey {
         paths
     }
 
-    /// Returns the configuration path that the checkpoint of an SSIS resource has saved, if the estate
-    /// provides it.
+    /// Returns the registry value with the configuration file's path that the checkpoint of an SSIS resource
+    /// has saved, if the estate provides it.
     pub fn checkpointed_path_value(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
         let entries = Self::configuration_entries(version);
         let copies = self.checkpoints_of(ssis).filter_map(|checkpoint| checkpoint.copy.as_ref());
-        copies.flatten().find(|value| entries.iter().any(|(key, name)| value.is(key, name)))
+        copies.flatten().find(|value| entries.iter().any(|(key, name)| value.has_key_and_name(key, name)))
     }
 
     /// The former name of [`Self::checkpointed_path_value`].
@@ -434,16 +445,16 @@ impl Survey {
         self.checkpointed_path_value(ssis, version)
     }
 
-    /// Finds a checkpoint that covers the SSIS configuration key, but whose saved values lack the
-    /// configuration path.
+    /// Finds a registry checkpoint that covers the key for the path of the SSIS configuration file, but has
+    /// not saved that path.
     pub fn checkpoint_without_path_value(
         &self,
         ssis: usize,
         version: SqlVersion,
     ) -> Option<&CheckpointFacts> {
-        let key = version.literals().configuration_key;
+        let key = version.ssis_names().configuration_key;
         let covering = |checkpoint: &&CheckpointFacts| {
-            checkpoint.copy.is_some() && keys::checkpoint_covers(&checkpoint.key.value, key)
+            checkpoint.copy.is_some() && keys::checkpoint_covers_key(&checkpoint.key.value, key)
         };
         let has_none = self.checkpointed_path_value(ssis, version).is_none();
         self.checkpoints_of(ssis).find(covering).filter(|_| has_none)

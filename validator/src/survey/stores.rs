@@ -96,7 +96,7 @@ impl Survey {
         self.node(host.split('.').next().unwrap_or(&host))
     }
 
-    /// Explains, for a message, that the drive letter of a path belongs to no clustered disk.
+    /// Explains, for a validation message, that the drive letter of a path belongs to no clustered disk.
     pub fn describe_missing_volume(&self, path: &str) -> String {
         let drive: String = path.trim().chars().take(2).collect();
         format!("no clustered disk has `{drive}` among its volumes")
@@ -119,7 +119,7 @@ impl Survey {
             FileLocation::Local(_) | FileLocation::Share => false,
         };
         let mut files =
-            self.files.iter().filter(own_disk).filter(|file| !self.belongs_to_other_ssis(ssis, file));
+            self.files.iter().filter(own_disk).filter(|file| !self.is_file_of_other_ssis(ssis, file));
         let only = files.next()?;
         files.next().is_none().then_some(only.path.value.as_str())
     }

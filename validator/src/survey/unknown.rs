@@ -14,11 +14,12 @@ use crate::words::keywords::find_keyword;
 use crate::words::names::strip_prefix_ignore_case;
 
 /// The maximum number of services on all nodes together, so that each can have an id.
-const MAX_SERVICES: usize = 60_000;
+const MAX_TOTAL_SERVICES: usize = 60_000;
 
-/// Identifies one TOML table of an estate. The numbers are indexes into the survey.
+/// Identifies one TOML table of an estate file. The numbers are positions in the file's lists of networks,
+/// nodes, roles and resources.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum TableRef {
+pub(crate) enum EstateTableRef {
     TopLevel,
     Cluster,
     Quorum,
@@ -28,33 +29,33 @@ pub(crate) enum TableRef {
     Resource(usize),
 }
 
-impl TableRef {
+impl EstateTableRef {
     pub(crate) fn key_names(self) -> &'static [&'static str] {
         match self {
-            TableRef::TopLevel => keys::field_names::<EstateDocument>(),
-            TableRef::Cluster => keys::field_names::<ClusterDocument>(),
-            TableRef::Quorum => keys::field_names::<QuorumDocument>(),
-            TableRef::Network(_) => keys::field_names::<NetworkDocument>(),
-            TableRef::Node(_) => keys::field_names::<NodeDocument>(),
-            TableRef::Group(_) => keys::field_names::<GroupDocument>(),
-            TableRef::Resource(_) => keys::field_names::<ResourceDocument>(),
+            EstateTableRef::TopLevel => keys::field_names::<EstateDocument>(),
+            EstateTableRef::Cluster => keys::field_names::<ClusterDocument>(),
+            EstateTableRef::Quorum => keys::field_names::<QuorumDocument>(),
+            EstateTableRef::Network(_) => keys::field_names::<NetworkDocument>(),
+            EstateTableRef::Node(_) => keys::field_names::<NodeDocument>(),
+            EstateTableRef::Group(_) => keys::field_names::<GroupDocument>(),
+            EstateTableRef::Resource(_) => keys::field_names::<ResourceDocument>(),
         }
     }
 }
 
 impl Survey {
     /// Whether a table lists `key` under `unknown`, meaning that it was not read from the real cluster.
-    pub(crate) fn is_unknown(&self, table: TableRef, key: &'static str) -> bool {
-        self.unknown_keys.contains(&(table, key))
+    pub(crate) fn is_unknown(&self, table: EstateTableRef, key: &'static str) -> bool {
+        self.keys_not_read.contains(&(table, key))
     }
 
     /// Whether the estate has a complete list of the files on a node, disk or share.
     pub(crate) fn has_complete_file_list(&self, at: FileLocation) -> bool {
         self.locations_with_file_lists.contains(&at)
             && !match at {
-                FileLocation::Disk(disk) => self.is_unknown(TableRef::Resource(disk), "file"),
-                FileLocation::Local(node) => self.is_unknown(TableRef::Node(node), "file"),
-                FileLocation::Share => self.is_unknown(TableRef::TopLevel, "share"),
+                FileLocation::Disk(disk) => self.is_unknown(EstateTableRef::Resource(disk), "file"),
+                FileLocation::Local(node) => self.is_unknown(EstateTableRef::Node(node), "file"),
+                FileLocation::Share => self.is_unknown(EstateTableRef::TopLevel, "share"),
             }
     }
 
@@ -62,16 +63,16 @@ impl Survey {
     pub(crate) fn may_have_unlisted_file(&self, at: FileLocation, path: &str) -> bool {
         let FileLocation::Local(node) = at else { return !self.has_complete_file_list(at) };
         let may_be_clustered = strip_prefix_ignore_case(path, "C:").is_none()
-            && self.unknown_keys.iter().any(|(_, key)| *key == "volumes");
-        may_be_clustered || self.is_unknown(TableRef::Node(node), "file")
+            && self.keys_not_read.iter().any(|(_, key)| *key == "volumes");
+        may_be_clustered || self.is_unknown(EstateTableRef::Node(node), "file")
     }
 
     pub(super) fn resolve_unknown_keys(&mut self, document: &mut EstateDocument, reader: &mut Reader<'_>) {
-        let mut record = |table: TableRef, listed: &[Located<String>]| {
+        let mut record = |table: EstateTableRef, listed: &[Located<String>]| {
             for written in listed {
                 match find_keyword(&written.value, table.key_names()) {
                     Some(key) => {
-                        self.unknown_keys.insert((table, key));
+                        self.keys_not_read.insert((table, key));
                     }
                     None => report_unknown_name(
                         reader,
@@ -82,36 +83,37 @@ impl Survey {
                 }
             }
         };
-        record(TableRef::TopLevel, &document.unknown);
-        record(TableRef::Cluster, &document.cluster.unknown);
-        record(TableRef::Quorum, &document.quorum.unknown);
+        record(EstateTableRef::TopLevel, &document.unknown);
+        record(EstateTableRef::Cluster, &document.cluster.unknown);
+        record(EstateTableRef::Quorum, &document.quorum.unknown);
         document
             .network
             .iter()
             .zip(0..)
-            .for_each(|(table, at)| record(TableRef::Network(at), &table.value.unknown));
+            .for_each(|(table, at)| record(EstateTableRef::Network(at), &table.value.unknown));
         document
             .node
             .iter()
             .zip(0..)
-            .for_each(|(table, at)| record(TableRef::Node(at), &table.value.unknown));
+            .for_each(|(table, at)| record(EstateTableRef::Node(at), &table.value.unknown));
         document
             .group
             .iter()
             .zip(0..)
-            .for_each(|(table, at)| record(TableRef::Group(at), &table.value.unknown));
+            .for_each(|(table, at)| record(EstateTableRef::Group(at), &table.value.unknown));
         document
             .resource
             .iter()
             .zip(0..)
-            .for_each(|(table, at)| record(TableRef::Resource(at), &table.value.unknown));
+            .for_each(|(table, at)| record(EstateTableRef::Resource(at), &table.value.unknown));
         self.assume_services_installed(document, reader);
     }
 
-    /// Assumes that a node whose services were not read has every service that a resource runs.
+    /// Assumes that a node whose list of services was not read from the real cluster has every Windows
+    /// service that a cluster resource runs.
     fn assume_services_installed(&mut self, document: &mut EstateDocument, reader: &mut Reader<'_>) {
         let unread: Vec<usize> = (0..document.node.len())
-            .filter(|node| self.is_unknown(TableRef::Node(*node), "service"))
+            .filter(|node| self.is_unknown(EstateTableRef::Node(*node), "service"))
             .collect();
         if unread.is_empty() {
             return;
@@ -120,8 +122,8 @@ impl Survey {
         let wanted: BTreeMap<String, &Field<String>> =
             names.filter_map(|name| Some((folded(name.text()?), name))).collect();
         let stated: usize = document.node.iter().map(|node| node.value.service.len()).sum();
-        if stated + unread.len() * wanted.len() > MAX_SERVICES {
-            let message = format!("the nodes would have more than {MAX_SERVICES} services together");
+        if stated + unread.len() * wanted.len() > MAX_TOTAL_SERVICES {
+            let message = format!("the nodes would have more than {MAX_TOTAL_SERVICES} services together");
             reader.report("SYN008", "service", self.place, message).help("list the services of each node");
             return;
         }
@@ -130,7 +132,7 @@ impl Survey {
             let stated: BTreeSet<String> =
                 node.service.iter().filter_map(|table| table.value.name.text().map(folded)).collect();
             for (_, name) in wanted.iter().filter(|(name, _)| !stated.contains(*name)) {
-                self.assumed_services.extend(name.text().map(|name| (index, name.to_owned())));
+                self.services_assumed_installed.extend(name.text().map(|name| (index, name.to_owned())));
                 let start_type = Field::of(Located::new("Manual".to_owned(), *place));
                 node.service.push(Located::new(
                     ServiceDocument { name: Field::clone(name), start_type, ..ServiceDocument::default() },

@@ -10,10 +10,11 @@ use super::{ResourceType, Survey, same_name};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ShareServer {
     Node(usize),
-    /// The Network Name or IP Address resource with this index.
-    AccessPoint(usize),
-    /// The cluster's own name, where the estate lists no resource for it.
-    Cluster,
+    /// The file share is reached through the Network Name or IP Address resource with this index.
+    ClientAccessPoint(usize),
+    /// The file share is reached through the cluster's own name, for which the estate lists no Network Name
+    /// resource.
+    ClusterName,
     /// The node that accesses the share, whichever it is, as with `\\localhost\witness`.
     Localhost,
 }
@@ -54,7 +55,7 @@ impl Survey {
             return Some(ShareServer::Node(node));
         }
         if let Some(resource) = (0..self.resources.len()).find(answers) {
-            return Some(ShareServer::AccessPoint(resource));
+            return Some(ShareServer::ClientAccessPoint(resource));
         }
         let is_core =
             |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
@@ -63,7 +64,7 @@ impl Survey {
             Host::Cluster => Some(
                 self.resources_of_type(ResourceType::NetworkName)
                     .find(is_core)
-                    .map_or(ShareServer::Cluster, ShareServer::AccessPoint),
+                    .map_or(ShareServer::ClusterName, ShareServer::ClientAccessPoint),
             ),
             Host::Node(_) | Host::Address(_) | Host::Other => None,
         }

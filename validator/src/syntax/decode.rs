@@ -66,11 +66,12 @@ struct TreeDeserializer<'a> {
 #[derive(Clone, Copy)]
 struct ErrorContext<'a> {
     place: Place,
-    number: Option<NumericValue>,
+    numeric_value: Option<NumericValue>,
     complaints: &'a RefCell<Complaints>,
 }
 
-/// A numeric value, kept so that the help can suggest putting it in quotes.
+/// A number that was found in a TOML file, kept so that an error's help text can suggest putting it in
+/// quotes.
 #[derive(Clone, Copy)]
 enum NumericValue {
     Integer(i64),
@@ -95,7 +96,7 @@ impl ErrorContext<'_> {
         if !error.is_reported {
             let mut complaints = self.complaints.borrow_mut();
             let key = complaints.current_key;
-            complaints.rejected_keys.insert(key);
+            complaints.keys_with_invalid_values.insert(key);
             complaints.push("SYN003", self.place, || {
                 (reword_serde_error(&error.message), self.help_for_error(key, &error.message))
             });
@@ -104,7 +105,7 @@ impl ErrorContext<'_> {
     }
 
     fn help_for_error(self, key: &str, message: &str) -> Option<String> {
-        match (key, self.number) {
+        match (key, self.numeric_value) {
             ("windows-server" | "sql-server", _) => {
                 Some("write the year of the release in quotes, such as `\"2016\"`".to_owned())
             }
@@ -153,7 +154,7 @@ impl<'a> TreeDeserializer<'a> {
 
     /// Returns the items of an array. A single string counts as an array of one. Any other value is reported
     /// and treated as empty.
-    fn into_items(self) -> ArrayItems<'a> {
+    fn into_array_items(self) -> ArrayItems<'a> {
         let context = self.error_context();
         let items = match self.tree.node {
             Node::Array(items) => items,
@@ -168,22 +169,27 @@ impl<'a> TreeDeserializer<'a> {
                 Vec::new()
             }
         };
-        ArrayItems { context: context, items: items.into_iter() }
+        ArrayItems { error_context: context, items: items.into_iter() }
     }
 
     /// Returns the entries of a table. Any other value is reported and treated as empty.
-    fn into_entries(self, known: &'static [&'static str]) -> TableEntries<'a> {
+    fn into_table_entries(self, known: &'static [&'static str]) -> TableEntries<'a> {
         let context = self.error_context();
         let entries = match self.tree.node {
             Node::Table(entries) => entries,
             other => {
                 context.report(de::Error::custom(format!("expected a table, found {}", other.kind())));
-                context.complaints.borrow_mut().rejected_keys.extend(known);
+                context.complaints.borrow_mut().keys_with_invalid_values.extend(known);
                 Vec::new()
             }
         };
         context.report_unknown_keys(&entries, known);
-        TableEntries { context: context, entries: entries.into_iter(), value: None, known_keys: Some(known) }
+        TableEntries {
+            error_context: context,
+            entries: entries.into_iter(),
+            pending_value: None,
+            known_keys: Some(known),
+        }
     }
 
     fn error_context(&self) -> ErrorContext<'a> {
@@ -192,7 +198,7 @@ impl<'a> TreeDeserializer<'a> {
             Node::Float(number) => Some(NumericValue::Float(number)),
             _ => None,
         };
-        ErrorContext { place: self.tree.place, number, complaints: self.complaints }
+        ErrorContext { place: self.tree.place, numeric_value: number, complaints: self.complaints }
     }
 }
 
@@ -234,11 +240,16 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
             Node::Float(number) => visitor.visit_f64(number),
             Node::Boolean(value) => visitor.visit_bool(value),
             Node::Array(items) => {
-                visitor.visit_seq(ArrayItems { context: context, items: items.into_iter() })
+                visitor.visit_seq(ArrayItems { error_context: context, items: items.into_iter() })
             }
             Node::Table(entries) => {
                 let entries = entries.into_iter();
-                visitor.visit_map(TableEntries { context: context, entries, value: None, known_keys: None })
+                visitor.visit_map(TableEntries {
+                    error_context: context,
+                    entries,
+                    pending_value: None,
+                    known_keys: None,
+                })
             }
         };
         context.report_on_error(result)
@@ -276,20 +287,23 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
         if name == LOCATED_TYPE_NAME {
             return visitor.visit_map(LocatedFields::new(self.tree.place, self));
         }
-        self.error_context().report_on_error(visitor.visit_map(self.into_entries(fields)))
+        self.error_context().report_on_error(visitor.visit_map(self.into_table_entries(fields)))
     }
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
-        visitor.visit_seq(self.into_items())
+        visitor.visit_seq(self.into_array_items())
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
         let context = self.error_context();
         visitor.visit_map(match self.tree.node {
-            Node::Table(entries) => {
-                TableEntries { context: context, entries: entries.into_iter(), value: None, known_keys: None }
-            }
-            _ => self.into_entries(&[]),
+            Node::Table(entries) => TableEntries {
+                error_context: context,
+                entries: entries.into_iter(),
+                pending_value: None,
+                known_keys: None,
+            },
+            _ => self.into_table_entries(&[]),
         })
     }
 
@@ -325,7 +339,7 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
 }
 
 struct ArrayItems<'a> {
-    context: ErrorContext<'a>,
+    error_context: ErrorContext<'a>,
     items: std::vec::IntoIter<Tree>,
 }
 
@@ -336,7 +350,7 @@ impl<'de> SeqAccess<'de> for ArrayItems<'_> {
         &mut self,
         seed: S,
     ) -> Result<Option<S::Value>, DecodeError> {
-        let complaints = self.context.complaints;
+        let complaints = self.error_context.complaints;
         // An invalid item was already reported. It ends this list, but decoding of the document continues.
         Ok(self.items.next().and_then(|tree| seed.deserialize(TreeDeserializer { tree, complaints }).ok()))
     }
@@ -347,9 +361,9 @@ impl<'de> SeqAccess<'de> for ArrayItems<'_> {
 }
 
 struct TableEntries<'a> {
-    context: ErrorContext<'a>,
+    error_context: ErrorContext<'a>,
     entries: std::vec::IntoIter<(Located<String>, Tree)>,
-    value: Option<Tree>,
+    pending_value: Option<Tree>,
     known_keys: Option<&'static [&'static str]>,
 }
 
@@ -360,9 +374,9 @@ impl TableEntries<'_> {
             let (key, value) = self.entries.next()?;
             if let Some(known) = self.known_keys {
                 let Some(name) = known.iter().find(|name| **name == key.value) else { continue };
-                self.context.complaints.borrow_mut().current_key = name;
+                self.error_context.complaints.borrow_mut().current_key = name;
             }
-            self.value = Some(value);
+            self.pending_value = Some(value);
             return Some(key);
         }
     }
@@ -376,8 +390,8 @@ impl<'de> MapAccess<'de> for TableEntries<'_> {
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DecodeError> {
-        let tree = self.value.take().expect("serde asks for a value after its key");
-        seed.deserialize(TreeDeserializer { tree, complaints: self.context.complaints })
+        let tree = self.pending_value.take().expect("serde asks for a value after its key");
+        seed.deserialize(TreeDeserializer { tree, complaints: self.error_context.complaints })
     }
 }
 

@@ -31,17 +31,18 @@ const MAX_DEPTH: u32 = 80;
 /// cache.
 pub(super) const CHUNK_SIZE: usize = 32 * 1024;
 
-/// Parses a file in chunks of about `chunk` bytes. Returns `None` if the file needs the general parser.
+/// Parses a TOML file in chunks of about `chunk` bytes. Returns `None` if this fast parser cannot handle the
+/// file, so that the `toml` crate must parse it.
 pub(super) fn parse_in_chunks(text: &str, chunk: usize, values: &mut NodeFactory) -> Option<Table> {
     let root = TableBuilder::new(values.place(0..0), false);
     let mut parser = ChunkParser {
         source: Source::new(""),
         chunk_offset: 0,
         node_factory: values,
-        root,
+        root_table: root,
         current_table_path: Vec::new(),
-        header: None,
-        key: None,
+        pending_header: None,
+        pending_key: None,
         unclosed_values: Vec::new(),
         needs_fallback: false,
     };
@@ -49,7 +50,7 @@ pub(super) fn parse_in_chunks(text: &str, chunk: usize, values: &mut NodeFactory
     for chunk in split_into_chunks(text, chunk) {
         parser.parse_chunk(chunk, text, &mut tokens)?;
     }
-    Some(parser.root.into_table())
+    Some(parser.root_table.into_table())
 }
 
 /// Whether a TOML text has a stretch without table headers that is longer than in any real estate file.
@@ -57,8 +58,8 @@ pub(super) fn has_huge_chunk(text: &str) -> bool {
     split_into_chunks(text, CHUNK_SIZE).any(|chunk| chunk.len() > 32 * CHUNK_SIZE)
 }
 
-/// Splits a text into chunks at table headers. A split at a false header inside an array or string causes a
-/// syntax error, so the general parser takes over.
+/// Splits a TOML text into chunks at table headers. A split at a line that only looks like a header, inside
+/// an array or string, causes a syntax error, so the `toml` crate takes over.
 fn split_into_chunks(text: &str, chunk: usize) -> impl Iterator<Item = Range<usize>> {
     let mut begin = 0;
     std::iter::from_fn(move || {
@@ -87,12 +88,12 @@ struct ChunkParser<'t, 'v> {
     /// The byte offset in the file of the chunk that is being parsed.
     chunk_offset: usize,
     node_factory: &'v mut NodeFactory,
-    root: TableBuilder,
+    root_table: TableBuilder,
     /// The path from the root to the current table, as child indexes. An array of tables means its last
     /// table.
     current_table_path: Vec<usize>,
-    header: Option<TableHeader>,
-    key: Option<Located<String>>,
+    pending_header: Option<TableHeader>,
+    pending_key: Option<Located<String>>,
     unclosed_values: Vec<UnclosedValue>,
     needs_fallback: bool,
 }
@@ -114,8 +115,8 @@ fn is_bare_key(raw: &str) -> bool {
 }
 
 impl<'t> ChunkParser<'t, '_> {
-    /// Parses one chunk of TOML text. Returns `None` if the file needs the general parser, as do the methods
-    /// that it calls.
+    /// Parses one chunk of TOML text. Returns `None` if this fast parser cannot handle it and the `toml`
+    /// crate must parse the file; so do the methods that it calls.
     fn parse_chunk(&mut self, chunk: Range<usize>, text: &'t str, tokens: &mut Vec<Token>) -> Option<()> {
         self.chunk_offset = chunk.start;
         self.source = Source::new(&text[chunk]);
@@ -140,7 +141,7 @@ impl<'t> ChunkParser<'t, '_> {
         let place = self.place(header.start..end);
         let mut path = header.path;
         let key = path.pop().filter(|_| path.len() < MAX_DEPTH as usize)?;
-        let mut table = &mut self.root;
+        let mut table = &mut self.root_table;
         self.current_table_path.clear();
         for part in path {
             let known = table.subtables.position(&part.value);
@@ -159,11 +160,11 @@ impl<'t> ChunkParser<'t, '_> {
             (None, true) => table.add_subtable(key, Subtable::ArrayOfTables(place, vec![new_table]))?,
             (None, false) => table.add_subtable(key, Subtable::Table(new_table))?,
             (Some(at), is_array_of_tables) => {
-                let (known, part) = &mut table.subtables.list[at];
+                let (known, part) = &mut table.subtables.entries[at];
                 match part {
                     Subtable::ArrayOfTables(_, tables) if is_array_of_tables => tables.push(new_table),
-                    Subtable::Table(table) if !is_array_of_tables && table.implicit => {
-                        (table.implicit, table.place, known.place) = (false, place, key.place);
+                    Subtable::Table(table) if !is_array_of_tables && table.is_implicit_parent => {
+                        (table.is_implicit_parent, table.place, known.place) = (false, place, key.place);
                     }
                     _ => return None,
                 }
@@ -175,14 +176,14 @@ impl<'t> ChunkParser<'t, '_> {
     }
 
     fn push_key(&mut self, key: Located<String>) -> Option<()> {
-        let pending = match (&mut self.header, self.unclosed_values.last_mut()) {
+        let pending = match (&mut self.pending_header, self.unclosed_values.last_mut()) {
             (Some(header), _) => {
                 header.path.push(key);
                 return Some(());
             }
             (None, Some(UnclosedValue::InlineTable { key, .. })) => key,
             (None, Some(UnclosedValue::Array { .. })) => return None,
-            (None, None) => &mut self.key,
+            (None, None) => &mut self.pending_key,
         };
         pending.replace(key).is_none().then_some(())
     }
@@ -195,11 +196,11 @@ impl<'t> ChunkParser<'t, '_> {
                 entries.push(key, value);
             }
             None => {
-                let mut table = &mut self.root;
+                let mut table = &mut self.root_table;
                 for at in &self.current_table_path {
                     table = table.subtable_mut(*at);
                 }
-                let key = self.key.take().filter(|key| table.is_key_unused(&key.value))?;
+                let key = self.pending_key.take().filter(|key| table.is_key_unused(&key.value))?;
                 table.values.push(key, value);
             }
         }
@@ -209,7 +210,7 @@ impl<'t> ChunkParser<'t, '_> {
     fn close_value(&mut self, end: usize) -> Option<()> {
         let (start, node) = match self.unclosed_values.pop()? {
             UnclosedValue::Array { start, items } => (start, Node::Array(items)),
-            UnclosedValue::InlineTable { start, entries, .. } => (start, Node::Table(entries.list)),
+            UnclosedValue::InlineTable { start, entries, .. } => (start, Node::Table(entries.entries)),
         };
         let place = self.place(start..end);
         self.push_value(Tree { place, node })
@@ -251,11 +252,11 @@ impl<'t> ChunkParser<'t, '_> {
     }
 
     fn begin_header(&mut self, is_array_of_tables: bool, span: Span) {
-        self.header = Some(TableHeader { is_array_of_tables, start: span.start(), path: Vec::new() });
+        self.pending_header = Some(TableHeader { is_array_of_tables, start: span.start(), path: Vec::new() });
     }
 
     fn end_header(&mut self, span: Span) {
-        let header = self.header.take();
+        let header = self.pending_header.take();
         let entered = header.and_then(|header| self.open_table(header, span.end()));
         self.fall_back_unless(entered);
     }

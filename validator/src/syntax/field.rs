@@ -11,7 +11,8 @@ use crate::source::{Located, Place};
 
 /// The special type name by which `Located` asks the deserializer for a source location.
 pub(super) const LOCATED_TYPE_NAME: &str = "$Located";
-/// The special type name by which `Field` tells the deserializer that it handles errors itself.
+/// The marker type name by which `Field` tells the deserializer that it tolerates an invalid value, so that
+/// decoding continues.
 pub(super) const FIELD_TYPE_NAME: &str = "$Field";
 pub(super) const LOCATED_FIELDS: &[&str] = &["$source", "$start", "$end", "$value"];
 

@@ -44,7 +44,7 @@ impl JsonParser<'_> {
         self.offset += rest.len() - rest.trim_start_matches([' ', '\t', '\r', '\n']).len();
     }
 
-    fn place_from(&self, from: usize) -> Place {
+    fn location_from_offset(&self, from: usize) -> Place {
         Place::new(self.source, from..self.offset)
     }
 
@@ -53,7 +53,7 @@ impl JsonParser<'_> {
         Complaint { code: "SYN001", place, message: message.to_owned(), help: None, times: 1 }
     }
 
-    fn eat(&mut self, wanted: char) -> bool {
+    fn consume_if_next(&mut self, wanted: char) -> bool {
         self.skip_space();
         let found = self.peek() == Some(wanted);
         if found {
@@ -83,7 +83,7 @@ impl JsonParser<'_> {
                 None => return Err(self.error("expected a value")),
             },
         };
-        Ok(Some(Tree { place: self.place_from(from), node }))
+        Ok(Some(Tree { place: self.location_from_offset(from), node }))
     }
 
     fn parse_boolean(&mut self) -> Option<Node> {
@@ -98,8 +98,8 @@ impl JsonParser<'_> {
 
     fn parse_object(&mut self, depth: usize) -> Result<Node, Complaint> {
         let (mut entries, mut known) = (Vec::new(), BTreeSet::new());
-        self.eat('{');
-        if self.eat('}') {
+        self.consume_if_next('{');
+        if self.consume_if_next('}') {
             return Ok(Node::Table(entries));
         }
         loop {
@@ -109,8 +109,8 @@ impl JsonParser<'_> {
                 return Err(self.error("expected a key in quotes"));
             }
             let key = self.parse_string()?;
-            let key = Located::new(key, self.place_from(from));
-            if !self.eat(':') {
+            let key = Located::new(key, self.location_from_offset(from));
+            if !self.consume_if_next(':') {
                 return Err(self.error("expected `:` after the key"));
             }
             let value = self.parse_value(depth + 1)?;
@@ -120,10 +120,10 @@ impl JsonParser<'_> {
             } else if let Some(value) = value {
                 entries.push((key, value));
             }
-            if self.eat('}') {
+            if self.consume_if_next('}') {
                 return Ok(Node::Table(entries));
             }
-            if !self.eat(',') {
+            if !self.consume_if_next(',') {
                 return Err(self.error("expected `,` and a key, or `}`"));
             }
         }
@@ -131,16 +131,16 @@ impl JsonParser<'_> {
 
     fn parse_array(&mut self, depth: usize) -> Result<Node, Complaint> {
         let mut items = Vec::new();
-        self.eat('[');
-        if self.eat(']') {
+        self.consume_if_next('[');
+        if self.consume_if_next(']') {
             return Ok(Node::Array(items));
         }
         loop {
             items.extend(self.parse_value(depth + 1)?);
-            if self.eat(']') {
+            if self.consume_if_next(']') {
                 return Ok(Node::Array(items));
             }
-            if !self.eat(',') {
+            if !self.consume_if_next(',') {
                 return Err(self.error("expected `,` and a value, or `]`"));
             }
         }

@@ -25,7 +25,7 @@ pub struct Complaint {
     pub message: String,
     /// Advice on how to fix the error.
     pub help: Option<String>,
-    /// The number of errors that this entry stands for. It is above 1 for the entry that sums up the errors
+    /// The number of errors that this record stands for: 1, except in the one record that sums up all errors
     /// past the limit per rule and file.
     pub times: usize,
 }
@@ -39,12 +39,12 @@ impl Complaint {
 /// Collects syntax and type errors. Past the limit per rule and file, errors are only counted.
 #[derive(Debug, Default)]
 pub(crate) struct Complaints {
-    within_limit: Vec<Complaint>,
+    kept_errors: Vec<Complaint>,
     /// The key whose value is being decoded.
     current_key: &'static str,
     /// The keys that are present, but have a value of the wrong type.
-    pub(crate) rejected_keys: BTreeSet<&'static str>,
-    counts: BTreeMap<(&'static str, SourceId), (usize, Option<Complaint>)>,
+    pub(crate) keys_with_invalid_values: BTreeSet<&'static str>,
+    counts_by_rule_and_file: BTreeMap<(&'static str, SourceId), (usize, Option<Complaint>)>,
 }
 
 impl Complaints {
@@ -56,11 +56,11 @@ impl Complaints {
         place: Place,
         describe: impl FnOnce() -> (String, Option<String>),
     ) {
-        let (kept, more) = self.counts.entry((code, place.source)).or_default();
+        let (kept, more) = self.counts_by_rule_and_file.entry((code, place.source)).or_default();
         if *kept < MAX_FINDINGS {
             *kept += 1;
             let (message, help) = describe();
-            self.within_limit.push(Complaint { help, ..Complaint::new(code, place, message) });
+            self.kept_errors.push(Complaint { help, ..Complaint::new(code, place, message) });
         } else {
             let first = more
                 .get_or_insert_with(|| Complaint { times: 0, ..Complaint::new(code, place, String::new()) });
@@ -70,8 +70,8 @@ impl Complaints {
 
     /// Returns the errors, plus one summary entry for each rule and file that exceeded the limit.
     pub(crate) fn into_list(self) -> Vec<Complaint> {
-        let mut list = self.within_limit;
-        list.extend(self.counts.into_values().filter_map(|(_, more)| more));
+        let mut list = self.kept_errors;
+        list.extend(self.counts_by_rule_and_file.into_values().filter_map(|(_, more)| more));
         list
     }
 }

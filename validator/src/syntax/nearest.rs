@@ -2,11 +2,11 @@
 
 /// Returns the candidate that a misspelled word most likely means, if any is similar enough.
 pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    nearest_dyn(word, &mut candidates.into_iter())
+    most_similar_name_dyn(word, &mut candidates.into_iter())
 }
 
 /// The non-generic body of [`nearest`], so that it is compiled only once.
-fn nearest_dyn<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
+fn most_similar_name_dyn<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
     let limit = (word.chars().take(MAX_WORD_LEN + 1).count() / 3).max(1);
     let lower: String = word.chars().take(MAX_WORD_LEN + 1).flat_map(char::to_lowercase).collect();
     let letters: Vec<char> = lower.chars().collect();
@@ -15,13 +15,16 @@ fn nearest_dyn<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) ->
     }
     let (mut best, mut part_of) = (None, None);
     for candidate in candidates.filter(|candidate| candidate.len() <= 4 * MAX_WORD_LEN) {
-        if !candidate.is_ascii() || may_be_near(&letters, candidate, limit) {
+        if !candidate.is_ascii() || may_be_within_edit_distance(&letters, candidate, limit) {
             let distance = strsim::osa_distance(&lower, &candidate.to_lowercase());
             if distance <= limit && best.is_none_or(|(least, _)| distance < least) {
                 best = Some((distance, candidate));
             }
         }
-        if part_of.is_none() && lower.len() >= MIN_SUBSTRING_LEN && contains_ignore_case(candidate, &lower) {
+        if part_of.is_none()
+            && lower.len() >= MIN_SUBSTRING_MATCH_LEN
+            && contains_ignore_case(candidate, &lower)
+        {
             part_of = Some(candidate);
         }
     }
@@ -30,7 +33,7 @@ fn nearest_dyn<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) ->
 
 /// Whether an ASCII candidate can be within `limit` edits of a word. This is a cheap filter: each missing
 /// letter and each difference in length costs at least one edit.
-fn may_be_near(letters: &[char], candidate: &str, limit: usize) -> bool {
+fn may_be_within_edit_distance(letters: &[char], candidate: &str, limit: usize) -> bool {
     let present = || candidate.bytes().fold(0_u128, |present, byte| present | 1 << byte.to_ascii_lowercase());
     let lacking =
         |present: u128| letters.iter().filter(|c| !c.is_ascii() || present >> **c as u8 & 1 == 0).count();
@@ -49,12 +52,12 @@ fn contains_ignore_case(candidate: &str, lower: &str) -> bool {
 
 /// The maximum length of a word for which a "did you mean" suggestion is sought. No key is longer.
 const MAX_WORD_LEN: usize = 128;
-/// The minimum length of a word for which a name that contains it is suggested. Shorter words occur in too
-/// many names.
-const MIN_SUBSTRING_LEN: usize = 4;
+/// The minimum length of a misspelled word for which "did you mean" suggests a name that merely contains it.
+/// Shorter words occur in too many names.
+const MIN_SUBSTRING_MATCH_LEN: usize = 4;
 /// The maximum number of names that a message lists.
 const MAX_LISTED_NAMES: usize = 64;
-const MAX_LIST_LEN: usize = 1_500;
+const MAX_NAME_LIST_LEN: usize = 1_500;
 
 /// Joins names with commas for a message. A long list is cut and ends with "and N more".
 pub fn join_names<'a>(mut names: impl Iterator<Item = &'a str>) -> String {
@@ -70,7 +73,7 @@ fn join_names_dyn(names: &mut dyn Iterator<Item = &str>) -> String {
     let mut list = String::new();
     let (mut listed, mut more) = (0, 0);
     for name in names {
-        if more > 0 || listed == MAX_LISTED_NAMES || list.len() + name.len() > MAX_LIST_LEN {
+        if more > 0 || listed == MAX_LISTED_NAMES || list.len() + name.len() > MAX_NAME_LIST_LEN {
             more += 1;
             continue;
         }

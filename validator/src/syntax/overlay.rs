@@ -8,9 +8,10 @@ use super::{Complaint, Complaints};
 use crate::words::accounts;
 use crate::words::names::folded;
 
-/// The key by which an override deletes a whole entry, as in `remove = true`.
+/// The key by which a scenario's override of its estate deletes a whole entry of an array of tables, as in
+/// `remove = true`.
 const REMOVE_KEY: &str = "remove";
-/// The key by which an override deletes keys, as in `unset = ["key"]`.
+/// The key by which a scenario's override of its estate deletes keys from a table, as in `unset = ["key"]`.
 const UNSET_KEY: &str = "unset";
 
 /// Merges `change` into `base`. In an entry, `remove = true` deletes the entry and `unset = ["key"]` deletes
@@ -32,7 +33,7 @@ fn merge_value(base: &mut Tree, change: Tree, complaints: &mut Complaints) {
         (Node::Array(into), Node::Array(from)) if is_array_of_tables(&from) => {
             merge_entries(into, from, complaints);
         }
-        (_, node) => *base = without_unset(Tree { place: change.place, node }),
+        (_, node) => *base = remove_unset_directive(Tree { place: change.place, node }),
     }
 }
 
@@ -50,7 +51,7 @@ fn merge_table(into: &mut Table, from: Table, complaints: &mut Complaints) {
             }
             None => {
                 known.insert(key.value.clone(), into.len());
-                into.push((key, without_unset(value)));
+                into.push((key, remove_unset_directive(value)));
             }
         }
     }
@@ -65,7 +66,7 @@ fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complai
     let mut entries: Vec<Option<Tree>> = std::mem::take(into).into_iter().map(Some).collect();
     let mut named: HashMap<String, VecDeque<usize>> = HashMap::new();
     let add_to_index = |named: &mut HashMap<String, VecDeque<usize>>, entry: &Tree, position| {
-        if let Some(identity) = entry_identity(entry) {
+        if let Some(identity) = entry_merge_key(entry) {
             named.entry(identity).or_default().push_back(position);
         }
     };
@@ -73,7 +74,7 @@ fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complai
         add_to_index(&mut named, entry, position);
     }
     for entry in from {
-        let same_named = entry_identity(&entry).and_then(|identity| named.get_mut(&identity));
+        let same_named = entry_merge_key(&entry).and_then(|identity| named.get_mut(&identity));
         let removed = matches!(entry.get(REMOVE_KEY), Some(Tree { node: Node::Boolean(true), .. }));
         match same_named
             .and_then(|same_named| if removed { same_named.pop_front() } else { same_named.front().copied() })
@@ -88,16 +89,16 @@ fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complai
             }),
             None => {
                 add_to_index(&mut named, &entry, entries.len());
-                entries.push(Some(without_unset(entry)));
+                entries.push(Some(remove_unset_directive(entry)));
             }
         }
     }
     into.extend(entries.into_iter().flatten());
 }
 
-/// Returns the identity by which entries are matched: the name, the path, the resource and key of a
-/// checkpoint, or the group and server of a replica.
-fn entry_identity(entry: &Tree) -> Option<String> {
+/// Returns the text by which an override is matched to an entry of an array of tables: its name, its path,
+/// the resource and key of a checkpoint, or the group and server of a replica.
+fn entry_merge_key(entry: &Tree) -> Option<String> {
     let text = |key: &str| entry.get(key).and_then(Tree::text).map(folded);
     text("name")
         .or_else(|| text("path").map(|path| path.replace('/', "\\").trim_end_matches('\\').to_owned()))
@@ -117,8 +118,9 @@ fn unset_keys(table: &mut Table, keys: &Tree, complaints: &mut Complaints) {
     table.retain(|(name, _)| !keys.contains(name.value.as_str()));
 }
 
-/// Removes `unset` from a new entry, which has no existing keys to delete.
-fn without_unset(mut tree: Tree) -> Tree {
+/// Removes the directive `unset = [...]` from a table that an override adds, because a new table has no keys
+/// to delete.
+fn remove_unset_directive(mut tree: Tree) -> Tree {
     if let Node::Table(table) = &mut tree.node {
         table.retain(|(name, _)| name.value != UNSET_KEY);
     }

@@ -6,7 +6,7 @@ use super::names::{same_name, strip_prefix_ignore_case};
 
 const EVERYONE: &str = "Everyone";
 const AUTHENTICATED_USERS: &str = r"NT AUTHORITY\Authenticated Users";
-const USERS: &str = r"BUILTIN\Users";
+const BUILTIN_USERS_GROUP: &str = r"BUILTIN\Users";
 
 /// The built-in accounts of Windows, each with its English name, its SID, and its localized names.
 #[rustfmt::skip]
@@ -15,7 +15,7 @@ pub(crate) const BUILT_IN_ACCOUNTS: Synonyms = &[
     &[AUTHENTICATED_USERS, "S-1-5-11", "Authenticated Users", "Authentifizierte Benutzer", "Utilisateurs authentifiés",
         "Usuarios autentificados", "Usuarios autenticados", "Usuários autenticados", "Geverifieerde gebruikers",
         "Użytkownicy uwierzytelnieni", "Прошедшие проверку"],
-    &[USERS, "S-1-5-32-545", "Users", "Benutzer", "Utilisateurs", "Usuarios", "Usuários", "Gebruikers", "Użytkownicy",
+    &[BUILTIN_USERS_GROUP, "S-1-5-32-545", "Users", "Benutzer", "Utilisateurs", "Usuarios", "Usuários", "Gebruikers", "Użytkownicy",
         "Пользователи"],
     &[r"BUILTIN\Administrators", "S-1-5-32-544", "Administrators", "Administratoren", "Administrateurs",
         "Administradores", "Administratorzy", "Администраторы"],
@@ -145,7 +145,7 @@ pub fn same_account(a: &str, b: &str) -> bool {
 }
 
 /// Whether a normalized access list entry names exactly this account or group.
-pub(crate) fn entry_names_account(entry: &str, account: &str) -> bool {
+pub(crate) fn acl_entry_names_account(entry: &str, account: &str) -> bool {
     let (entry, account) = (Account::of(entry), Account::of(account));
     same_name(entry.name, account.name) && entry.may_share_domain_with(account)
 }
@@ -155,14 +155,14 @@ pub(crate) fn entry_names_account(entry: &str, account: &str) -> bool {
 pub fn entry_includes(entry: &str, account: &str) -> bool {
     let (group, member) = (Account::of(entry), Account::of(account));
     match group.built_in_name() {
-        Some(EVERYONE | AUTHENTICATED_USERS | USERS) => true,
+        Some(EVERYONE | AUTHENTICATED_USERS | BUILTIN_USERS_GROUP) => true,
         Some(name) => member.built_in_name() == Some(name),
         None if find_keyword(group.name, &DOMAIN_USERS_NAMES).is_some() => {
             let is_local = find_keyword(member.domain, &BUILT_IN_DOMAINS).is_some()
                 || same_name(member.domain, "NT SERVICE");
             !is_local && !member.name.ends_with('$') && group.may_share_domain_with(member)
         }
-        None => entry_names_account(entry, account),
+        None => acl_entry_names_account(entry, account),
     }
 }
 

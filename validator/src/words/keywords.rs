@@ -4,14 +4,15 @@ use super::names::strip_prefix_ignore_case;
 
 /// Returns the letters and digits of a keyword in lower case, which is the form in which keywords are
 /// compared.
-pub(crate) fn normalized_letters(word: &str) -> impl Iterator<Item = char> {
+pub(crate) fn keyword_comparison_chars(word: &str) -> impl Iterator<Item = char> {
     word.chars().filter(|character| character.is_alphanumeric()).flat_map(char::to_lowercase)
 }
 
 /// Whether two keywords are equal apart from case and punctuation, like `FullControl` and `FULL_CONTROL`.
 /// Numbers must match exactly.
 pub fn same_word(a: &str, b: &str) -> bool {
-    a.trim() == b.trim() || normalized_letters(a).eq(normalized_letters(b)) && a.contains(char::is_alphabetic)
+    a.trim() == b.trim()
+        || keyword_comparison_chars(a).eq(keyword_comparison_chars(b)) && a.contains(char::is_alphabetic)
 }
 
 /// Finds the keyword in `words` that matches `written`, ignoring case and punctuation.

@@ -9,8 +9,8 @@ pub fn items(written: &str) -> Vec<&str> {
     items.filter(|item| !item.is_empty()).collect()
 }
 
-/// Splits a list of names. The text stays whole if it is a known name, which may contain commas, or if no
-/// part is known.
+/// Splits a comma-separated list of names. The text is kept as one name if `is_known` accepts all of it
+/// (names may contain commas), or accepts none of its parts.
 pub fn names(written: &str, is_known: impl Fn(&str) -> bool) -> Vec<&str> {
     let items = items(written);
     if is_known(written) || !items.iter().any(|item| is_known(item)) { vec![written] } else { items }

@@ -1,6 +1,6 @@
 //! Parses Windows Server and SQL Server releases from product names and version numbers.
 
-use callboard_sim::model::version::{LITERALS, SqlVersion, WindowsVersion};
+use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion, WindowsVersion};
 
 /// Version and build of each release of Windows Server, as `ver` shows them.
 const WINDOWS_BUILDS: [(WindowsVersion, &str, &[&str]); 8] = [
@@ -31,13 +31,14 @@ pub fn sql_server(written: &str) -> Option<SqlVersion> {
     if major == "10" && minor.starts_with('5') {
         return Some(SqlVersion::Sql2008R2);
     }
-    let by_number =
-        LITERALS.iter().find(|row| row.number == major || row.number.strip_suffix('0') == Some(major));
+    let by_number = SSIS_RELEASE_NAMES
+        .iter()
+        .find(|row| row.number == major || row.number.strip_suffix('0') == Some(major));
     SqlVersion::named(&release).or(by_number.map(|row| row.version))
 }
 
-/// Extracts the first number of a text, with a suffix such as `R2`. Returns `None` if `other_product` is
-/// named before it.
+/// Extracts the first version number from a product name, with a suffix such as `R2`. Returns `None` if the
+/// text names `other_product` before that number.
 fn first_version_number(written: &str, other_product: &str) -> Option<String> {
     let text = written.to_lowercase();
     let (product, rest) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);

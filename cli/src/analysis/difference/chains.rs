@@ -14,13 +14,13 @@ type RoleOwners = Option<BTreeMap<String, String>>;
 
 /// A chain of service calls whose result differs between two estates, or that only one of them has.
 #[derive(Debug)]
-pub(crate) struct ChainDifference {
-    pub(crate) path: Vec<String>,
+pub(crate) struct CallChainDifference {
+    pub(crate) call_path: Vec<String>,
     pub(crate) owners: RoleOwners,
     pub(crate) verdicts: [Option<ChainVerdict>; 2],
 }
 
-impl ChainDifference {
+impl CallChainDifference {
     /// Returns `Greater` if the chain's result is worse in the second estate, and `Less` if it is better. A
     /// new chain that works and a removed chain are `Equal`.
     pub(crate) fn severity_change(&self) -> std::cmp::Ordering {
@@ -35,14 +35,14 @@ impl ChainDifference {
 }
 
 /// The verdicts of one chain of service calls, for each placement of its roles on nodes.
-struct ChainResults {
-    path: Vec<String>,
+struct CallChainVerdicts {
+    call_path: Vec<String>,
     verdict_by_owners: BTreeMap<RoleOwners, ChainVerdict>,
 }
 
 /// Compares the chains of service calls of two estates. Returns the differences, regressions first, and the
 /// number of chains that both estates have.
-pub(crate) fn compare_chains(a: &Estate, b: &Estate) -> (Vec<ChainDifference>, usize) {
+pub(crate) fn compare_chains(a: &Estate, b: &Estate) -> (Vec<CallChainDifference>, usize) {
     let (a, b) = (simulate_chains(a), simulate_chains(b));
     let mut differences = Vec::new();
     for key in a.keys().chain(b.keys()).collect::<BTreeSet<_>>() {
@@ -51,13 +51,13 @@ pub(crate) fn compare_chains(a: &Estate, b: &Estate) -> (Vec<ChainDifference>, u
         let mut seen = BTreeSet::new();
         for owners in shown.verdict_by_owners.keys() {
             // A placement that only the second estate has is compared with the first one as it stands.
-            let verdict = |results: &ChainResults| {
+            let verdict = |results: &CallChainVerdicts| {
                 results.verdict_by_owners.get(owners).or(results.verdict_by_owners.get(&None)).copied()
             };
             let verdicts = both.map(|results| results.and_then(verdict));
             if verdicts[0] != verdicts[1] && seen.insert(verdicts) {
-                differences.push(ChainDifference {
-                    path: shown.path.clone(),
+                differences.push(CallChainDifference {
+                    call_path: shown.call_path.clone(),
                     owners: owners.clone(),
                     verdicts,
                 });
@@ -70,7 +70,7 @@ pub(crate) fn compare_chains(a: &Estate, b: &Estate) -> (Vec<ChainDifference>, u
 
 /// Simulates each chain of service calls of an estate. The key is the chain's case-folded path, and a number
 /// that tells chains with the same path apart.
-fn simulate_chains(estate: &Estate) -> BTreeMap<(Vec<String>, usize), ChainResults> {
+fn simulate_chains(estate: &Estate) -> BTreeMap<(Vec<String>, usize), CallChainVerdicts> {
     let (mut all, mut counts) = (BTreeMap::new(), BTreeMap::new());
     let routes = all_routes(estate);
     let budget = MAX_SIMULATIONS / routes.len().max(1);
@@ -95,7 +95,10 @@ fn simulate_chains(estate: &Estate) -> BTreeMap<(Vec<String>, usize), ChainResul
         *count += 1;
         all.insert(
             (key, *count),
-            ChainResults { path: route.path().map(str::to_owned).collect(), verdict_by_owners: by_owners },
+            CallChainVerdicts {
+                call_path: route.path().map(str::to_owned).collect(),
+                verdict_by_owners: by_owners,
+            },
         );
     }
     all

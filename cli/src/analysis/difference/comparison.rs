@@ -24,12 +24,12 @@ pub struct Comparison {
     /// has, by kind and name.
     pub unmatched_items: [Vec<(UnmatchedItemKind, String)>; 2],
     /// The names of the faults that are the loss of a node or a site.
-    pub loss_faults: BTreeSet<String>,
-    /// The faults for which some random outcomes were not simulated.
-    pub incomplete_faults: Vec<String>,
+    pub node_and_site_faults: BTreeSet<String>,
+    /// The faults that have more possible random outcomes (such as new owner nodes) than were simulated.
+    pub partly_simulated_faults: Vec<String>,
 }
 
-/// The kind of an item that may exist in only one of the compared inputs.
+/// The kind of an item (fault, run, resource or client) that only one of two compared inputs may have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variant names need no explanation")]
 pub enum UnmatchedItemKind {
@@ -40,7 +40,8 @@ pub enum UnmatchedItemKind {
 }
 
 impl UnmatchedItemKind {
-    /// Returns the word that precedes the item's name in a report, with a trailing space.
+    /// Returns the word, with a trailing space, that precedes a fault, run, resource or client name in a
+    /// `diff` report.
     pub(crate) fn label_prefix(self) -> &'static str {
         match self {
             UnmatchedItemKind::Fault => "",
@@ -56,7 +57,7 @@ impl Comparison {
         Comparison { kind, ..Comparison::default() }
     }
 
-    pub(super) fn add_case(&mut self, case: &str, a: &EndState, b: &EndState) {
+    pub(super) fn compare_end_states(&mut self, case: &str, a: &EndState, b: &EndState) {
         let difference = Difference::between(a, b);
         self.compared += 1;
         if difference.is_none() {

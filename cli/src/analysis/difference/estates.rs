@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::chain::{Chain, InitialState};
+use callboard_sim::chain::{InitialState, WhatIfSequence};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Action;
-use callboard_sim::sweep::vocabulary::{self, IdlePaths, MAX_FAULTS, TooManyFaults};
+use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooManyFaults, UnusedDiskPaths};
 use callboard_validator::written;
 
 use super::EndState;
@@ -45,9 +45,9 @@ pub(crate) fn compare_ignoring(
     ignored: &[String],
 ) -> Result<Comparison, TooManyFaults> {
     let (faults_a, faults_b) = (all_faults(&a), all_faults(&b));
-    let (idle_a, idle_b) = (IdlePaths::from_estate(&a), IdlePaths::from_estate(&b));
-    let is_redundant = |idle: &IdlePaths, fault: &Option<Action>| {
-        fault.as_ref().is_some_and(|fault| idle.is_redundant(fault))
+    let (idle_a, idle_b) = (UnusedDiskPaths::from_estate(&a), UnusedDiskPaths::from_estate(&b));
+    let is_redundant = |idle: &UnusedDiskPaths, fault: &Option<Action>| {
+        fault.as_ref().is_some_and(|fault| idle.is_redundant_path_loss(fault))
     };
     let count = faults_a.values().filter(|fault| !is_redundant(&idle_a, fault)).count();
     if count > MAX_FAULTS {
@@ -59,15 +59,15 @@ pub(crate) fn compare_ignoring(
     for ([case, _], (fault, other)) in common_entries(&faults_a, &faults_b) {
         let disturbed = (!is_redundant(&idle_a, fault) || !is_redundant(&idle_b, other))
             .then(|| pair.simulate_fault([fault.as_ref(), other.as_ref()]));
-        let DifferingEndStates { ends: [of_a, of_b], is_complete } =
+        let DifferingEndStates { end_states: [of_a, of_b], covers_all_outcomes: is_complete } =
             disturbed.as_ref().unwrap_or(&undisturbed);
-        comparison.add_case(case, of_a, of_b);
-        comparison.incomplete_faults.extend((!is_complete).then(|| case.clone()));
+        comparison.compare_end_states(case, of_a, of_b);
+        comparison.partly_simulated_faults.extend((!is_complete).then(|| case.clone()));
         if matches!(fault, Some(Action::NodePowerOff(_) | Action::SiteLoss(_))) {
-            comparison.loss_faults.insert(case.clone());
+            comparison.node_and_site_faults.insert(case.clone());
         }
     }
-    let [of_a, of_b] = pair.chains_mut().map(|chain| {
+    let [of_a, of_b] = pair.simulations_mut().map(|chain| {
         let mut end = simulate_fault(chain, None);
         end.resources.retain(|name, _| !ignored.contains(name));
         end
@@ -81,10 +81,11 @@ pub(crate) fn compare_ignoring(
     Ok(comparison)
 }
 
-/// The name of the baseline case, which has no fault.
+/// The name of the case in which two estates are compared without any fault.
 pub const NO_FAULT: &str = "nothing happens";
 
-/// Returns the single faults of an estate, keyed by their script line. The baseline case maps to `None`.
+/// Returns the single faults of an estate, keyed by their text in a scenario script. The extra key
+/// [`NO_FAULT`] maps to `None`.
 pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooManyFaults> {
     let faults = all_faults(estate);
     if faults.len() > MAX_FAULTS + 1 { Err(TooManyFaults(faults.len() - 1)) } else { Ok(faults) }
@@ -97,12 +98,12 @@ fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
 }
 
 /// Returns a simulation of the estate with an empty script, which [`simulate_fault`] reuses for each fault.
-pub fn idle_simulation(estate: Estate) -> Chain {
-    outcomes::idle_chain(estate)
+pub fn idle_simulation(estate: Estate) -> WhatIfSequence {
+    outcomes::simulation_without_faults(estate)
 }
 
-/// Simulates one fault with typical times, and returns the end state.
-pub fn simulate_fault(chain: &mut Chain, fault: Option<&Action>) -> EndState {
+/// Simulates one fault with typical durations instead of random ones, and returns the end state.
+pub fn simulate_fault(chain: &mut WhatIfSequence, fault: Option<&Action>) -> EndState {
     let end = outcomes::simulate_once(InitialState::new(&chain.scenario), chain, fault, &mut Nominal);
     end.to_end_state(&chain.scenario.estate)
 }

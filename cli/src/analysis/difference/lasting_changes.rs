@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::chain::{Chain, ChainOutcome};
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::judge::state_text;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::record::{Record, RecordKind};
@@ -10,7 +10,7 @@ use callboard_sim::world::World;
 
 /// Returns the last record for each node, role and resource whose final state differs from its initial state,
 /// and for the quorum votes if they differ.
-pub(crate) fn lasting_changes(chain: &Chain, outcome: &ChainOutcome) -> Vec<Record> {
+pub(crate) fn lasting_changes(chain: &WhatIfSequence, outcome: &WhatIfSequenceOutcome) -> Vec<Record> {
     let (before, after) = (&outcome.before, &outcome.run.last);
     let state =
         |world: &World, subject| state_text(chain.scenario.estate_version(world.estate), world, subject);

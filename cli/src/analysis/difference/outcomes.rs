@@ -6,7 +6,9 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::chain::{self, Chain, Ends, InitialState, Start, Turn};
+use callboard_sim::chain::{
+    self, BatchStartTime, InitialState, ScriptStepBatch, StopCondition, WhatIfSequence,
+};
 use callboard_sim::choices::{ChoicePoint, Choices};
 use callboard_sim::clients::{self, RequestVerdict};
 use callboard_sim::model::availability_group::DataLoss;
@@ -17,7 +19,7 @@ use callboard_sim::model::scenario::{Action, Request, RequestAction, Scenario, S
 use callboard_sim::model::states::ResourceState;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::ssis::{self, EffectiveConfig};
-use callboard_sim::sweep::coupling::Coupling;
+use callboard_sim::sweep::coupling::RoleCoupling;
 use callboard_sim::sweep::side_by_side::for_each_outcome;
 use callboard_sim::verdict::availability::worst_data_loss;
 use callboard_validator::words::names::same_name;
@@ -28,14 +30,14 @@ use super::{EndState, Resource};
 /// The simulated time that the cluster gets to become stable after a fault.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
-/// Maximum number of random outcomes that are simulated per fault.
+/// Maximum number of simulations per fault, each with other random choices, such as a role's new owner node.
 const MAX_OUTCOMES_PER_FAULT: usize = 512;
 
 /// The state at the end of one run, with resources indexed by id.
 #[derive(Clone)]
 pub(super) struct IndexedEndState {
     resources: IdVec<ResourceId, ResourceEndState>,
-    clients: BTreeMap<String, RequestVerdict>,
+    client_verdicts: BTreeMap<String, RequestVerdict>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -44,17 +46,17 @@ struct ResourceEndState {
     node: NodeId,
     ssis_configuration: Option<EffectiveConfig>,
     /// The total outage time; `None` if the resource is still offline at the end.
-    outage: Option<Millis>,
+    outage_time: Option<Millis>,
     /// The data of an availability group that is lost or at risk.
     data_loss: DataLoss,
 }
 
 impl ResourceEndState {
-    /// Returns a sort key by which a greater value is a worse result.
+    /// Returns a sort key for a resource's end state, by which a greater value is worse.
     fn severity_key(&self) -> (bool, DataLoss, u64) {
         let works = self.state == ResourceState::Online
             && !self.ssis_configuration.is_some_and(EffectiveConfig::is_wrong);
-        (!works, self.data_loss, self.outage.map_or(u64::MAX, |outage| outage.0))
+        (!works, self.data_loss, self.outage_time.map_or(u64::MAX, |outage| outage.0))
     }
 
     fn add_to_end_state(&self, end: &mut EndState, estate: &Estate, id: ResourceId) {
@@ -65,8 +67,8 @@ impl ResourceEndState {
             effective: self.ssis_configuration.map(|effective| effective.name().to_owned()),
         };
         end.resources.insert(name.clone(), resource);
-        if self.outage != Some(Millis::ZERO) {
-            end.add_outage(name, self.outage.map(|outage| outage.0));
+        if self.outage_time != Some(Millis::ZERO) {
+            end.add_outage(name, self.outage_time.map(|outage| outage.0));
         }
         if self.data_loss != DataLoss::None {
             end.data_loss.insert(estate.groups[estate.resources[id].group].name.clone(), self.data_loss);
@@ -82,7 +84,8 @@ fn verdict_severity_key(verdict: RequestVerdict) -> (bool, bool) {
 
 impl IndexedEndState {
     pub(super) fn to_end_state(&self, estate: &Estate) -> EndState {
-        let clients = self.clients.iter().map(|(name, verdict)| (name.clone(), verdict.name().to_owned()));
+        let clients =
+            self.client_verdicts.iter().map(|(name, verdict)| (name.clone(), verdict.name().to_owned()));
         let mut end = EndState { clients: clients.collect(), ..EndState::default() };
         self.resources.pairs().for_each(|(id, resource)| resource.add_to_end_state(&mut end, estate, id));
         end
@@ -90,13 +93,13 @@ impl IndexedEndState {
 
     /// Replaces each resource's and client's result with that of `other`, if that is worse (`direction` is
     /// `Greater`) or better (`Less`).
-    fn keep_extremes(&mut self, other: &IndexedEndState, direction: std::cmp::Ordering) {
+    fn keep_worst_or_best(&mut self, other: &IndexedEndState, direction: std::cmp::Ordering) {
         for (own, other) in self.resources.iter_mut().zip(other.resources.iter()) {
             if other.severity_key().cmp(&own.severity_key()) == direction {
                 *own = *other;
             }
         }
-        for (own, other) in self.clients.values_mut().zip(other.clients.values()) {
+        for (own, other) in self.client_verdicts.values_mut().zip(other.client_verdicts.values()) {
             if verdict_severity_key(*other).cmp(&verdict_severity_key(*own)) == direction {
                 *own = *other;
             }
@@ -104,75 +107,81 @@ impl IndexedEndState {
     }
 }
 
-pub(super) fn idle_chain(estate: Estate) -> Chain {
+pub(super) fn simulation_without_faults(estate: Estate) -> WhatIfSequence {
     let scenario = Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate) };
-    Chain { scenario, turns: Vec::new(), ends: Ends::AtRest }
+    WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest }
 }
 
-/// Simulates one fault once, with the given random choices.
+/// Simulates one fault once, with fixed outcomes for the cluster's random choices, such as a role's new
+/// owner.
 pub(super) fn simulate_once(
     initial: InitialState,
-    chain: &mut Chain,
+    chain: &mut WhatIfSequence,
     fault: Option<&Action>,
     choices: &mut impl Choices,
 ) -> IndexedEndState {
     let at = SimTime::START;
     chain.scenario.script =
         fault.iter().map(|fault| ScriptStep { at, action: Action::clone(fault) }).collect();
-    chain.turns = fault.iter().map(|_| Turn { start: Start::At(at), lines: vec![0] }).collect();
-    let run =
-        chain::simulate_from(initial, chain, choices).expect("a single turn is overtaken by no other").run;
+    chain.turns =
+        fault.iter().map(|_| ScriptStepBatch { start: BatchStartTime::At(at), lines: vec![0] }).collect();
+    let run = chain::simulate_from_state(initial, chain, choices)
+        .expect("a single turn is overtaken by no other")
+        .run;
     let (estate, world) = (&chain.scenario.estate, &run.last);
     let resources = world.resources.pairs().map(|(id, resource)| ResourceEndState {
         state: resource.state,
         node: world.owner_of(estate, id),
-        ssis_configuration: ssis::effective(estate, world, id),
-        outage: Some(Millis::ZERO),
+        ssis_configuration: ssis::effective_config(estate, world, id),
+        outage_time: Some(Millis::ZERO),
         data_loss: DataLoss::None,
     });
-    let mut end = IndexedEndState { resources: resources.collect(), clients: BTreeMap::new() };
+    let mut end = IndexedEndState { resources: resources.collect(), client_verdicts: BTreeMap::new() };
     for (group, loss) in worst_data_loss(estate, &run) {
         end.resources[group].data_loss = loss;
     }
     for outage in &run.outages {
-        let sum = &mut end.resources[outage.resource].outage;
+        let sum = &mut end.resources[outage.resource].outage_time;
         *sum = sum.zip(outage.to).map(|(sum, to)| sum + to.since(outage.from));
     }
     for (id, client) in estate.clients.pairs() {
         for (store, name) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "file-system")] {
             let request = Request { action: RequestAction::List, store, package: None };
-            end.clients.insert(
+            end.client_verdicts.insert(
                 format!("{} to {name}", client.name),
-                clients::ask(estate, world, id, request).verdict,
+                clients::evaluate_client_request(estate, world, id, request).verdict,
             );
         }
     }
     end
 }
 
-/// The worst and the best result of each resource and client over all random outcomes.
-struct OutcomeRange {
+/// The worst and the best end state of each resource and client after one fault, over the cluster's random
+/// choices, such as a role's new owner node.
+struct WorstAndBestStates {
     worst: IndexedEndState,
     best: IndexedEndState,
-    is_complete: bool,
+    covers_all_outcomes: bool,
 }
 
 struct EstateSimulator {
-    chain: Chain,
-    initial: InitialState,
-    coupling: Coupling,
+    simulation: WhatIfSequence,
+    initial_state: InitialState,
+    role_coupling: RoleCoupling,
 }
 
 impl EstateSimulator {
     fn new(estate: Estate) -> Self {
-        let (coupling, chain) = (Coupling::from_estate(&estate), idle_chain(estate));
-        Self { initial: InitialState::new(&chain.scenario), chain, coupling }
+        let (coupling, chain) = (RoleCoupling::from_estate(&estate), simulation_without_faults(estate));
+        Self { initial_state: InitialState::new(&chain.scenario), simulation: chain, role_coupling: coupling }
     }
 
-    fn simulate_fault(&mut self, fault: Option<&Action>) -> OutcomeRange {
-        let estate = &self.chain.scenario.estate;
-        let coupling =
-            fault.map_or_else(|| self.coupling.clone(), |fault| self.coupling.after_action(estate, fault));
+    fn simulate_fault(&mut self, fault: Option<&Action>) -> WorstAndBestStates {
+        let estate = &self.simulation.scenario.estate;
+        let coupling = fault.map_or_else(
+            || self.role_coupling.clone(),
+            |fault| self.role_coupling.after_action(estate, fault),
+        );
         // Without a witness, the failure of a resource cannot change the quorum votes.
         let leaves_votes = estate.cluster.witness.is_none()
             && fault.is_some_and(|fault| matches!(fault.target().0, Object::Resource(_)));
@@ -182,33 +191,33 @@ impl EstateSimulator {
         };
         let mut ends: Option<(IndexedEndState, IndexedEndState)> = None;
         let tried = for_each_outcome(&coupling, sites, MAX_OUTCOMES_PER_FAULT, |choices| {
-            let end = simulate_once(self.initial.clone(), &mut self.chain, fault, choices);
+            let end = simulate_once(self.initial_state.clone(), &mut self.simulation, fault, choices);
             match &mut ends {
                 None => ends = Some((end.clone(), end)),
                 Some((worst, best)) => {
-                    worst.keep_extremes(&end, std::cmp::Ordering::Greater);
-                    best.keep_extremes(&end, std::cmp::Ordering::Less);
+                    worst.keep_worst_or_best(&end, std::cmp::Ordering::Greater);
+                    best.keep_worst_or_best(&end, std::cmp::Ordering::Less);
                 }
             }
         });
         let (worst, best) = ends.expect("the typical outcome is always tried");
-        OutcomeRange { worst, best, is_complete: tried.is_ok() }
+        WorstAndBestStates { worst, best, covers_all_outcomes: tried.is_ok() }
     }
 }
 
 /// The end states of both estates, reduced to the resources that differ.
 pub(super) struct DifferingEndStates {
-    pub(super) ends: [EndState; 2],
-    /// Whether every random outcome was simulated.
-    pub(super) is_complete: bool,
+    pub(super) end_states: [EndState; 2],
+    /// Whether the fault was simulated for every outcome of the cluster's random choices.
+    pub(super) covers_all_outcomes: bool,
 }
 
 /// Two estates, with their resources and nodes matched by name.
 pub(super) struct EstatePair {
     simulators: [EstateSimulator; 2],
-    resources: Vec<(ResourceId, ResourceId)>,
+    matched_resources: Vec<(ResourceId, ResourceId)>,
     /// Maps each node of the first estate to the node of the same name in the second.
-    nodes: IdVec<NodeId, Option<NodeId>>,
+    matched_nodes: IdVec<NodeId, Option<NodeId>>,
 }
 
 impl EstatePair {
@@ -223,14 +232,14 @@ impl EstatePair {
             .iter()
             .map(|node| b.cluster.nodes.find(|other| same_name(&node.name, &other.name)));
         EstatePair {
-            resources: common_entries(&of_a, &of_b).map(|(_, (a, b))| (*a, *b)).collect(),
-            nodes: nodes.collect(),
+            matched_resources: common_entries(&of_a, &of_b).map(|(_, (a, b))| (*a, *b)).collect(),
+            matched_nodes: nodes.collect(),
             simulators: [a, b].map(EstateSimulator::new),
         }
     }
 
-    pub(super) fn chains_mut(&mut self) -> [&mut Chain; 2] {
-        self.simulators.each_mut().map(|side| &mut side.chain)
+    pub(super) fn simulations_mut(&mut self) -> [&mut WhatIfSequence; 2] {
+        self.simulators.each_mut().map(|side| &mut side.simulation)
     }
 
     /// Simulates the same fault in both estates. `faults` has one action per estate, because their ids
@@ -239,22 +248,29 @@ impl EstatePair {
         let (a, b) =
             (self.simulators[0].simulate_fault(faults[0]), self.simulators[1].simulate_fault(faults[1]));
         let [mut of_a, mut of_b] = [EndState::default(), EndState::default()];
-        for &(in_a, in_b) in &self.resources {
+        for &(in_a, in_b) in &self.matched_resources {
             let [worst, best] = [(&a.worst, &b.worst), (&a.best, &b.best)]
                 .map(|(a, b)| (a.resources[in_a], b.resources[in_b]));
             let differ = |(a, b): (ResourceEndState, ResourceEndState)| a.severity_key() != b.severity_key();
             let (one, other) = if !differ(worst) && differ(best) { best } else { worst };
-            if self.nodes[one.node].map(|node| ResourceEndState { node, ..one }) != Some(other) {
-                one.add_to_end_state(&mut of_a, &self.simulators[0].chain.scenario.estate, in_a);
-                other.add_to_end_state(&mut of_b, &self.simulators[1].chain.scenario.estate, in_b);
+            if self.matched_nodes[one.node].map(|node| ResourceEndState { node, ..one }) != Some(other) {
+                one.add_to_end_state(&mut of_a, &self.simulators[0].simulation.scenario.estate, in_a);
+                other.add_to_end_state(&mut of_b, &self.simulators[1].simulation.scenario.estate, in_b);
             }
         }
-        for ([in_a, in_b], (one, other)) in common_entries(&a.worst.clients, &b.worst.clients) {
-            let (one, other) =
-                if one == other { (a.best.clients[in_a], b.best.clients[in_b]) } else { (*one, *other) };
+        for ([in_a, in_b], (one, other)) in common_entries(&a.worst.client_verdicts, &b.worst.client_verdicts)
+        {
+            let (one, other) = if one == other {
+                (a.best.client_verdicts[in_a], b.best.client_verdicts[in_b])
+            } else {
+                (*one, *other)
+            };
             of_a.clients.insert(in_a.clone(), one.name().to_owned());
             of_b.clients.insert(in_b.clone(), other.name().to_owned());
         }
-        DifferingEndStates { ends: [of_a, of_b], is_complete: a.is_complete && b.is_complete }
+        DifferingEndStates {
+            end_states: [of_a, of_b],
+            covers_all_outcomes: a.covers_all_outcomes && b.covers_all_outcomes,
+        }
     }
 }

@@ -14,7 +14,7 @@ use super::{EndState, Resource};
 /// The JSON output of `run` or `what-if`. It is not a tagged enum, because serde would buffer the whole trace
 /// to find the tag.
 #[derive(Deserialize)]
-struct StoredOutput {
+struct SavedJsonOutput {
     schema: String,
     runs: Option<Vec<StoredRun>>,
     run: Option<StoredRun>,
@@ -26,8 +26,8 @@ struct StoredRun {
     #[serde(default)]
     path: String,
     #[serde(rename = "final")]
-    last: StoredStatus,
-    clients: Vec<StoredRequest>,
+    last: StoredFinalState,
+    clients: Vec<StoredClientRequest>,
     outages: Vec<StoredOutage>,
     #[serde(default)]
     data_loss: Vec<StoredFailover>,
@@ -43,7 +43,7 @@ struct StoredFailover {
 }
 
 #[derive(Debug, Deserialize)]
-struct StoredStatus {
+struct StoredFinalState {
     resources: BTreeMap<String, StoredResource>,
 }
 
@@ -55,7 +55,7 @@ struct StoredResource {
 }
 
 #[derive(Debug, Deserialize)]
-struct StoredRequest {
+struct StoredClientRequest {
     at_ms: u64,
     client: String,
     action: String,
@@ -83,8 +83,8 @@ pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndSta
             |of: BTreeMap<String, EndState>| of.into_values().map(|run| (titles.clone(), run)).collect();
         (a, b) = (renamed(a), renamed(b));
     }
-    let of_b = unpaired_by_file(&b, &a);
-    for (file, old) in unpaired_by_file(&a, &b) {
+    let of_b = unpaired_runs_by_file(&b, &a);
+    for (file, old) in unpaired_runs_by_file(&a, &b) {
         if let ([old], Some([new])) = (old.as_slice(), of_b.get(&file).map(Vec::as_slice))
             && let Some(run) = a.remove(old)
         {
@@ -93,14 +93,14 @@ pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndSta
     }
     let mut comparison = Comparison::new("runs");
     for ([title, _], (of_a, of_b)) in common_entries(&a, &b) {
-        comparison.add_case(title, of_a, of_b);
+        comparison.compare_end_states(title, of_a, of_b);
     }
     comparison.add_unmatched(UnmatchedItemKind::Run, &a, &b);
     comparison
 }
 
 /// Returns the titles of the runs that have no match in `others`, grouped by scenario file name.
-fn unpaired_by_file(
+fn unpaired_runs_by_file(
     runs: &BTreeMap<String, EndState>,
     others: &BTreeMap<String, EndState>,
 ) -> BTreeMap<String, Vec<String>> {
@@ -116,9 +116,9 @@ fn unpaired_by_file(
 /// Parses `runs/1` or `what-if/1` JSON into end states by title. Duplicate titles get a number.
 pub fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
     let runs = match serde_json::from_str(json) {
-        Ok(StoredOutput { schema, runs: Some(runs), .. }) if schema == "runs/1" => runs,
-        Ok(StoredOutput { schema, run: Some(run), .. }) if schema == "what-if/1" => vec![run],
-        Ok(StoredOutput { schema, .. }) => {
+        Ok(SavedJsonOutput { schema, runs: Some(runs), .. }) if schema == "runs/1" => runs,
+        Ok(SavedJsonOutput { schema, run: Some(run), .. }) if schema == "what-if/1" => vec![run],
+        Ok(SavedJsonOutput { schema, .. }) => {
             return Err(format!("it is neither runs/1 nor what-if/1: `{schema}` has no runs here"));
         }
         Err(why) => return Err(format!("it is neither runs/1 nor what-if/1: {why}")),

@@ -22,7 +22,7 @@ enum DifferenceKind {
     GainsAccess,
     LongerOutage,
     ShorterOutage,
-    Other,
+    OtherChange,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,18 +32,18 @@ pub(crate) enum ChangeDirection {
     Neither,
 }
 
-/// The result for an object in one of the two compared inputs.
+/// The result of a resource, role or client in one of two compared estates or runs.
 #[derive(Debug, Clone)]
-pub(crate) enum ObjectResult {
+pub(crate) enum ComparedValue {
     /// A resource's final state with its owner node, such as `Online@N1`.
-    State(String),
+    ResourceState(String),
     WrongConfiguration,
     /// The total outage time; `None` if the resource stays offline.
-    Outage(Option<Millis>),
+    OutageTime(Option<Millis>),
     /// The verdict on a client's request.
-    Access(String),
+    ClientVerdict(String),
     /// The committed data of an availability group that is lost or at risk.
-    Data(DataLoss),
+    DataLoss(DataLoss),
 }
 
 /// A table row for a resource, role or client whose result differs between two inputs, with the most
@@ -51,11 +51,11 @@ pub(crate) enum ObjectResult {
 #[derive(Debug, Clone)]
 pub(crate) struct ChangeRow {
     kind: DifferenceKind,
-    pub(crate) object: String,
-    pub(crate) results: [ObjectResult; 2],
-    pub(crate) main_case: String,
+    pub(crate) object_name: String,
+    pub(crate) compared_values: [ComparedValue; 2],
+    pub(crate) most_significant_case: String,
     pub(crate) case_count: usize,
-    /// The difference between the two outage times, in milliseconds.
+    /// The difference between a resource's outage times in the two compared inputs, in milliseconds.
     outage_delta_ms: u64,
 }
 
@@ -70,7 +70,7 @@ impl ChangeRow {
             | DifferenceKind::StartsWorking
             | DifferenceKind::GainsAccess
             | DifferenceKind::ShorterOutage => ChangeDirection::Better,
-            DifferenceKind::Other => ChangeDirection::Neither,
+            DifferenceKind::OtherChange => ChangeDirection::Neither,
         }
     }
 }
@@ -79,12 +79,13 @@ impl ChangeRow {
 #[derive(Debug, Default)]
 pub(crate) struct ComparisonSummary {
     /// The number of compared faults or runs in which the second input has a better result for some object.
-    pub(crate) better_cases: usize,
+    pub(crate) better_case_count: usize,
     /// The number of compared faults or runs in which the second input has a worse result for some object.
-    pub(crate) worse_cases: usize,
+    pub(crate) worse_case_count: usize,
     pub(crate) rows: Vec<ChangeRow>,
-    /// The items that only the first input has, and those that only the second has.
-    pub(crate) unmatched: [Vec<(UnmatchedItemKind, String)>; 2],
+    /// The faults, runs, resources and clients that only the first compared input has, and those that only
+    /// the second has.
+    pub(crate) unmatched_items: [Vec<(UnmatchedItemKind, String)>; 2],
 }
 
 impl ComparisonSummary {
@@ -95,9 +96,9 @@ impl ComparisonSummary {
         is_service: &dyn Fn(&str) -> bool,
     ) -> ComparisonSummary {
         // The case without a fault is the most significant, followed by the loss of a node.
-        let weight = |when: &str| (when == NO_FAULT, comparison.loss_faults.contains(when));
+        let weight = |when: &str| (when == NO_FAULT, comparison.node_and_site_faults.contains(when));
         let mut summary = ComparisonSummary {
-            unmatched: comparison.unmatched_items.clone(),
+            unmatched_items: comparison.unmatched_items.clone(),
             ..ComparisonSummary::default()
         };
         let mut rows: BTreeMap<(DifferenceKind, String), ChangeRow> = BTreeMap::new();
@@ -106,14 +107,14 @@ impl ComparisonSummary {
             let changes = change_rows(difference, is_service, when, cases.len());
             let count =
                 |direction| cases.len() * usize::from(changes.iter().any(|row| row.direction() == direction));
-            summary.better_cases += count(ChangeDirection::Better);
-            summary.worse_cases += count(ChangeDirection::Worse);
+            summary.better_case_count += count(ChangeDirection::Better);
+            summary.worse_case_count += count(ChangeDirection::Worse);
             for row in changes {
-                let key = (row.kind, row.object.clone());
+                let key = (row.kind, row.object_name.clone());
                 let merged = match rows.remove(&key) {
                     None => row,
                     Some(known)
-                        if (known.outage_delta_ms, weight(&known.main_case))
+                        if (known.outage_delta_ms, weight(&known.most_significant_case))
                             >= (row.outage_delta_ms, weight(when)) =>
                     {
                         ChangeRow { case_count: known.case_count + row.case_count, ..known }
@@ -135,20 +136,20 @@ fn change_rows(
 ) -> Vec<ChangeRow> {
     let row = |kind, object: &String, conditions, outage_delta_ms| ChangeRow {
         kind,
-        object: object.clone(),
-        results: conditions,
-        main_case: when.to_owned(),
+        object_name: object.clone(),
+        compared_values: conditions,
+        most_significant_case: when.to_owned(),
         case_count: cases,
         outage_delta_ms,
     };
     let state = |text: &String, is_wrong| {
-        if is_wrong { ObjectResult::WrongConfiguration } else { ObjectResult::State(text.clone()) }
+        if is_wrong { ComparedValue::WrongConfiguration } else { ComparedValue::ResourceState(text.clone()) }
     };
     let mut rows = Vec::new();
     for (kind, list) in [
         (DifferenceKind::StopsWorking, &difference.stops),
         (DifferenceKind::StartsWorking, &difference.starts),
-        (DifferenceKind::Other, &difference.changes),
+        (DifferenceKind::OtherChange, &difference.changes),
     ] {
         rows.extend(list.iter().map(|one| {
             row(kind, &one.object, [state(&one.a, one.is_wrong[0]), state(&one.b, one.is_wrong[1])], 0)
@@ -162,15 +163,15 @@ fn change_rows(
             rows.push(row(
                 kind,
                 &outage.object,
-                lengths.map(|ms| ObjectResult::Outage(ms.map(Millis))),
+                lengths.map(|ms| ComparedValue::OutageTime(ms.map(Millis))),
                 a.abs_diff(b),
             ));
         }
     }
     let service_kinds: Vec<DifferenceKind> =
-        rows.iter().filter(|row| is_service(&row.object)).map(|row| row.kind).collect();
+        rows.iter().filter(|row| is_service(&row.object_name)).map(|row| row.kind).collect();
     rows.retain(|row| {
-        is_service(&row.object)
+        is_service(&row.object_name)
             || service_kinds.is_empty()
             || row.kind == DifferenceKind::StopsWorking
                 && !service_kinds.contains(&DifferenceKind::StopsWorking)
@@ -179,16 +180,16 @@ fn change_rows(
         difference
             .data_loss
             .iter()
-            .map(|(role, losses)| row(data_loss_kind(losses), role, losses.map(ObjectResult::Data), 0)),
+            .map(|(role, losses)| row(data_loss_kind(losses), role, losses.map(ComparedValue::DataLoss), 0)),
     );
     rows.extend(difference.clients.iter().map(|client| {
         let verdicts = [&client.a, &client.b];
         let kind = match verdicts.map(|verdict| verdict == RequestVerdict::Allowed.name()) {
             [true, _] => DifferenceKind::LosesAccess,
             [_, true] => DifferenceKind::GainsAccess,
-            _ => DifferenceKind::Other,
+            _ => DifferenceKind::OtherChange,
         };
-        row(kind, &client.object, verdicts.map(|verdict| ObjectResult::Access(verdict.clone())), 0)
+        row(kind, &client.object, verdicts.map(|verdict| ComparedValue::ClientVerdict(verdict.clone())), 0)
     }));
     rows
 }
@@ -202,7 +203,7 @@ fn data_loss_kind(losses: &[DataLoss; 2]) -> DifferenceKind {
         _ => !losses.contains(&DataLoss::Unknown),
     };
     match (is_comparable, losses[0] < losses[1]) {
-        (false, _) => DifferenceKind::Other,
+        (false, _) => DifferenceKind::OtherChange,
         (true, true) => DifferenceKind::RisksData,
         (true, false) => DifferenceKind::ProtectsData,
     }

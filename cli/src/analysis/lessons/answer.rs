@@ -6,7 +6,7 @@ use std::fmt;
 use callboard_sim::choices::Nominal;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::play::simulate_hop;
-use callboard_sim::delegation::played::{Arrival, HopTrace};
+use callboard_sim::delegation::played::{HopTrace, IdentityAtTarget};
 use callboard_sim::judge::state_text;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::scenario::Scenario;
@@ -31,7 +31,7 @@ pub struct Answer {
     pub because: String,
     /// The path of the file that was simulated to answer the question.
     pub played: String,
-    /// The title of the simulated scenario or case.
+    /// The title of the scenario or Kerberos delegation example that was simulated to answer the question.
     pub title: String,
     /// The setup that the question starts from, and the actions that are applied to it.
     pub stage: Situation,
@@ -55,7 +55,7 @@ pub(super) struct SimulatedQuestion {
     pub(super) result: String,
     pub(super) file: String,
     pub(super) title: String,
-    pub(super) situation: Situation,
+    pub(super) setup: Situation,
     pub(super) timeline: Vec<TimelineEntry>,
 }
 
@@ -75,7 +75,7 @@ pub fn answer(files: &dyn Files, question: &Question) -> Result<Answer, LessonMi
             })?
         }
     };
-    let SimulatedQuestion { result, file: played, title, situation: stage, timeline } = outcome;
+    let SimulatedQuestion { result, file: played, title, setup: stage, timeline } = outcome;
     let chosen = question.choices.iter().position(|choice| choice.means == result);
     let explained = chosen.and_then(|choice| Some((choice, question.choices[choice].because.clone()?)));
     match explained {
@@ -120,7 +120,7 @@ impl LessonRun {
             result,
             file: path.to_owned(),
             timeline: shown.into_iter().map(|record| TimelineEntry::from_record(estate, record)).collect(),
-            situation: facts::scenario_situation(&self.scenario, &self.run.trace, client),
+            setup: facts::setup_from_scenario(&self.scenario, &self.run.trace, client),
             title: self.scenario.title,
         }
     }
@@ -157,7 +157,7 @@ fn simulate_state_question(
     let simulated = simulate_scenario(files, path, |scenario, world| {
         if at.is_none_or(|at| world.now <= at) {
             let estate = scenario.estate_version(world.estate);
-            seen = find_subject(scenario, object).map(|subject| state_text(estate, world, subject));
+            seen = find_cluster_object(scenario, object).map(|subject| state_text(estate, world, subject));
         }
     })?;
     match seen {
@@ -166,7 +166,7 @@ fn simulate_state_question(
     }
 }
 
-fn find_subject(scenario: &Scenario, name: &str) -> Option<Subject> {
+fn find_cluster_object(scenario: &Scenario, name: &str) -> Option<Subject> {
     let estate = &scenario.estate;
     let node = estate.cluster.nodes.pairs().find(|(_, node)| node.name == name);
     let group = || estate.groups.pairs().find(|(_, group)| group.name == name);
@@ -191,23 +191,23 @@ fn simulate_delegation_case(
     case.hop.negotiates = true;
     let outcome = simulate_hop(&case.directory, KdcMode::Windows, &case.hop);
     Ok(SimulatedQuestion {
-        result: describe_arrival(&case, &outcome),
+        result: describe_identity_at_sql(&case, &outcome),
         file: table.to_owned(),
         title: format!("case {id}, by the published rules for a Windows domain controller"),
-        situation: facts::delegation_situation(&case),
+        setup: facts::setup_from_delegation_case(&case),
         timeline: outcome.steps.iter().map(hop_step_to_entry).collect(),
     })
 }
 
-/// Describes which identity SQL Server sees at the end of a delegation case, without naming accounts.
-fn describe_arrival(case: &Case, outcome: &HopTrace) -> String {
+/// Describes which identity SQL Server sees at the end of a Kerberos double hop, without naming accounts.
+fn describe_identity_at_sql(case: &Case, outcome: &HopTrace) -> String {
     let arrives = match &outcome.arrival {
-        Arrival::As(account) if account.eq_ignore_ascii_case(&case.hop.client.user) => {
+        IdentityAtTarget::As(account) if account.eq_ignore_ascii_case(&case.hop.client.user) => {
             "SQL Server sees the user"
         }
-        Arrival::As(_) => "SQL Server sees the service account",
-        Arrival::Anonymous => "SQL Server sees an anonymous logon",
-        Arrival::TicketToItself | Arrival::Never => "no logon reaches SQL Server",
+        IdentityAtTarget::As(_) => "SQL Server sees the service account",
+        IdentityAtTarget::Anonymous => "SQL Server sees an anonymous logon",
+        IdentityAtTarget::TicketToItself | IdentityAtTarget::Never => "no logon reaches SQL Server",
     };
     arrives.to_owned()
 }

@@ -24,7 +24,7 @@ pub(super) fn simulate_chain_question(
     let with_change =
         |name: &str| if name == OVERLAY_FILE { Ok(change.as_bytes().to_vec()) } else { files.read(name) };
     let report = check::check_patched(&with_change, path, OVERLAY_FILE);
-    let estate = report.estate_for_calls()?;
+    let estate = report.model_for_call_analysis()?;
     let [route] = <[CallRoute; 1]>::try_from(all_routes(estate)).ok()?;
     let placement = RolePlacement::from_stated_owners(estate, &route.roles());
     let outcome = simulate_chain(&route, &placement, KdcMode::Windows);
@@ -39,14 +39,14 @@ pub(super) fn simulate_chain_question(
         result: outcome.verdict.name().to_owned(),
         file: path.to_owned(),
         title: if change.is_empty() { "as shipped" } else { "with the setup of the question" }.to_owned(),
-        situation: chain_situation(estate, &route, &placement, &outcome),
+        setup: call_chain_setup(estate, &route, &placement, &outcome),
         timeline: timeline.collect(),
     })
 }
 
 /// Lists the computer and account of each service in a chain, and the SPNs and delegation targets that the
 /// estate states.
-fn chain_situation(
+fn call_chain_setup(
     estate: &Estate,
     route: &CallRoute,
     placement: &RolePlacement,

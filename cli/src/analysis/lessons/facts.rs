@@ -47,7 +47,7 @@ pub struct Situation {
 
 /// Builds a question's setup from a scenario: the roles on each node, the named client if there is one, and
 /// the actions in `trace`.
-pub(super) fn scenario_situation(scenario: &Scenario, trace: &[Record], client: Option<&str>) -> Situation {
+pub(super) fn setup_from_scenario(scenario: &Scenario, trace: &[Record], client: Option<&str>) -> Situation {
     let world = World::new(scenario);
     let estate = &scenario.estate;
     let nodes = estate.cluster.nodes.pairs().map(|(id, node)| {
@@ -64,12 +64,12 @@ pub(super) fn scenario_situation(scenario: &Scenario, trace: &[Record], client: 
     });
     Situation {
         parts: nodes.chain(clients).collect(),
-        done: trace.iter().filter_map(|record| action_entry(estate, record)).collect(),
+        done: trace.iter().filter_map(|record| action_to_timeline_entry(estate, record)).collect(),
     }
 }
 
 /// Describes a fault or administrator action without its consequences; `None` for any other trace record.
-fn action_entry(estate: &Estate, record: &Record) -> Option<TimelineEntry> {
+fn action_to_timeline_entry(estate: &Estate, record: &Record) -> Option<TimelineEntry> {
     let description = record_text::describe(estate, record);
     let (object, to) = (&description.object, description.to.as_deref().unwrap_or_default());
     let text = match record.what {
@@ -87,7 +87,7 @@ fn action_entry(estate: &Estate, record: &Record) -> Option<TimelineEntry> {
 
 /// Builds a question's setup from a delegation case: the user, and both service accounts with their
 /// delegation settings.
-pub(super) fn delegation_situation(case: &Case) -> Situation {
+pub(super) fn setup_from_delegation_case(case: &Case) -> Situation {
     let hop = &case.hop;
     let listed = |names: &[String], none: &str| match names.is_empty() {
         true => none.to_owned(),

@@ -40,29 +40,30 @@ enum Credential {
 /// The names that are needed to describe one hop (one call in a chain of service calls).
 pub(crate) struct HopNarrator<'a> {
     /// The position of the call in its chain of service calls, from 1.
-    pub(crate) hop: usize,
+    pub(crate) hop_number: usize,
     pub(crate) caller: &'a str,
     pub(crate) callee: &'a str,
     /// The name of the client that starts the chain.
-    pub(crate) user: &'a str,
+    pub(crate) client_name: &'a str,
     /// The `sAMAccountName` of the user who starts the chain.
-    pub(crate) account: &'a str,
+    pub(crate) user_account: &'a str,
 }
 
-/// Describes every exchange of a simulated chain.
+/// Describes every Kerberos request and logon in a simulated chain of service calls.
 pub(crate) fn narrate_chain(route: &CallRoute, outcome: &CallChainOutcome) -> Vec<AuthExchange> {
     let (user, mut exchanges) = (&route.client.name, Vec::new());
     let account = route.client.user.directory_account_on(&route.client.computer).unwrap_or_default();
     for (index, (hop, leg)) in outcome.hops.iter().zip(&route.legs).enumerate() {
         let (caller, callee) = (route.caller_name(index), leg.service.name.as_str());
-        let narrator = HopNarrator { hop: index + 1, caller, callee, user, account: &account };
-        exchanges.extend(hop.steps.iter().filter_map(|step| narrator.describe_step(step)));
+        let narrator =
+            HopNarrator { hop_number: index + 1, caller, callee, client_name: user, user_account: &account };
+        exchanges.extend(hop.auth_steps.iter().filter_map(|step| narrator.describe_step(step)));
         // The simulation has no step for sending a password.
-        let Some(login) = &hop.arrives_as else { continue };
+        let Some(login) = &hop.authenticated_account else { continue };
         if hop.protocol == HopProtocol::CredSsp {
             let text = format!("With CredSSP, {caller} now sends the password itself to {callee}.");
             exchanges.push(narrator.logon_exchange(Credential::Password, user, text));
-        } else if hop.steps.is_empty() {
+        } else if hop.auth_steps.is_empty() {
             let text = format!(
                 "{caller} logs on as `{login}` with a stored password. {callee} never hears of {user}."
             );
@@ -81,7 +82,7 @@ impl HopNarrator<'_> {
                 self.describe_service_logon(step)
             }
             StepKind::ClientForward if step.is_allowed() => {
-                let HopNarrator { caller, callee, user, .. } = self;
+                let HopNarrator { caller, callee, client_name: user, .. } = self;
                 let text = format!(
                     "{callee} is trusted for unconstrained delegation, so {caller} sends a copy of her TGT along."
                 );
@@ -89,7 +90,9 @@ impl HopNarrator<'_> {
             }
             StepKind::BackLocal => self.describe_local_logon(),
             StepKind::ClientDcom | StepKind::FrontImpersonate => return None,
-            StepKind::FrontAs if step.is_allowed() && !step.acting_as.eq_ignore_ascii_case(self.account) => {
+            StepKind::FrontAs
+                if step.is_allowed() && !step.acting_as.eq_ignore_ascii_case(self.user_account) =>
+            {
                 return None;
             }
             _ => self.describe_ticket_request(step),
@@ -99,7 +102,7 @@ impl HopNarrator<'_> {
 
     /// Describes a connection that stays on one computer.
     pub(crate) fn describe_local_logon(&self) -> AuthExchange {
-        let HopNarrator { caller, callee, user, .. } = self;
+        let HopNarrator { caller, callee, client_name: user, .. } = self;
         let text = format!(
             "{caller} and {callee} are on one computer, which knows {user} already. No ticket is needed."
         );
@@ -107,12 +110,12 @@ impl HopNarrator<'_> {
     }
 
     fn logon_exchange(&self, credential: Credential, label: &str, text: String) -> AuthExchange {
-        let (hop, label) = (self.hop, label.to_owned());
+        let (hop, label) = (self.hop_number, label.to_owned());
         AuthExchange { hop, to: hop + 1, credential, label, is_refused: false, text }
     }
 
     fn describe_service_logon(&self, step: &HopStep) -> AuthExchange {
-        let HopNarrator { caller, callee, user, .. } = self;
+        let HopNarrator { caller, callee, client_name: user, .. } = self;
         let ticket = |text| self.logon_exchange(Credential::Ticket, &format!("{user} for {callee}"), text);
         match (step.kind, step.refusal()) {
             (StepKind::BackNtlm, _) => {
@@ -143,10 +146,10 @@ impl HopNarrator<'_> {
     }
 
     fn describe_ticket_request(&self, step: &HopStep) -> AuthExchange {
-        let HopNarrator { caller, callee, user, .. } = self;
+        let HopNarrator { caller, callee, client_name: user, .. } = self;
         let (spn, for_callee) = (&step.to, format!("{user} for {callee}"));
         let (credential, label, request) = match step.kind {
-            StepKind::ClientAs if self.hop == 1 => (
+            StepKind::ClientAs if self.hop_number == 1 => (
                 Credential::Tgt,
                 (*user).to_owned(),
                 format!(

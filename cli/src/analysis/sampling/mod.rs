@@ -20,7 +20,7 @@ pub use simulate as drawing;
 #[doc(hidden)]
 pub use worker_pool as crowd;
 
-impl worker_pool::Sum for Tally {
+impl worker_pool::RunAccumulator for Tally {
     fn merge(&mut self, other: &Tally) {
         Tally::merge(self, other);
     }
@@ -30,7 +30,7 @@ impl worker_pool::Sum for Tally {
     }
 }
 
-impl worker_pool::Sum for RareTally {
+impl worker_pool::RunAccumulator for RareTally {
     fn merge(&mut self, other: &RareTally) {
         RareTally::merge(self, other);
     }

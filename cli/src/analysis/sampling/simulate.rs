@@ -4,15 +4,15 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use callboard_sim::sample::estimate::{self, Confidence};
-use callboard_sim::sample::rare::{Cycles, RareTally};
+use callboard_sim::sample::rare::{RareOutageSimulator, RareTally};
 use callboard_sim::sample::sampled_estate::{CannotSample, SampledEstate};
 use callboard_sim::sample::simulated_run::RunSimulator;
 use callboard_sim::sample::tally::Tally;
 
-use super::worker_pool::{PoolResult, Request, Sum, Worker, WorkerPool};
+use super::worker_pool::{PoolResult, Request, RunAccumulator, Worker, WorkerPool};
 use crate::error::Error;
 use crate::io::Io;
-use crate::progress::Progress;
+use crate::progress::ProgressLine;
 
 #[deprecated(note = "renamed to `SamplingOptions`")]
 #[doc(hidden)]
@@ -24,7 +24,7 @@ pub use runs as lives;
 /// Maximum threads per core. Each thread has its own cache, so more would only cost memory.
 const THREADS_PER_CORE: usize = 4;
 
-/// The size, seed and stopping rule of a sample.
+/// The number of runs, the seed and the target precision of a Monte Carlo estimate of availability.
 #[derive(Debug, Clone)]
 pub struct SamplingOptions {
     /// The range of run numbers to simulate. Each number selects its own random stream.
@@ -66,7 +66,7 @@ pub fn runs(
         })
     };
     let nothing = Tally::empty(sampled.causes().count(), sampled.scenario.estate.rates.package_runs.len());
-    run_pool(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop }, cache, io)
+    run_worker_pool(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop }, cache, io)
 }
 
 /// Estimates rare outages by importance sampling: simulates failure-and-repair cycles with raised failure
@@ -76,17 +76,17 @@ pub fn cycles(
     sampled: &SampledEstate,
     io: &mut Io<'_>,
 ) -> Result<Result<PoolResult<RareTally>, Error>, CannotSample> {
-    Cycles::of(sampled)?;
+    RareOutageSimulator::of(sampled)?;
     let parts = sampled.watch.parts(&sampled.scenario.estate);
     let is_enough = |tally: &RareTally| {
-        let found = tally.share(parts);
+        let found = tally.unavailability(parts);
         found.is_some_and(|(share, error)| {
-            options.is_precise_enough(options.confidence.normal() * error, share)
+            options.is_precise_enough(options.confidence.normal_critical_value() * error, share)
         })
     };
     let (cache, stop) = (&CacheSize::default(), &*io.stop.clone());
     let worker = || -> Worker<'_, RareTally> {
-        let (mut cycles, mut peak) = (Cycles::of(sampled).expect("it was fit a moment ago"), 0);
+        let (mut cycles, mut peak) = (RareOutageSimulator::of(sampled).expect("it was fit a moment ago"), 0);
         Box::new(move |number, tally| {
             if let Some(run) = cycles.run_unless_stopped(options.seed, number, stop) {
                 tally.merge(&run);
@@ -96,7 +96,7 @@ pub fn cycles(
     };
     let nothing = RareTally::default();
     let pool = WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop };
-    Ok(run_pool(options, &pool, cache, io))
+    Ok(run_worker_pool(options, &pool, cache, io))
 }
 
 /// The sum of the peak cache sizes of all threads, in bytes.
@@ -112,7 +112,7 @@ impl CacheSize {
     }
 }
 
-fn run_pool<S: Sum>(
+fn run_worker_pool<S: RunAccumulator>(
     options: &SamplingOptions,
     pool: &WorkerPool<'_, '_, S>,
     cache: &CacheSize,
@@ -125,7 +125,7 @@ fn run_pool<S: Sum>(
         threads: options.threads.map_or_else(cores, |threads| threads.min(THREADS_PER_CORE * cores())),
         may_end: options.precision.is_some(),
     };
-    let progress = Progress::start("simulating runs", io);
+    let progress = ProgressLine::start("simulating runs", io);
     let Range { start, end } = options.lives;
     let result = pool.run(&request, |simulated| progress.set_position(simulated - start, end - start));
     Ok(PoolResult { cache_bytes: cache.0.load(Ordering::Relaxed), ..result })

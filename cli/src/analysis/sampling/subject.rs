@@ -25,30 +25,30 @@ pub struct Subject {
 
 const ANY_OF_PREFIX: &str = "any of ";
 
-/// The measured part of the cluster, parsed back from the text ([`Subject::text`]) that results and shards
-/// store.
-pub(crate) enum StoredSubject<'a> {
+/// The measured part of the cluster, parsed back from the text ([`Subject::text`]) that results
+/// and shards store.
+pub(crate) enum ParsedAvailabilityTarget<'a> {
     Quorum,
     Nodes,
     /// Roles or resources of which at least one must be online.
-    Any(Vec<&'a str>),
+    AnyOnline(Vec<&'a str>),
     /// Roles or resources that must all be online.
-    All(Vec<&'a str>),
+    AllOnline(Vec<&'a str>),
 }
 
-impl<'a> StoredSubject<'a> {
+impl<'a> ParsedAvailabilityTarget<'a> {
     pub(crate) fn parse(text: &'a str) -> Self {
         match (text, text.strip_prefix(ANY_OF_PREFIX)) {
-            (QUORUM_KEYWORD, _) => StoredSubject::Quorum,
-            (NODES_KEYWORD, _) => StoredSubject::Nodes,
-            (_, Some(names)) => StoredSubject::Any(split_stored_names(names, " or ")),
-            _ => StoredSubject::All(split_stored_names(text, " and ")),
+            (QUORUM_KEYWORD, _) => ParsedAvailabilityTarget::Quorum,
+            (NODES_KEYWORD, _) => ParsedAvailabilityTarget::Nodes,
+            (_, Some(names)) => ParsedAvailabilityTarget::AnyOnline(split_quoted_names(names, " or ")),
+            _ => ParsedAvailabilityTarget::AllOnline(split_quoted_names(text, " and ")),
         }
     }
 }
 
-/// Puts a name in quotes if [`StoredSubject::parse`] could mistake it for a list or a keyword.
-fn stored_name(name: &str) -> String {
+/// Puts a name in quotes if [`ParsedAvailabilityTarget::parse`] could mistake it for a list or a keyword.
+fn quote_if_ambiguous(name: &str) -> String {
     let is_ambiguous = [QUORUM_KEYWORD, NODES_KEYWORD, ANY_OF_PREFIX.trim_end()].contains(&name)
         || name.starts_with(ANY_OF_PREFIX)
         || name.starts_with('"')
@@ -56,8 +56,8 @@ fn stored_name(name: &str) -> String {
     if is_ambiguous { format!("\"{}\"", name.replace('"', "'")) } else { name.to_owned() }
 }
 
-/// Splits a list of names that [`stored_name`] wrote, and removes their quotes.
-fn split_stored_names<'a>(mut text: &'a str, separator: &str) -> Vec<&'a str> {
+/// Splits a list of names that [`quote_if_ambiguous`] wrote, and removes their quotes.
+fn split_quoted_names<'a>(mut text: &'a str, separator: &str) -> Vec<&'a str> {
     let mut names = Vec::new();
     while !text.is_empty() {
         let (name, rest) = match text.strip_prefix('"').and_then(|quoted| quoted.split_once('"')) {
@@ -82,7 +82,7 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
         }
     }
     let parts: Vec<NamedResources> = match names.is_empty() {
-        true => default_roles(estate),
+        true => roles_measured_by_default(estate),
         false => names
             .iter()
             .flat_map(|list| lists::names(list, |name| resolve_name(estate, name).is_ok()))
@@ -90,7 +90,7 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
             .collect::<Result<_, _>>()?,
     };
     let (named, resources): (Vec<String>, Vec<Vec<ResourceId>>) =
-        parts.into_iter().map(|(name, resources)| (stored_name(&name), resources)).unzip();
+        parts.into_iter().map(|(name, resources)| (quote_if_ambiguous(&name), resources)).unzip();
     let (separator, kind) = if any { (" or ", ANY_OF_PREFIX) } else { (" and ", "") };
     let text = match named.len() {
         0 => NODES_KEYWORD.to_owned(),
@@ -109,7 +109,7 @@ type NamedResources = (String, Vec<ResourceId>);
 
 /// Returns every non-empty role except the core group. Roles that start offline are included only if all
 /// roles do.
-fn default_roles(estate: &Estate) -> Vec<NamedResources> {
+fn roles_measured_by_default(estate: &Estate) -> Vec<NamedResources> {
     let roles = estate.groups.pairs().filter(|(_, group)| !group.core && !group.resources.is_empty());
     let (running, off): (Vec<NamedResources>, Vec<NamedResources>) = roles
         .map(|(id, _)| role_resources(estate, id))

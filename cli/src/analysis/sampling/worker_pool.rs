@@ -9,10 +9,11 @@ use std::time::Duration;
 
 /// The number of runs that a thread claims at a time.
 const RUNS_PER_BLOCK: u64 = 16;
-/// The number of runs before the first check of the stopping rule. The number doubles for each further check.
-const RUNS_BEFORE_FIRST_CHECK: u64 = 256;
+/// The number of runs before the pool first checks whether its result is precise enough to stop. The number
+/// doubles for each further check.
+const RUNS_BEFORE_PRECISION_CHECK: u64 = 256;
 /// The longest time between two progress reports.
-const REPORT_INTERVAL: Duration = Duration::from_millis(250);
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
 #[deprecated(note = "renamed to `PoolResult`")]
 #[doc(hidden)]
@@ -31,7 +32,7 @@ pub struct Request {
     pub lives: Range<u64>,
     /// The number of worker threads.
     pub threads: usize,
-    /// Whether the pool may stop early once the stopping rule is met.
+    /// Whether the pool may stop early, once its result is precise enough.
     pub may_end: bool,
 }
 
@@ -40,14 +41,19 @@ pub struct Request {
 pub struct PoolResult<S> {
     /// The totals over all simulated runs.
     pub sum: S,
-    /// Whether all requested runs were simulated or the stopping rule was met.
+    /// Whether the pool finished: it simulated all requested runs, or its result became precise enough.
     pub complete: bool,
     /// The peak memory of the workers' caches. The pool leaves it 0 for the caller to fill in.
     pub cache_bytes: usize,
 }
 
+/// Former name of [`RunAccumulator`].
+#[deprecated(note = "renamed: `RunAccumulator`")]
+#[doc(hidden)]
+pub use self::RunAccumulator as Sum;
+
 /// An accumulator of run results. Merging must give the same result in any order.
-pub trait Sum: Clone + Send {
+pub trait RunAccumulator: Clone + Send {
     /// Adds the totals of `other` to this accumulator.
     fn merge(&mut self, other: &Self);
     /// Returns the number of accumulated runs.
@@ -69,7 +75,7 @@ pub struct WorkerPool<'a, 'w, S> {
     pub stop: &'a AtomicBool,
 }
 
-impl<S: Sum> WorkerPool<'_, '_, S> {
+impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
     #[deprecated(note = "renamed to `run`")]
     #[doc(hidden)]
     pub fn draw(&self, request: &Request, on_progress: impl FnMut(u64)) -> PoolResult<S> {
@@ -82,7 +88,7 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
         let mut sum = self.nothing.clone();
         let mut next = request.lives.start;
         while next < request.lives.end {
-            let check = request.lives.start + (sum.lives() * 2).max(RUNS_BEFORE_FIRST_CHECK);
+            let check = request.lives.start + (sum.lives() * 2).max(RUNS_BEFORE_PRECISION_CHECK);
             let end = if request.may_end { check.min(request.lives.end) } else { request.lives.end };
             sum.merge(&self.simulate_range(request.threads, next..end, &mut on_progress));
             next = end;
@@ -127,7 +133,7 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
             }
             while workers.iter().any(|worker| !worker.is_finished()) {
                 let so_far = simulated.load(Ordering::Relaxed);
-                thread::park_timeout(REPORT_INTERVAL.min(Duration::from_millis(1 + so_far / 4)));
+                thread::park_timeout(PROGRESS_INTERVAL.min(Duration::from_millis(1 + so_far / 4)));
                 on_progress(runs.start + so_far);
             }
         });

@@ -6,7 +6,7 @@ use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::run::Failover;
-use callboard_sim::verdict::Effects;
+use callboard_sim::verdict::RunEffects;
 use callboard_sim::world::World;
 
 use super::{READ_REPLICAS_ADVICE, quoted_group_name};
@@ -20,38 +20,43 @@ const MAX_LISTED_GROUPS: usize = 2;
 pub(in crate::answer) fn describe_data_losses(
     estate: &Estate,
     world: &World,
-    effects: &Effects,
+    effects: &RunEffects,
 ) -> Vec<String> {
     let clause = |failover: &Failover| {
-        let to = format_node(estate, failover.to);
+        let to = format_node(estate, failover.new_primary_node);
         format!(
             "committed data of {} can be lost: {to} {}",
             database_names(estate, failover),
             describe_lag(estate, world, failover)
         )
     };
-    effects.availability.failovers_with_data_loss().take(MAX_LISTED_GROUPS).map(clause).collect()
+    effects
+        .availability_group_effects
+        .failovers_with_data_loss()
+        .take(MAX_LISTED_GROUPS)
+        .map(clause)
+        .collect()
 }
 
 /// Returns a sentence on data loss for each availability group that is waiting for a manual failover.
 pub(in crate::answer) fn describe_pending_failovers(
     estate: &Estate,
     world: &World,
-    effects: &Effects,
+    effects: &RunEffects,
 ) -> Vec<String> {
     let is_lost = |one: &Failover| {
-        effects.lost_roles.iter().any(|lost| lost.impact.resources.contains(&one.availability_group))
+        effects.roles_left_offline.iter().any(|lost| lost.impact.resources.contains(&one.availability_group))
     };
     let mut waiting: Vec<&Failover> = effects
-        .availability
+        .availability_group_effects
         .failovers
         .iter()
         .filter(|failover| failover.at.is_none() && is_lost(failover))
         .collect();
-    waiting.sort_by_key(|failover| std::cmp::Reverse(failover.loss));
+    waiting.sort_by_key(|failover| std::cmp::Reverse(failover.data_loss));
     let sentence = |failover: &Failover| {
-        let (to, data) = (format_node(estate, failover.to), database_names(estate, failover));
-        match failover.loss {
+        let (to, data) = (format_node(estate, failover.new_primary_node), database_names(estate, failover));
+        match failover.data_loss {
             DataLoss::Possible { .. } => {
                 format!(
                     "going on with {to} can lose data of {data}: it {}",
@@ -70,17 +75,17 @@ pub(in crate::answer) fn describe_pending_failovers(
 }
 
 /// Returns the "no data is lost" sentence, if every failover has completed without loss.
-pub(in crate::answer) fn no_loss_sentence(estate: &Estate, effects: &Effects) -> Option<String> {
-    let failovers = &effects.availability.failovers;
+pub(in crate::answer) fn no_loss_sentence(estate: &Estate, effects: &RunEffects) -> Option<String> {
+    let failovers = &effects.availability_group_effects.failovers;
     if failovers.is_empty()
-        || failovers.iter().any(|failover| failover.at.is_none() || failover.loss != DataLoss::None)
+        || failovers.iter().any(|failover| failover.at.is_none() || failover.data_loss != DataLoss::None)
     {
         return None;
     }
-    if effects.availability.upgrade.is_some() {
+    if effects.availability_group_effects.rolling_upgrade.is_some() {
         return Some("No committed data is lost".to_owned());
     }
-    let targets: NodeSet = failovers.iter().map(|failover| failover.to).collect();
+    let targets: NodeSet = failovers.iter().map(|failover| failover.new_primary_node).collect();
     let why = match failovers.iter().any(|failover| failover.kind == FailoverKind::Forced) {
         true => "had every committed transaction",
         false => singular_or_plural(targets.len() as usize, "was synchronized", "were synchronized"),
@@ -89,21 +94,22 @@ pub(in crate::answer) fn no_loss_sentence(estate: &Estate, effects: &Effects) ->
 }
 
 /// Lists the facts about data loss that the estate does not state.
-pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &Effects) -> Vec<String> {
+pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &RunEffects) -> Vec<String> {
     let groups = |wanted: fn(&Failover) -> bool| {
-        let failovers = effects.availability.failovers.iter().filter(|failover| wanted(failover));
+        let failovers =
+            effects.availability_group_effects.failovers.iter().filter(|failover| wanted(failover));
         let names: BTreeSet<String> =
             failovers.map(|failover| quoted_group_name(estate, failover.availability_group)).collect();
         (!names.is_empty()).then(|| join_list(names, "and"))
     };
     let unstated =
-        groups(|one| one.replica.is_none()).map(|names| match effects.availability.moved_without_replicas.is_empty() {
+        groups(|one| one.replica.is_none()).map(|names| match effects.availability_group_effects.groups_moved_without_known_replicas.is_empty() {
             true => format!(
                 "whether the failover of {names} loses data, as no replicas are stated; {READ_REPLICAS_ADVICE}"
             ),
             false => format!("where {names} may fail over to, and whether that loses data; {READ_REPLICAS_ADVICE}"),
         });
-    let unmeasured = groups(|one| one.loss == DataLoss::Possible { estimate: None })
+    let unmeasured = groups(|one| one.data_loss == DataLoss::Possible { estimate: None })
         .map(|names| format!("how much data of {names} is at risk; {READ_REPLICAS_ADVICE}"));
     unstated.into_iter().chain(unmeasured).collect()
 }
@@ -137,7 +143,7 @@ fn describe_lag(estate: &Estate, world: &World, failover: &Failover) -> String {
         (false, Some(_)) => "was not synchronized",
     };
     let measured = failover.replica.and_then(|one| estate.replicas[one].estimated_data_loss);
-    match failover.loss {
+    match failover.data_loss {
         DataLoss::Possible { estimate: Some(lag) } if Some(lag) == measured => {
             format!("{state}, and was about {} behind when measured", display_duration(lag))
         }

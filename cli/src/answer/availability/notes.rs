@@ -6,7 +6,7 @@ use callboard_sim::decisions::availability::catalog::SsisdbTask;
 use callboard_sim::decisions::availability::listener::{ClientDelay, OFFLINE_ADDRESS_TIMEOUT};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::run::ListenerChange;
-use callboard_sim::verdict::{Effects, MissingEvidence};
+use callboard_sim::verdict::{MissingEvidence, RunEffects};
 
 use super::{data_loss, quoted_group_name, recovery};
 use crate::answer::wording::{format_nodes, format_resource};
@@ -18,15 +18,16 @@ use crate::text::phrases::{display_duration, join_list};
 pub(in crate::answer) fn add_failover_side_effects(
     answer: &mut AnswerV1,
     estate: &Estate,
-    effects: &Effects,
+    effects: &RunEffects,
 ) {
-    let availability = &effects.availability;
+    let availability = &effects.availability_group_effects;
     answer.data_loss =
         availability.failovers.iter().map(|failover| DataLossV1::from_failover(estate, failover)).collect();
     answer.unknown.extend(data_loss::describe_missing_facts(estate, effects));
-    let is_back = |one: &&_| effects.lost_roles.iter().all(|lost| !lost.impact.resources.contains(*one));
+    let is_back =
+        |one: &&_| effects.roles_left_offline.iter().all(|lost| !lost.impact.resources.contains(*one));
     let blocked: Vec<String> = availability
-        .commits_blocked
+        .groups_with_blocked_commits
         .iter()
         .filter(is_back)
         .map(|one| quoted_group_name(estate, *one))
@@ -53,7 +54,7 @@ pub(in crate::answer) fn add_failover_side_effects(
             quoted_group_name(estate, one.availability_group),
             format_nodes(estate, one.nodes)
         ));
-        answer.to_do.push(recovery::resume_advice(
+        answer.to_do.push(recovery::resume_replicas_advice(
             estate,
             one.availability_group,
             one.nodes,
@@ -61,7 +62,9 @@ pub(in crate::answer) fn add_failover_side_effects(
         ));
     }
     let is_registered = |change: &&ListenerChange| {
-        !effects.missing_evidence.contains(&MissingEvidence::Registration(change.last.listener.resource))
+        !effects.missing_evidence.contains(&MissingEvidence::AddressNotRegisteredInDns(
+            change.latest_registration.listener.resource,
+        ))
     };
     let listeners: Vec<&ListenerChange> =
         availability.changed_listeners.iter().filter(is_registered).collect();
@@ -73,15 +76,17 @@ pub(in crate::answer) fn add_failover_side_effects(
 /// Adds one sentence for each set of listeners whose clients see the same delay.
 fn add_listener_delays(answer: &mut AnswerV1, estate: &Estate, listeners: &[&ListenerChange]) {
     let mut delays: Vec<ClientDelay> = Vec::new();
-    for delay in listeners.iter().map(|change| change.delay(false)) {
+    for delay in listeners.iter().map(|change| change.reconnect_delay(false)) {
         if !delays.contains(&delay) {
             delays.push(delay);
         }
     }
     for delay in delays {
-        let alike = listeners.iter().filter(|change| change.delay(false) == delay);
-        let names =
-            join_list(alike.map(|change| format_resource(estate, change.last.listener.resource)), "and");
+        let alike = listeners.iter().filter(|change| change.reconnect_delay(false) == delay);
+        let names = join_list(
+            alike.map(|change| format_resource(estate, change.latest_registration.listener.resource)),
+            "and",
+        );
         answer.sentences.push(match delay {
             ClientDelay::None => format!("All clients of {names} connect at once."),
             ClientDelay::TriesOfflineAddress => format!(
@@ -91,7 +96,7 @@ fn add_listener_delays(answer: &mut AnswerV1, estate: &Estate, listeners: &[&Lis
                  HostRecordTTL.",
                 display_duration(OFFLINE_ADDRESS_TIMEOUT)
             ),
-            ClientDelay::KeepsOldAddress { up_to } => format!(
+            ClientDelay::CachesOldAddress { max_cache_time: up_to } => format!(
                 "Clients of {names}, with MultiSubnetFailover=True or without, can keep the old address \
                  for up to {} (HostRecordTTL) plus the time of DNS replication, because \
                  RegisterAllProvidersIP is 0.",
@@ -101,9 +106,9 @@ fn add_listener_delays(answer: &mut AnswerV1, estate: &Estate, listeners: &[&Lis
     }
 }
 
-fn add_ssisdb_notes(answer: &mut AnswerV1, estate: &Estate, effects: &Effects) {
+fn add_ssisdb_notes(answer: &mut AnswerV1, estate: &Estate, effects: &RunEffects) {
     let mut at_failover = Vec::new();
-    for (group, duty) in &effects.availability.catalog_duties {
+    for (group, duty) in &effects.availability_group_effects.ssisdb_tasks {
         match duty {
             SsisdbTask::RemoveBeforeUpdate => {
                 let name = quoted_group_name(estate, *group);

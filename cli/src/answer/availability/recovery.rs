@@ -7,7 +7,7 @@ use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::model::verb::Verb;
 use callboard_sim::verdict::CommandFailure;
 use callboard_sim::verdict::availability::{
-    FailoverObstacle, GroupCause, GroupOutage, ReplicaRefusal, UnfitReplica,
+    AvailabilityGroupOutage, FailoverObstacle, GroupOutageCause, IneligibleReplica, ReplicaCommandFailure,
 };
 use callboard_sim::world::reason::Reason;
 
@@ -17,10 +17,10 @@ use crate::text::phrases::{display_duration, join_list};
 use crate::text::tsql;
 
 /// Describes why a replica cannot become the primary, as a clause.
-fn describe_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) -> String {
+fn describe_failover_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) -> String {
     let on = format_node(estate, on);
     match obstacle {
-        FailoverObstacle::SystemLacksPermissions => {
+        FailoverObstacle::SystemAccountLacksPermissions => {
             format!("NT AUTHORITY\\SYSTEM lacks permissions on {on} (41131)")
         }
         FailoverObstacle::NoListenerAddress => {
@@ -28,91 +28,99 @@ fn describe_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) ->
         }
         FailoverObstacle::NodePaused => format!("{on} is paused"),
         FailoverObstacle::NotAPossibleOwner => format!("the possible owners were set by hand, and lack {on}"),
-        FailoverObstacle::ManualFailover => format!("{on} has manual failover"),
-        FailoverObstacle::ManualPrimary => "the primary has manual failover".to_owned(),
+        FailoverObstacle::ManualFailoverMode => format!("{on} has manual failover"),
+        FailoverObstacle::ManualFailoverModeOnPrimary => "the primary has manual failover".to_owned(),
         FailoverObstacle::NotSynchronized => format!("{on} is not synchronized"),
-        FailoverObstacle::Suspended => format!("data movement to {on} is suspended"),
+        FailoverObstacle::DataMovementSuspended => format!("data movement to {on} is suspended"),
         FailoverObstacle::InstanceStopped => format!("SQL Server does not run on {on}"),
         FailoverObstacle::InstanceHangs => format!("SQL Server does not respond on {on}"),
         FailoverObstacle::NotInCluster => format!("{on} is out of the cluster"),
         FailoverObstacle::NodeDown => format!("{on} is down"),
-        FailoverObstacle::AsynchronousPrimary => "the primary is asynchronous".to_owned(),
-        FailoverObstacle::Asynchronous => format!("{on} is asynchronous"),
+        FailoverObstacle::AsynchronousCommitOnPrimary => "the primary is asynchronous".to_owned(),
+        FailoverObstacle::AsynchronousCommit => format!("{on} is asynchronous"),
     }
 }
 
-fn describe_obstacles(estate: &Estate, unfit: &[UnfitReplica]) -> String {
-    let mut clauses: Vec<String> =
-        unfit.iter().map(|replica| describe_obstacle(estate, replica.obstacle, replica.node)).collect();
+fn describe_failover_obstacles(estate: &Estate, unfit: &[IneligibleReplica]) -> String {
+    let mut clauses: Vec<String> = unfit
+        .iter()
+        .map(|replica| describe_failover_obstacle(estate, replica.obstacle, replica.node))
+        .collect();
     clauses.dedup();
     join_list(clauses, "and")
 }
 
 /// Describes why an availability group stays down, as a clause.
-pub(in crate::answer) fn describe_outage_cause(estate: &Estate, outage: &GroupOutage) -> String {
+pub(in crate::answer) fn describe_outage_cause(estate: &Estate, outage: &AvailabilityGroupOutage) -> String {
     let name = quoted_group_name(estate, outage.availability_group);
-    let primary = || match outage.primary_obstacle {
-        Some(one) => describe_obstacle(estate, one, outage.primary),
+    let primary = || match outage.primary_replica_obstacle {
+        Some(one) => describe_failover_obstacle(estate, one, outage.primary_node),
         None => format!("{name} has failed"),
     };
     match &outage.cause {
-        GroupCause::NoQuorum => "the cluster has no quorum".to_owned(),
-        GroupCause::ForcedQuorum => {
+        GroupOutageCause::NoQuorum => "the cluster has no quorum".to_owned(),
+        GroupOutageCause::ForcedQuorum => {
             format!("quorum was forced, so only a forced failover brings {name} online (41125)")
         }
-        GroupCause::TooFewSecondaries { required, unfit } => format!(
+        GroupOutageCause::TooFewSynchronizedSecondaries { required, unfit } => format!(
             "the cluster shows {name} as Online, but nothing can be committed (988): \
              REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT is {required}{}{}",
             if unfit.is_empty() { "" } else { ", and " },
-            describe_obstacles(estate, unfit)
+            describe_failover_obstacles(estate, unfit)
         ),
-        GroupCause::FailoverThreshold { limit, period } => format!(
+        GroupOutageCause::FailoverThresholdReached { limit, period } => format!(
             "{}, and {name} does not fail over because it has reached its failover threshold ({limit} in {})",
             primary(),
             display_duration(*period)
         ),
-        GroupCause::NoTarget(unfit) if unfit.is_empty() => {
+        GroupOutageCause::NoFailoverTarget(unfit) if unfit.is_empty() => {
             format!("{}, and there is no other replica", primary())
         }
-        GroupCause::NoTarget(unfit) => {
-            format!("{}, and no replica takes over: {}", primary(), describe_obstacles(estate, unfit))
+        GroupOutageCause::NoFailoverTarget(unfit) => {
+            format!(
+                "{}, and no replica takes over: {}",
+                primary(),
+                describe_failover_obstacles(estate, unfit)
+            )
         }
     }
 }
 
 /// Returns the advice for bringing an availability group back online.
-pub(in crate::answer) fn recovery_advice(estate: &Estate, outage: &GroupOutage) -> String {
+pub(in crate::answer) fn recovery_advice(estate: &Estate, outage: &AvailabilityGroupOutage) -> String {
     let (resource, name) = (outage.availability_group, &estate.resources[outage.availability_group].name);
-    if let GroupCause::TooFewSecondaries { unfit, .. } = &outage.cause {
+    if let GroupOutageCause::TooFewSynchronizedSecondaries { unfit, .. } = &outage.cause {
         let repair = unfit
             .iter()
             .min()
             .map_or("Reconnect the secondaries".to_owned(), |one| replica_repair_advice(estate, one));
-        let primary = format_node(estate, outage.primary);
+        let primary = format_node(estate, outage.primary_node);
         return format!(
             "{repair}. Or give up that protection, and run on {primary}: {}",
-            tsql::require_no_secondary_statement(name)
+            tsql::commit_without_secondary_statement(name)
         );
     }
     let nearest = match &outage.cause {
-        GroupCause::NoTarget(unfit) => unfit.first(),
+        GroupOutageCause::NoFailoverTarget(unfit) => unfit.first(),
         _ => None,
     };
-    let is_lossless = outage.recovery.is_some_and(|(recovery, _)| !recovery.can_lose_data);
+    let is_lossless = outage.recovery_procedure.is_some_and(|(recovery, _)| !recovery.can_lose_data);
     match nearest {
-        _ if outage.primary_obstacle == Some(FailoverObstacle::NodePaused)
-            && outage.cause != GroupCause::ForcedQuorum =>
+        _ if outage.primary_replica_obstacle == Some(FailoverObstacle::NodePaused)
+            && outage.cause != GroupOutageCause::ForcedQuorum =>
         {
             return format!(
                 "Resume {}, and bring {} online there.",
-                format_node(estate, outage.primary),
+                format_node(estate, outage.primary_node),
                 quoted_group_name(estate, resource)
             );
         }
-        Some(one) if one.obstacle == FailoverObstacle::SystemLacksPermissions && !is_lossless => {
+        Some(one) if one.obstacle == FailoverObstacle::SystemAccountLacksPermissions && !is_lossless => {
             return format!("{}; {}", replica_repair_advice(estate, one), tsql::failover_statement(name));
         }
-        Some(one) if one.obstacle == FailoverObstacle::NodePaused && outage.primary_obstacle.is_some() => {
+        Some(one)
+            if one.obstacle == FailoverObstacle::NodePaused && outage.primary_replica_obstacle.is_some() =>
+        {
             return format!(
                 "{}, and run there: {}",
                 replica_repair_advice(estate, one),
@@ -122,10 +130,10 @@ pub(in crate::answer) fn recovery_advice(estate: &Estate, outage: &GroupOutage) 
         _ => {}
     }
     let restore = lossless_repair_advice(estate, outage, is_lossless);
-    let Some((recovery, on)) = outage.recovery else {
+    let Some((recovery, on)) = outage.recovery_procedure else {
         return match restore {
             Some(restore) => {
-                let is_stale = |one: &&UnfitReplica| {
+                let is_stale = |one: &&IneligibleReplica| {
                     one.obstacle.is_replica_unavailable() && !outage.unavailable_replicas.contains(one)
                 };
                 let otherwise = nearest.filter(is_stale).map(|one| {
@@ -162,11 +170,11 @@ pub(in crate::answer) fn recovery_advice(estate: &Estate, outage: &GroupOutage) 
 /// Returns the repair that brings an availability group back without data loss, if one is needed.
 fn lossless_repair_advice(
     estate: &Estate,
-    outage: &GroupOutage,
+    outage: &AvailabilityGroupOutage,
     can_go_on_without_loss: bool,
 ) -> Option<String> {
     let Some(first) = outage.unavailable_replicas.first().filter(|_| !can_go_on_without_loss) else {
-        let is_stopped = outage.cause == GroupCause::NoQuorum;
+        let is_stopped = outage.cause == GroupOutageCause::NoQuorum;
         return is_stopped.then(|| "Bring the lost nodes, network or witness back".to_owned());
     };
     let alike: NodeSet = outage
@@ -176,7 +184,8 @@ fn lossless_repair_advice(
         .map(|replica| replica.node)
         .collect();
     let any = join_list(alike.iter().map(|one| format_node(estate, one)), "or");
-    let then = if outage.cause == GroupCause::ForcedQuorum { " and force the failover there" } else { "" };
+    let then =
+        if outage.cause == GroupOutageCause::ForcedQuorum { " and force the failover there" } else { "" };
     Some(restore_replica_advice(first.obstacle, &any) + then)
 }
 
@@ -195,32 +204,34 @@ fn restore_replica_advice(absence: FailoverObstacle, nodes: &str) -> String {
 }
 
 /// Returns the advice for making a replica able to take over, without a final period.
-pub(super) fn replica_repair_advice(estate: &Estate, unfit: &UnfitReplica) -> String {
+pub(super) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) -> String {
     let (on, replica) = (format_node(estate, unfit.node), &estate.replicas[unfit.replica]);
     match unfit.obstacle {
-        FailoverObstacle::SystemLacksPermissions => {
+        FailoverObstacle::SystemAccountLacksPermissions => {
             let all = || SystemPermission::NAMED.iter().map(|(_, permission)| *permission).collect();
             let missing: Vec<SystemPermission> = replica.missing_permissions.clone().unwrap_or_else(all);
-            format!("Run on {on}: {}", tsql::grant_to_system_statement(missing.into_iter()))
+            format!("Run on {on}: {}", tsql::grant_to_local_system_statement(missing.into_iter()))
         }
         FailoverObstacle::NoListenerAddress => format!("Give the listener an address in the subnet of {on}"),
         FailoverObstacle::NodePaused => format!("Resume {on}"),
         FailoverObstacle::NotAPossibleOwner
-        | FailoverObstacle::ManualFailover
-        | FailoverObstacle::ManualPrimary => {
+        | FailoverObstacle::ManualFailoverMode
+        | FailoverObstacle::ManualFailoverModeOnPrimary => {
             format!(
                 "Run on {on}: {}",
                 tsql::failover_statement(&estate.resources[replica.availability_group].name)
             )
         }
         FailoverObstacle::NotSynchronized => format!("Wait until {on} is synchronized"),
-        FailoverObstacle::Suspended => {
+        FailoverObstacle::DataMovementSuspended => {
             format!("Resume data movement to {on}, and wait until it is synchronized")
         }
-        FailoverObstacle::AsynchronousPrimary => {
+        FailoverObstacle::AsynchronousCommitOnPrimary => {
             format!("Make the primary synchronous, and wait until {on} is synchronized")
         }
-        FailoverObstacle::Asynchronous => format!("Make {on} synchronous, and wait until it is synchronized"),
+        FailoverObstacle::AsynchronousCommit => {
+            format!("Make {on} synchronous, and wait until it is synchronized")
+        }
         FailoverObstacle::InstanceStopped
         | FailoverObstacle::InstanceHangs
         | FailoverObstacle::NotInCluster
@@ -233,20 +244,20 @@ pub(super) fn replica_repair_advice(estate: &Estate, unfit: &UnfitReplica) -> St
 pub(in crate::answer) fn explain_failed_action(
     estate: &Estate,
     failure: CommandFailure,
-    refusal: &ReplicaRefusal,
+    refusal: &ReplicaCommandFailure,
     what: &str,
 ) -> (String, Option<String>) {
     let name = quoted_group_name(estate, refusal.availability_group);
-    let why = match (refusal.reason, refusal.unfit_replicas.as_slice(), refusal.target) {
+    let why = match (refusal.sql_server_reason, refusal.ineligible_replicas.as_slice(), refusal.target_node) {
         (Some(reason @ (Reason::QuorumWasForced | Reason::AlreadyPrimary | Reason::Locked)), ..)
         | (Some(reason), [], _) => reason.to_string(),
         (None, [], Some(target)) => format!("{name} has no replica on {}", format_node(estate, target)),
-        (_, [UnfitReplica { obstacle: FailoverObstacle::Asynchronous, node: on, .. }], _) => {
+        (_, [IneligibleReplica { obstacle: FailoverObstacle::AsynchronousCommit, node: on, .. }], _) => {
             format!("{} is asynchronous, so it is never synchronized", format_node(estate, *on))
         }
-        (_, unfit, _) => describe_obstacles(estate, unfit),
+        (_, unfit, _) => describe_failover_obstacles(estate, unfit),
     };
-    let clause = match refusal.reason.map(Reason::sql_error) {
+    let clause = match refusal.sql_server_reason.map(Reason::sql_error) {
         Some(Some(number)) => {
             format!("SQL Server refuses ({number}): {}", why.replace(&format!(" ({number})"), ""))
         }
@@ -254,7 +265,7 @@ pub(in crate::answer) fn explain_failed_action(
         None => format!("{what}, because {why}"),
     };
     let stays =
-        refusal.online_primary.filter(|_| matches!(failure, CommandFailure::Refused(Verb::Failover, _)));
+        refusal.online_primary_node.filter(|_| matches!(failure, CommandFailure::Refused(Verb::Failover, _)));
     let stays = stays.map(|on| format!(". Role {name} stays online on {}", format_node(estate, on)));
     (clause + &stays.unwrap_or_default(), advice_after_refusal(estate, failure, refusal))
 }
@@ -262,12 +273,12 @@ pub(in crate::answer) fn explain_failed_action(
 fn advice_after_refusal(
     estate: &Estate,
     failure: CommandFailure,
-    refusal: &ReplicaRefusal,
+    refusal: &ReplicaCommandFailure,
 ) -> Option<String> {
     let name = &estate.resources[refusal.availability_group].name;
     let is_by_cluster =
         matches!(failure, CommandFailure::DrainFailed(_) | CommandFailure::Refused(Verb::Move, _));
-    match (refusal.reason, refusal.alternative_target) {
+    match (refusal.sql_server_reason, refusal.working_failover_target) {
         (Some(Reason::AutomaticNeedsSynchronous), _) => {
             return Some(
                 "Make a replica synchronous before it gets automatic failover, and manual before it \
@@ -286,7 +297,7 @@ fn advice_after_refusal(
         }
         (Some(Reason::AlreadyPrimary | Reason::Locked), _) => return None,
         _ if matches!(failure, CommandFailure::Refused(Verb::Set | Verb::Resume, _)) => return None,
-        (None, Some(ready)) if is_by_cluster && refusal.target.is_none_or(|target| target == ready) => {
+        (None, Some(ready)) if is_by_cluster && refusal.target_node.is_none_or(|target| target == ready) => {
             let first = if matches!(failure, CommandFailure::DrainFailed(_)) { "First fail" } else { "Fail" };
             return Some(format!(
                 "{first} over in SQL Server. Run on {}: {}",
@@ -296,7 +307,7 @@ fn advice_after_refusal(
         }
         _ => {}
     }
-    let alternative = refusal.alternative_target.filter(|ready| Some(*ready) != refusal.target);
+    let alternative = refusal.working_failover_target.filter(|ready| Some(*ready) != refusal.target_node);
     let instead = alternative.map(|ready| {
         format!(
             "Fail over to {}{}.",
@@ -304,9 +315,9 @@ fn advice_after_refusal(
             if is_by_cluster { " in SQL Server" } else { "" }
         )
     });
-    let remedy = refusal.unfit_replicas.first().map(|unfit| {
-        let is_statement = unfit.obstacle == FailoverObstacle::SystemLacksPermissions
-            || (FailoverObstacle::NotAPossibleOwner..=FailoverObstacle::ManualPrimary)
+    let remedy = refusal.ineligible_replicas.first().map(|unfit| {
+        let is_statement = unfit.obstacle == FailoverObstacle::SystemAccountLacksPermissions
+            || (FailoverObstacle::NotAPossibleOwner..=FailoverObstacle::ManualFailoverModeOnPrimary)
                 .contains(&unfit.obstacle);
         replica_repair_advice(estate, unfit) + if is_statement { "" } else { "." }
     });
@@ -327,14 +338,14 @@ pub(in crate::answer) fn sql_failover_advice(estate: &Estate, resource: Resource
 }
 
 /// Returns the advice for resuming the replicas that a forced failover has suspended.
-pub(super) fn resume_advice(
+pub(super) fn resume_replicas_advice(
     estate: &Estate,
     resource: ResourceId,
     suspended: NodeSet,
     diverged: NodeSet,
 ) -> String {
     let known = estate.availability_group(resource).and_then(|group| group.databases.as_ref()?.first());
-    let statement = tsql::resume_statement(known.map_or("NAME", String::as_str));
+    let statement = tsql::resume_data_movement_statement(known.map_or("NAME", String::as_str));
     let save = match diverged.is_empty() {
         true => "Resume".to_owned(),
         false => {

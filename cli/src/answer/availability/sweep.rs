@@ -6,7 +6,9 @@ use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::verdict::OfflineCause;
-use callboard_sim::verdict::availability::{FaultSequence, GroupDowntime, GroupSweep};
+use callboard_sim::verdict::availability::{
+    AvailabilityGroupDowntime, AvailabilityGroupSweep, FaultSequence,
+};
 
 use super::{READ_REPLICAS_ADVICE, quoted_group_name};
 use crate::answer::actions::describe_action;
@@ -20,9 +22,16 @@ use crate::text::phrases::{display_duration, join_list, singular_or_plural, to_s
 const MAX_LISTED_DOWNTIMES: usize = 4;
 
 /// Adds a count of the faults that keep an availability group down, and a summary of the first few cases.
-pub(in crate::answer) fn add_downtime_summary(answer: &mut AnswerV1, estate: &Estate, found: &GroupSweep) {
-    let unplaced: Vec<String> =
-        estate.unplaced_availability_groups.iter().map(|group| quoted_group_name(estate, *group)).collect();
+pub(in crate::answer) fn add_downtime_summary(
+    answer: &mut AnswerV1,
+    estate: &Estate,
+    found: &AvailabilityGroupSweep,
+) {
+    let unplaced: Vec<String> = estate
+        .availability_groups_with_unknown_owners
+        .iter()
+        .map(|group| quoted_group_name(estate, *group))
+        .collect();
     if !unplaced.is_empty() {
         answer.unknown.push(format!(
             "where {} may fail over to; here every node has a synchronized replica with automatic \
@@ -30,18 +39,20 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut AnswerV1, estate: &Es
             join_list(unplaced, "and")
         ));
     }
-    if found.skipped_sequences > 0 {
+    if found.skipped_sequence_count > 0 {
         answer.sentences.push(format!(
             "For the availability groups, {} of {} were not tried; choose faults with --only.",
-            found.skipped_sequences,
-            count_with_noun(found.tried_sequences + found.skipped_sequences, "sequence")
+            found.skipped_sequence_count,
+            count_with_noun(found.tried_sequence_count + found.skipped_sequence_count, "sequence")
         ));
     }
-    let count = |wanted: &dyn Fn(&GroupDowntime, &FaultSequence) -> bool| -> usize {
+    let count = |wanted: &dyn Fn(&AvailabilityGroupDowntime, &FaultSequence) -> bool| -> usize {
         found
             .downtimes
             .iter()
-            .map(|downtime| downtime.sequences.iter().filter(|sequence| wanted(downtime, sequence)).count())
+            .map(|downtime| {
+                downtime.fault_sequences.iter().filter(|sequence| wanted(downtime, sequence)).count()
+            })
             .sum()
     };
     let counts = [(1, "single fault"), (2, "further pair")]
@@ -79,14 +90,14 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut AnswerV1, estate: &Es
             describe_faults(estate, downtime),
             describe_duration(downtime),
             describe_data_loss(estate, downtime),
-            short_advice(estate, downtime)
+            short_recovery_advice(estate, downtime)
         ));
     }
 }
 
 /// Returns the lines of `sweep --show groups`: the cause, data loss and advice for each downtime of an
 /// availability group.
-pub(crate) fn downtime_detail_lines(estate: &Estate, found: &GroupSweep) -> Vec<String> {
+pub(crate) fn downtime_detail_lines(estate: &Estate, found: &AvailabilityGroupSweep) -> Vec<String> {
     let mut lines = Vec::new();
     for downtime in &found.downtimes {
         let (why, to_do) = cause_and_advice(estate, downtime);
@@ -110,13 +121,17 @@ pub(crate) fn downtime_detail_lines(estate: &Estate, found: &GroupSweep) -> Vec<
 }
 
 /// Fills in the recovery advice (`to_do`) of each availability group downtime in the JSON result.
-pub(crate) fn add_advice(rows: &mut [AvailabilityGroupDowntimeV1], estate: &Estate, found: &GroupSweep) {
+pub(crate) fn add_recovery_advice(
+    rows: &mut [AvailabilityGroupDowntimeV1],
+    estate: &Estate,
+    found: &AvailabilityGroupSweep,
+) {
     for (row, downtime) in rows.iter_mut().zip(&found.downtimes) {
         row.to_do = cause_and_advice(estate, downtime).1;
     }
 }
 
-fn cause_and_advice(estate: &Estate, downtime: &GroupDowntime) -> (String, String) {
+fn cause_and_advice(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> (String, String) {
     failure_causes::explain_offline_role(
         estate,
         estate.resources[downtime.availability_group].group,
@@ -126,21 +141,21 @@ fn cause_and_advice(estate: &Estate, downtime: &GroupDowntime) -> (String, Strin
 }
 
 /// Describes the first fault sequence that causes the downtime, and counts the others.
-pub(crate) fn describe_faults(estate: &Estate, downtime: &GroupDowntime) -> String {
-    let first = &downtime.sequences[0];
+pub(crate) fn describe_faults(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
+    let first = &downtime.fault_sequences[0];
     let phrases: Vec<String> = first.faults.iter().map(|fault| describe_action(estate, fault)).collect();
     let text = match (phrases.as_slice(), first.is_simultaneous) {
         ([one, other], false) if one == other => format!("{one} twice"),
         (_, false) => phrases.join(" and then "),
         (_, true) => phrases.join(" and ") + " at once",
     };
-    match downtime.sequences.len() - 1 {
+    match downtime.fault_sequences.len() - 1 {
         0 => text,
         more => format!("{text}, or in {}", count_with_noun(more, "like case")),
     }
 }
 
-fn describe_duration(downtime: &GroupDowntime) -> String {
+fn describe_duration(downtime: &AvailabilityGroupDowntime) -> String {
     let luck = if downtime.depends_on_chance { "with bad luck " } else { "" };
     match downtime.recovers_after {
         Some(time) => format!("{luck}down for {}, until a retry", display_duration(time)),
@@ -148,9 +163,10 @@ fn describe_duration(downtime: &GroupDowntime) -> String {
     }
 }
 
-pub(crate) fn describe_data_loss(estate: &Estate, downtime: &GroupDowntime) -> String {
-    let with =
-        downtime.failover.map_or("another replica".to_owned(), |failover| format_node(estate, failover.to));
+pub(crate) fn describe_data_loss(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
+    let with = downtime
+        .required_failover
+        .map_or("another replica".to_owned(), |failover| format_node(estate, failover.new_primary_node));
     match downtime.data_loss {
         DataLoss::None => "no data is at risk".to_owned(),
         DataLoss::Unknown => format!("it is unknown whether {with} has all data"),
@@ -162,9 +178,9 @@ pub(crate) fn describe_data_loss(estate: &Estate, downtime: &GroupDowntime) -> S
 }
 
 /// Returns the advice for bringing an availability group back online, in a short form without T-SQL.
-fn short_advice(estate: &Estate, downtime: &GroupDowntime) -> String {
+fn short_recovery_advice(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
     let recovery = match &downtime.cause {
-        OfflineCause::AvailabilityGroup(outage) => outage.recovery,
+        OfflineCause::AvailabilityGroupDown(outage) => outage.recovery_procedure,
         _ => None,
     };
     let Some((recovery, on)) = recovery else { return cause_and_advice(estate, downtime).1 };

@@ -13,34 +13,41 @@ use crate::json::answer::AnswerV1;
 use crate::text::phrases::{join_list, singular_or_plural};
 use crate::text::{count_with_noun, tsql};
 
-/// Maximum number of failovers that are listed as separate steps.
+/// Maximum number of failovers that are listed as separate steps of a rolling upgrade.
 const MAX_LISTED_FAILOVERS: usize = 3;
 
 /// Returns the risks of a rolling upgrade without those that only follow from manual failover mode, which
 /// [`add_upgrade_steps`] reports once.
-pub(in crate::answer) fn unreported_risks(
+pub(in crate::answer) fn risks_beyond_manual_failover(
     estate: &Estate,
     upgrade: &RollingUpgrade,
     risks: &[Risk],
 ) -> Vec<Risk> {
     let manual: BTreeSet<_> =
-        upgrade.made_manual.iter().map(|(one, _)| estate.resources[*one].group).collect();
+        upgrade.replicas_set_to_manual_failover.iter().map(|(one, _)| estate.resources[*one].group).collect();
     let mut risks = risks.to_vec();
     for risk in risks.iter_mut().filter(|risk| !risk.stops_cluster) {
-        risk.offline.retain(|role| !manual.contains(role) && (risk.lasts || !risk.data_loss.contains(role)));
+        risk.offline
+            .retain(|role| !manual.contains(role) && (risk.lasts || !risk.roles_losing_data.contains(role)));
     }
-    risks.retain(|risk| !(risk.offline.is_empty() && risk.wrong.is_empty() && risk.data_loss.is_empty()));
+    risks.retain(|risk| {
+        !(risk.offline.is_empty() && risk.wrong.is_empty() && risk.roles_losing_data.is_empty())
+    });
     risks
 }
 
-/// Adds the manual steps of the upgrade to the answer, in order.
+/// Adds the manual steps of an availability group's rolling upgrade to the answer, in order.
 pub(in crate::answer) fn add_upgrade_steps(answer: &mut AnswerV1, estate: &Estate, upgrade: &RollingUpgrade) {
     let on =
         |replicas: &[(ResourceId, NodeId)]| -> NodeSet { replicas.iter().map(|(_, node)| *node).collect() };
-    let (manual, synchronous) = (on(&upgrade.made_manual), on(&upgrade.made_synchronous));
+    let (manual, synchronous) =
+        (on(&upgrade.replicas_set_to_manual_failover), on(&upgrade.replicas_made_synchronous));
     if !manual.is_empty() {
-        let groups: BTreeSet<String> =
-            upgrade.made_manual.iter().map(|(one, _)| quoted_group_name(estate, *one)).collect();
+        let groups: BTreeSet<String> = upgrade
+            .replicas_set_to_manual_failover
+            .iter()
+            .map(|(one, _)| quoted_group_name(estate, *one))
+            .collect();
         answer.sentences.push(format!(
             "Automatic failover is off meanwhile: if the primary fails, {} {} offline until somebody acts.",
             join_list(groups.iter().cloned(), "and"),
@@ -63,7 +70,7 @@ pub(in crate::answer) fn add_upgrade_steps(answer: &mut AnswerV1, estate: &Estat
             failover
                 .next_patched_node
                 .map_or("Afterwards".to_owned(), |next| format!("Before {}", format_node(estate, next))),
-            format_node(estate, failover.to),
+            format_node(estate, failover.target_node),
             tsql::failover_statement(&estate.resources[failover.availability_group].name)
         ));
     }

@@ -6,7 +6,7 @@ mod resource_error;
 use std::collections::BTreeSet;
 
 use callboard_validator::logs::{
-    Cause, DateFormat, Diagnosis, Incident, LogKind, LogSummary, LogTimeZone, MentionedNames, Observation,
+    Cause, DateFormat, Incident, LogDiagnosis, LogKind, LogSummary, LogTimeZone, MentionedNames, Observation,
 };
 
 use crate::json::incident::{IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
@@ -18,14 +18,14 @@ use resource_error::ResourceError;
 type LogFiles = [(String, LogSummary)];
 
 /// Converts the diagnosis of some log files to its JSON form, with a description of each incident.
-pub(crate) fn describe_diagnosis(diagnosis: &Diagnosis, files: &LogFiles) -> LogAnalysisV1 {
+pub(crate) fn describe_diagnosis(diagnosis: &LogDiagnosis, files: &LogFiles) -> LogAnalysisV1 {
     let mut seen = BTreeSet::new();
-    let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.description));
+    let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.summary_template));
     LogAnalysisV1 {
         incidents: diagnosis.incidents.iter().map(|one| describe_incident(one, files)).collect(),
         warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
         notes: diagnosis_notes(diagnosis, files),
-        lines: files.iter().map(|(_, summary)| summary.lines).sum(),
+        lines: files.iter().map(|(_, summary)| summary.line_count).sum(),
     }
 }
 
@@ -34,11 +34,11 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
     let error = ResourceError::find_in_incident(incident);
     IncidentV1 {
         cause: incident.cause.name(),
-        certain: incident.is_certain,
+        certain: incident.is_cause_certain,
         consequences: incident.consequences.iter().map(|cause| cause.name()).collect(),
-        first: log_location(&incident.first_observation, files),
-        clock: match incident.first_observation.time_zone {
-            LogTimeZone::Unstated => None,
+        first: log_location(&incident.first_cause_observation, files),
+        clock: match incident.first_cause_observation.time_zone {
+            LogTimeZone::Unknown => None,
             LogTimeZone::Utc => Some("utc"),
             LogTimeZone::Local => Some("local"),
         },
@@ -53,7 +53,7 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
         cannot_tell: open_questions(incident, error.is_some()),
         to_do: error.as_ref().map_or_else(|| advice.to_do.to_owned(), ResourceError::repair_advice),
         rehearse: advice.simulation_arguments.map(|arguments| format!("callboard {arguments}")),
-        date: timeline_heading(&incident.first_observation),
+        date: timeline_heading(&incident.first_cause_observation),
         is_fault: !incident.cause.is_planned() && incident.cause != Cause::Unknown,
     }
 }
@@ -61,8 +61,12 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
 /// Returns a sentence that names an incident's cause and its most important consequence.
 fn incident_summary(incident: &Incident) -> String {
     let Incident { cause, consequences, node, role, resource, .. } = incident;
-    let names =
-        MentionedNames { node: node.clone(), role: role.clone(), resource: resource.clone(), peer: None };
+    let names = MentionedNames {
+        node: node.clone(),
+        role: role.clone(),
+        resource: resource.clone(),
+        target_node_or_address: None,
+    };
     let happened = fill_placeholders(IncidentAdvice::for_cause(*cause).description, &names);
     let is_decisive = |later: &&Cause| later.prevents_failover() || **later == Cause::QuorumLost;
     let then = consequences.iter().rfind(is_decisive).or(consequences.first()).map(|later| {
@@ -74,15 +78,18 @@ fn incident_summary(incident: &Incident) -> String {
             )
         )
     });
-    let qualifier =
-        if incident.is_certain || *cause == Cause::Unknown { "" } else { "Probable cause, not certain: " };
+    let qualifier = if incident.is_cause_certain || *cause == Cause::Unknown {
+        ""
+    } else {
+        "Probable cause, not certain: "
+    };
     let text = format!("{qualifier}{happened}{}", then.unwrap_or_default());
     // A name keeps its letter case at the start of the sentence.
     if node.as_ref().is_some_and(|node| text.starts_with(node)) { text + "." } else { to_sentence(&text) }
 }
 
 fn open_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str> {
-    let is_error_log_only = incident.timeline.iter().all(|entry| entry.kind == LogKind::ErrorLog);
+    let is_error_log_only = incident.timeline.iter().all(|entry| entry.log_kind == LogKind::SqlErrorLog);
     let by_error_log = match incident.cause {
         Cause::Unknown => Some("whether this was a planned move or a failed health check; cluster.log can"),
         Cause::QuorumLost => Some("whether the Cluster service lost quorum or was stopped; cluster.log can"),
@@ -98,7 +105,7 @@ fn open_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str
     } else {
         IncidentAdvice::for_cause(cause).open_question
     }];
-    if !incident.is_certain && incident.cause != Cause::Unknown {
+    if !incident.is_cause_certain && incident.cause != Cause::Unknown {
         questions.push("whether this came first or only came with the failure; read the minutes before it");
     }
     questions
@@ -116,7 +123,10 @@ fn fill_placeholders(template: &str, names: &MentionedNames) -> String {
         let value = match placeholder {
             "node" => names.node.as_deref().map_or_else(|| "a node".to_owned(), display_host),
             "local" => names.node.as_deref().map_or_else(|| "this node".to_owned(), display_host),
-            "peer" => names.peer.as_deref().map_or_else(|| "another node".to_owned(), display_host),
+            "peer" => names
+                .target_node_or_address
+                .as_deref()
+                .map_or_else(|| "another node".to_owned(), display_host),
             "role" => named(&names.role, "role"),
             "resource" => named(&names.resource, "resource"),
             _ => String::new(),
@@ -128,7 +138,7 @@ fn fill_placeholders(template: &str, names: &MentionedNames) -> String {
 
 fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecordV1 {
     let text = ResourceError::from_observation(observation).map_or_else(
-        || fill_placeholders(observation.description, &observation.names),
+        || fill_placeholders(observation.summary_template, &observation.mentioned_names),
         |error| error.timeline_text(),
     );
     LogRecordV1 {
@@ -162,16 +172,16 @@ fn timeline_heading(first: &Observation) -> String {
         _ => time.date_time.date().to_string(),
     };
     let zone = match first.time_zone {
-        LogTimeZone::Unstated => "UTC unless made with -UseLocalTime",
+        LogTimeZone::Unknown => "UTC unless made with -UseLocalTime",
         LogTimeZone::Utc => "UTC",
         LogTimeZone::Local => "local time",
     };
     format!("{day}, as the log has it ({zone})")
 }
 
-fn diagnosis_notes(diagnosis: &Diagnosis, files: &LogFiles) -> Vec<String> {
+fn diagnosis_notes(diagnosis: &LogDiagnosis, files: &LogFiles) -> Vec<String> {
     let mut notes = Vec::new();
-    if diagnosis.has_separate_clocks && !diagnosis.incidents.is_empty() {
+    if diagnosis.has_unknown_clock_offsets && !diagnosis.incidents.is_empty() {
         notes.push(
             "The offset between the clocks of these logs is unknown, so each kind of log is answered alone. \
              Two incidents may be the same one."
@@ -179,7 +189,7 @@ fn diagnosis_notes(diagnosis: &Diagnosis, files: &LogFiles) -> Vec<String> {
         );
     }
     for (file, summary) in files {
-        if let Some(line) = summary.truncated_at {
+        if let Some(line) = summary.truncated_at_line {
             notes.push(format!(
                 "{} has too many failures; those from line {line} on are left out.",
                 quoted_name(file)

@@ -8,15 +8,19 @@ use crate::text::phrases::to_sentence;
 
 /// An error code that a resource reported in a log, with its explanation if callboard knows the code.
 pub(super) struct ResourceError<'a> {
-    observation: &'a Observation,
+    log_observation: &'a Observation,
     code: u32,
-    entry: Option<&'static Entry>,
+    known_explanation: Option<&'static Entry>,
 }
 
 impl<'a> ResourceError<'a> {
     pub(super) fn from_observation(observation: &'a Observation) -> Option<ResourceError<'a>> {
         let code = observation.error_code()?;
-        Some(ResourceError { observation, code, entry: find_by_status_code(code) })
+        Some(ResourceError {
+            log_observation: observation,
+            code,
+            known_explanation: find_by_status_code(code),
+        })
     }
 
     /// Returns the first resource error of an incident whose cause does not say why a resource failed. A
@@ -24,7 +28,7 @@ impl<'a> ResourceError<'a> {
     pub(super) fn find_in_incident(incident: &'a Incident) -> Option<ResourceError<'a>> {
         let is_open = matches!(incident.cause, Cause::Unknown | Cause::FailoverThresholdReached);
         let errors = incident.timeline.iter().filter_map(ResourceError::from_observation);
-        errors.min_by_key(|error| error.entry.is_none()).filter(|_| is_open)
+        errors.min_by_key(|error| error.known_explanation.is_none()).filter(|_| is_open)
     }
 
     /// Returns the text of a resource error for the incident's timeline.
@@ -46,11 +50,11 @@ impl<'a> ResourceError<'a> {
     }
 
     pub(super) fn repair_advice(&self) -> String {
-        let fix = match self.entry {
+        let fix = match self.known_explanation {
             Some(entry) => format!("{} {}", entry.cause, entry.fix),
             None => format!(
                 "Read line {}, and look up the error with `certutil -error {}`.",
-                self.observation.line,
+                self.log_observation.line,
                 self.format_code()
             ),
         };
@@ -58,8 +62,12 @@ impl<'a> ResourceError<'a> {
     }
 
     fn describe_with_prefix(&self, start: &str) -> String {
-        let meaning = self.entry.map(|entry| format!(": {}", entry.title)).unwrap_or_default();
-        format!("{} error {}{meaning}", fill_placeholders(start, &self.observation.names), self.format_code())
+        let meaning = self.known_explanation.map(|entry| format!(": {}", entry.title)).unwrap_or_default();
+        format!(
+            "{} error {}{meaning}",
+            fill_placeholders(start, &self.log_observation.mentioned_names),
+            self.format_code()
+        )
     }
 
     /// Formats the error code: a Win32 error in decimal, and a 32-bit status value in hexadecimal.

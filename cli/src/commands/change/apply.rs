@@ -19,7 +19,7 @@ use crate::plan::script::{render_ansible_task, render_script};
 use crate::text::phrases::quote_argument;
 use crate::text::{count_with_noun, printable, printable_lines};
 
-const SCRIPT_FILE: &str = "apply.ps1";
+const CHANGE_SCRIPT_FILE: &str = "apply.ps1";
 
 /// Rehearse a plan again, write its script, or run that script
 ///
@@ -34,7 +34,7 @@ pub(crate) struct Args {
     plan: PathBuf,
     /// How to apply the plan
     #[arg(long, value_enum, default_value_t)]
-    backend: Backend,
+    backend: ApplyBackend,
     /// First compare the plan with a fresh export of the cluster
     #[arg(long, value_name = "EXPORT")]
     current: Option<PathBuf>,
@@ -48,24 +48,24 @@ pub(crate) struct Args {
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, ValueEnum)]
-enum Backend {
-    /// Simulate it again, and touch nothing
+enum ApplyBackend {
+    /// Simulate the plan again, and touch nothing
     #[default]
     Rehearse,
     /// Write the script, the check list and the Ansible task
     Script,
-    /// Write them, and start the script in Windows PowerShell on this node
+    /// Write the same files as `script`, and start the script in Windows PowerShell on this node
     Powershell,
 }
 
 impl Args {
     pub(crate) fn has_output_folder(&self) -> bool {
-        self.backend != Backend::Rehearse
+        self.backend != ApplyBackend::Rehearse
     }
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    if args.backend != Backend::Powershell && args.switches.script_switches().next().is_some() {
+    if args.backend != ApplyBackend::Powershell && args.switches.script_switches().next().is_some() {
         return Err(Error::Usage {
             what: "--backend",
             help: "--what-if, --step, --undo and --done are for --backend powershell".to_owned(),
@@ -81,7 +81,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Format::Text => {
             let mut lines = vec![result.message.clone()];
             for (step, applied) in stored
-                .document
+                .regenerated_json
                 .steps
                 .iter()
                 .zip(&result.steps)
@@ -108,11 +108,11 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -> Result<ApplyV1, Error> {
-    let plan = &stored.document;
+    let plan = &stored.regenerated_json;
     let folder = args.output.as_deref().or(args.plan.parent()).unwrap_or(Path::new(""));
     let mut lines = if plan.steps.is_empty() {
         vec!["Nothing to do: the plan has no steps.".to_owned()]
-    } else if args.backend == Backend::Rehearse {
+    } else if args.backend == ApplyBackend::Rehearse {
         let first = format!(
             "Rehearsed again, and the gate is open: {}. {}.",
             count_with_noun(plan.steps.len(), "step"),
@@ -120,12 +120,12 @@ fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -
         );
         let next = format!(
             "Your cluster was not touched. To write the script: callboard apply {} --backend script",
-            quote_argument(&stored.name)
+            quote_argument(&stored.file_name)
         );
         [vec![first], plan.interruption_lines(), vec![next]].concat()
     } else {
         let files = [
-            (SCRIPT_FILE, render_script(plan)),
+            (CHANGE_SCRIPT_FILE, render_script(plan)),
             ("checklist.md", render_checklist(plan)),
             ("ansible.yml", render_ansible_task(plan)),
         ];
@@ -138,16 +138,16 @@ fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -
         write_files_to_folder(
             folder,
             files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into(),
-            check_existing_file,
+            check_existing_file_matches,
             io,
         )?;
-        if args.backend == Backend::Powershell {
-            return powershell::run_change_script(&folder.join(SCRIPT_FILE), plan, &args.switches, io);
+        if args.backend == ApplyBackend::Powershell {
+            return powershell::run_change_script(&folder.join(CHANGE_SCRIPT_FILE), plan, &args.switches, io);
         }
         vec![
             format!(
                 "Wrote {}, with checklist.md and ansible.yml beside it.",
-                name_of(&folder.join(SCRIPT_FILE))
+                name_of(&folder.join(CHANGE_SCRIPT_FILE))
             ),
             r"Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf".to_owned(),
         ]
@@ -162,8 +162,8 @@ fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -
     Ok(ApplyV1::without_changes(plan, done, 0, &lines))
 }
 
-/// Renames a file that another callboard version wrote for the same plan to `NAME.old`, and returns a note
-/// about it. The user may have signed it or ticked its boxes.
+/// Renames a script or check list that another callboard version wrote for the same plan to `NAME.old`, and
+/// returns a note about it. The user may have signed the script or ticked the list's boxes.
 fn back_up_outdated_file(
     folder: &Path,
     name: &str,
@@ -175,9 +175,9 @@ fn back_up_outdated_file(
         inputs::confined_output_path(folder, name, io)?,
         inputs::confined_output_path(folder, &format!("{name}.old"), io)?,
     );
-    let old = write::read_existing(&path, false).ok().flatten().unwrap_or_default();
-    let is_outdated =
-        String::from_utf8_lossy(&old).contains(hash) && check_existing_file(&old, new.as_bytes()).is_err();
+    let old = write::read_file_to_replace(&path, false).ok().flatten().unwrap_or_default();
+    let is_outdated = String::from_utf8_lossy(&old).contains(hash)
+        && check_existing_file_matches(&old, new.as_bytes()).is_err();
     if !is_outdated || copy.symlink_metadata().is_ok() {
         return Ok(None);
     }
@@ -186,9 +186,9 @@ fn back_up_outdated_file(
     Ok(Some(format!("The {name} of the earlier version is kept as {name}.old.")))
 }
 
-/// Accepts an existing file, without replacing it, only if it equals the new one apart from a signature or
-/// ticked boxes. The script of another plan is needed to undo that plan.
-fn check_existing_file(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
+/// Checks that an existing script or check list equals the new one, apart from a signature or ticked boxes.
+/// The file is never replaced, because the script of another plan is needed to undo that plan.
+fn check_existing_file_matches(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let old = String::from_utf8_lossy(old).replace("\n- [x] ", "\n- [ ] ").replace("\n- [X] ", "\n- [ ] ");
     match old.strip_prefix(&*String::from_utf8_lossy(new)) {
         Some(signature)

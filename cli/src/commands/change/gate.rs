@@ -26,7 +26,7 @@ pub(crate) struct Args {
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let stored = LoadedPlan::load(&args.plan, io)?;
     // The error does not reveal the right hash, which must come from the approver.
-    let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.document.hash) {
+    let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.regenerated_json.hash) {
         true => stored.check_runnable(Some(&args.current), io)?.map_err(|refusal| refusal.message),
         false => Err("The approved hash is not that of this plan. Ask a person to review it.".to_owned()),
     };
@@ -35,7 +35,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             for line in [format!("Go. {}", stored.describe_progress(done))]
                 .into_iter()
                 .chain(stored.describe_new_risks())
-                .chain(stored.document.override_line())
+                .chain(stored.regenerated_json.safety_override_notice())
             {
                 writeln!(io.out, "{}", printable(&line))?;
             }

@@ -8,8 +8,8 @@ use jiff::Timestamp;
 
 use super::stored;
 use crate::commands::options::files::prepare_output_file;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
-use crate::commands::read_description;
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
+use crate::commands::read_editable_estate;
 use crate::disk::name_of;
 use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
@@ -22,7 +22,7 @@ use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::planner::cluster_identity_mismatch;
 use crate::plan::stored::PlanFileError;
-use crate::progress::Progress;
+use crate::progress::ProgressLine;
 use crate::text::printable;
 use crate::{answer, inputs, render};
 
@@ -31,20 +31,21 @@ use crate::{answer, inputs, render};
 /// Each step is simulated with its interruption, its failures and its undo. `-o plan.json` keeps the plan for
 /// `apply` and `gate`. The exit code is 1 if the gate is closed.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(render::plan::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::plan::SECTIONS)))]
 #[command(after_help = "Examples:
   callboard plan shipped:k2-before shipped:k2 -o plan.json
   callboard plan shipped:k2d --change patch
   callboard plan plan.json -o new-plan.json")]
 pub(crate) struct Args {
-    /// The current cluster, as an estate or its exports. Alone: a stored plan to make again
+    /// The current cluster, as an estate or its exports; or, as the only argument, a stored plan to make
+    /// again
     current: PathBuf,
     /// The desired cluster
     #[arg(conflicts_with = "change")]
     desired: Option<PathBuf>,
-    /// A change that two estates cannot describe
+    /// Plan this kind of change, which has no desired estate
     #[arg(long, value_enum)]
-    change: Option<NamedChange>,
+    change: Option<PredefinedChange>,
     /// With patch: the update of Windows that each node gets, such as KB5031989. Not for updates of SQL
     /// Server, which Get-HotFix does not list
     #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = parse_kb_number)]
@@ -57,20 +58,21 @@ pub(crate) struct Args {
     /// detected
     #[arg(long = "rename", value_name = "OLD=NEW", value_parser = parse_rename, requires = "desired")]
     renames: Vec<[String; 2]>,
-    /// Open the gate although the rehearsal found problems. The reason appears in every output
+    /// Allow the plan to run (open its gate) although the rehearsal found problems. The reason appears in
+    /// every output
     #[arg(long = "override", value_name = "REASON", value_parser = parse_override_reason)]
     overridden: Option<String>,
     /// Output format [default: text; for -o NAME.json, the plan in the file and text on the screen]
     #[arg(long, value_enum)]
     format: Option<PlanFormat>,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
     #[arg(from_global)]
     output: Option<PathBuf>,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
-enum NamedChange {
+enum PredefinedChange {
     /// Drain, update, restart and resume the nodes, one after the other
     Patch,
 }
@@ -121,7 +123,7 @@ impl Args {
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     let file = args.plan_output_file().map(|path| prepare_output_file(path, io)).transpose()?;
-    if let Some(PendingWrite { path, expected_content: Some(bytes), .. }) = &file
+    if let Some(PendingWrite { path, expected_old_content: Some(bytes), .. }) = &file
         && !bytes.is_empty()
         && !decode(bytes.clone()).is_ok_and(|old| old.text.contains("\"plan/1\""))
     {
@@ -131,17 +133,17 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         });
     }
     let origin = if args.desired.is_none() && args.change.is_none() {
-        read_stored_inputs(args, io)?
+        read_stored_plan_inputs(args, io)?
     } else {
         let Some(origin) = read_plan_inputs(args, io)? else { return Ok(Exit::Stale) };
         origin
     };
-    let progress = Progress::start("rehearsing", io);
+    let progress = ProgressLine::start("rehearsing", io);
     let plan = origin.rebuild_plan()?;
     let mut document = PlanV1::from_plan(&plan, origin);
     drop(progress);
     let next = match args.plan_output_file() {
-        Some(path) => answer::plan::apply_advice(&name_of(path)),
+        Some(path) => answer::plan::apply_command_advice(&name_of(path)),
         None => {
             "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
         }
@@ -173,8 +175,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 /// Reads the current and desired estates. Prints an error and returns `None` if they describe different
 /// clusters.
 fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>, Error> {
-    let current = read_description(&args.current, io)?;
-    let desired = args.desired.as_ref().map(|path| read_description(path, io)).transpose()?;
+    let current = read_editable_estate(&args.current, io)?;
+    let desired = args.desired.as_ref().map(|path| read_editable_estate(path, io)).transpose()?;
     if let Some((one, other)) =
         desired.as_ref().and_then(|desired| cluster_identity_mismatch(&current, desired))
     {
@@ -199,9 +201,9 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
     }))
 }
 
-/// Reads the estates embedded in a stored plan. Its override is dropped, because this version may raise other
-/// objections.
-fn read_stored_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
+/// Reads the estates embedded in a stored plan. The plan's `--override` reason is dropped, because this
+/// callboard version may find other problems than those that were accepted.
+fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let usage = || Error::Usage {
         what: "plan",
         help: "name the desired estate too, or --change patch; only a stored plan stands alone".to_owned(),

@@ -15,10 +15,10 @@ use crate::text::printable;
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "With --backend powershell")]
 pub(super) struct ScriptOptions {
-    /// Show every change, and make none
+    /// Show every change that the script would make, and make none
     #[arg(long)]
     what_if: bool,
-    /// Do only the next step
+    /// Run only the next step of the plan
     #[arg(long)]
     step: bool,
     /// Undo the steps that are done
@@ -98,7 +98,8 @@ fn ask_for_confirmation(plan: &PlanV1, switches: &ScriptOptions, io: &mut Io<'_>
         .asked
         .as_mut()
         .ok_or_else(|| refused("nobody is here to agree; add --yes, or preview with --what-if"))?;
-    for line in [plan.title.clone()].into_iter().chain(plan.interruption_lines()).chain(plan.override_line())
+    for line in
+        [plan.title.clone()].into_iter().chain(plan.interruption_lines()).chain(plan.safety_override_notice())
     {
         writeln!(io.err, "{}", printable(&line))?;
     }

@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
-use callboard_validator::change::{Description, LiveCluster, Setting, Value};
+use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Value};
 use callboard_validator::files::Origin;
 
-use crate::commands::read_description;
+use crate::commands::read_editable_estate;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -18,15 +18,15 @@ use crate::text::phrases::{join_list, quote_argument};
 use crate::{cluster_exports, inputs};
 
 /// The placeholder for a value that may contain a password.
-const HIDDEN_VALUE: &str = "not shown";
+const PASSWORD_PLACEHOLDER: &str = "not shown";
 
 /// A change plan that was read from a file and simulated again.
 pub(crate) struct LoadedPlan {
-    pub(crate) name: String,
-    stored_file: StoredPlan,
-    pub(crate) plan: Plan,
+    pub(crate) file_name: String,
+    stored_plan: StoredPlan,
+    pub(crate) rehearsed_plan: Plan,
     /// The `plan/1` document as this version of callboard generates it, but with the hash from the file.
-    pub(crate) document: PlanV1,
+    pub(crate) regenerated_json: PlanV1,
 }
 
 /// Reads a plan file. Returns its name and the result of parsing it.
@@ -44,8 +44,10 @@ pub(super) fn plan_file_error(name: &str, defect: PlanFileError) -> Error {
         PlanFileError::NotAPlan => {
             "it is not a whole plan; make one with `callboard plan CURRENT DESIRED -o plan.json`"
         }
-        PlanFileError::NoEstates => "it does not carry its estates; make the plan again",
-        PlanFileError::Edited => "it was edited: its content does not fit its hash; make the plan again",
+        PlanFileError::NoEmbeddedEstates => "it does not carry its estates; make the plan again",
+        PlanFileError::EditedAfterPlanning => {
+            "it was edited: its content does not fit its hash; make the plan again"
+        }
     };
     Error::Unreadable { name: name.to_owned(), why: why.to_owned() }
 }
@@ -57,18 +59,23 @@ impl LoadedPlan {
         let file = file.map_err(|defect| plan_file_error(&name, defect))?;
         let plan = file.origin.rebuild_plan()?;
         let document = PlanV1 { hash: file.hash.clone(), ..PlanV1::from_plan(&plan, file.origin.clone()) };
-        Ok(LoadedPlan { name, stored_file: file, plan, document })
+        Ok(LoadedPlan {
+            file_name: name,
+            stored_plan: file,
+            rehearsed_plan: plan,
+            regenerated_json: document,
+        })
     }
 
     pub(super) fn is_from_other_version(&self) -> bool {
-        self.stored_file.version.as_deref() != Some(self.document.version)
+        self.stored_plan.version.as_deref() != Some(self.regenerated_json.version)
     }
 
-    /// Fails if this version of callboard would not run the plan as the file states it, so that nobody
-    /// approves the plan's hash.
+    /// Fails if this version of callboard would not run the plan as its file states it, so that nobody
+    /// approves an outdated plan.
     pub(crate) fn refuse_if_outdated(&self) -> Result<(), Error> {
-        if self.stored_file.first_mismatch(&self.document).is_none()
-            && (self.stored_file.gate.open || !self.document.gate.open)
+        if self.stored_plan.first_mismatch(&self.regenerated_json).is_none()
+            && (self.stored_plan.gate.open || !self.regenerated_json.gate.open)
         {
             return Ok(());
         }
@@ -76,23 +83,24 @@ impl LoadedPlan {
         Err(Error::Refused { why })
     }
 
-    /// Checks that the plan may run. Returns the number of steps that `export` shows as done, or the refusal.
+    /// Checks that the plan may run. Returns the number of steps that a fresh export of the cluster shows as
+    /// done, or else a result that explains why the plan is refused.
     pub(super) fn check_runnable(
         &self,
         export: Option<&Path>,
         io: &mut Io<'_>,
     ) -> Result<Result<usize, ApplyV1>, Error> {
-        if let Some(deviation) = self.stored_file.first_mismatch(&self.document) {
+        if let Some(deviation) = self.stored_plan.first_mismatch(&self.regenerated_json) {
             return Ok(Err(self.refuse_changed_commands(&deviation)));
         }
-        if !self.document.gate.open || !self.stored_file.gate.open {
-            return Ok(Err(self.refuse_closed_gate()));
+        if !self.regenerated_json.gate.open || !self.stored_plan.gate.open {
+            return Ok(Err(self.refuse_blocked_plan()));
         }
         let Some(export) = export else { return Ok(Ok(0)) };
         let mut pending_restarts = Vec::new();
-        for path in inputs::expand_paths(&[export.to_owned()]) {
+        for path in inputs::expand_path_arguments(&[export.to_owned()]) {
             let notes = cluster_exports::read_import_notes(&path, io)?;
-            pending_restarts.extend(notes.pending_restarts);
+            pending_restarts.extend(notes.nodes_awaiting_restart);
             if let Some(doubt) = notes.doubts.first() {
                 let first =
                     "The exports leave open how the cluster stands. Export again, into an empty folder.";
@@ -102,18 +110,22 @@ impl LoadedPlan {
                 )));
             }
         }
-        let (export, start) = (read_description(export, io)?, self.plan.start.description());
+        let (export, start) =
+            (read_editable_estate(export, io)?, self.rehearsed_plan.initial_cluster.description());
         if let Some((found, planned)) = cluster_identity_mismatch(&export, start) {
             let line = format!("The export is of the cluster {found}. The plan is for {planned}.");
             return Ok(Err(self.refusal_result(Exit::Stale, &[line])));
         }
-        let export = export.with_relevant_registry_keys(&[start, self.plan.end.description()]);
-        let export = LiveCluster::new(export, Description::default())?;
-        let done = match position::completed_step_count(&self.plan, &export) {
+        let export =
+            export.with_relevant_registry_keys(&[start, self.rehearsed_plan.final_cluster.description()]);
+        let export = LiveCluster::new(export, ClusterDescription::default())?;
+        let done = match position::completed_step_count(&self.rehearsed_plan, &export) {
             Ok(done) => done,
-            Err(differences) => return Ok(Err(self.refuse_stale(&differences))),
+            Err(differences) => return Ok(Err(self.refuse_stale_plan(&differences))),
         };
-        let Some(node) = position::find_blocking_restart(&self.plan, done, &pending_restarts) else {
+        let Some(node) =
+            position::find_blocking_pending_restart(&self.rehearsed_plan, done, &pending_restarts)
+        else {
             return Ok(Ok(done));
         };
         let line =
@@ -122,23 +134,23 @@ impl LoadedPlan {
     }
 
     pub(super) fn describe_progress(&self, done: usize) -> String {
-        match self.document.steps.get(done) {
+        match self.regenerated_json.steps.get(done) {
             Some(next) => format!(
                 "The export fits the plan. Next is step {} of {}: {}.",
                 next.id,
-                self.document.steps.len(),
+                self.regenerated_json.steps.len(),
                 next.title
             ),
             None => "The export fits the end of the plan: nothing is left to do.".to_owned(),
         }
     }
 
-    /// Lists the interruptions and objections that the new rehearsal found but the approved file does not
-    /// mention.
+    /// Lists the service interruptions and harmful effects that simulating the plan again found, but that the
+    /// approved plan file does not mention.
     pub(super) fn describe_new_risks(&self) -> Vec<String> {
-        let interrupted = self.document.interruptions.iter().map(|one| one.of.clone());
+        let interrupted = self.regenerated_json.interruptions.iter().map(|one| one.of.clone());
         let new: Vec<String> = interrupted
-            .filter(|name| self.stored_file.interruptions.iter().all(|old| old.of != *name))
+            .filter(|name| self.stored_plan.interruptions.iter().all(|old| old.of != *name))
             .collect();
         let mut lines = Vec::new();
         if !new.is_empty() {
@@ -147,45 +159,45 @@ impl LoadedPlan {
                 join_list(new, "and")
             ));
         }
-        if self.document.gate.objections.len() > self.stored_file.gate.objections.len() {
+        if self.regenerated_json.gate.objections.len() > self.stored_plan.gate.objections.len() {
             lines.push("The override now covers more objections than the plan lists:".to_owned());
-            lines.extend(self.document.gate.objections.iter().map(|one| format!("  {one}")));
+            lines.extend(self.regenerated_json.gate.objections.iter().map(|one| format!("  {one}")));
         }
         lines
     }
 
     fn refusal_result(&self, exit: Exit, lines: &[String]) -> ApplyV1 {
-        ApplyV1::without_changes(&self.document, 0, exit.code().into(), lines)
+        ApplyV1::without_changes(&self.regenerated_json, 0, exit.code().into(), lines)
     }
 
     fn replan_advice(&self) -> String {
         format!(
             "Make it again from the estates that it carries: callboard plan {} -o new-plan.json",
-            quote_argument(&self.name)
+            quote_argument(&self.file_name)
         )
     }
 
-    fn refuse_closed_gate(&self) -> ApplyV1 {
+    fn refuse_blocked_plan(&self) -> ApplyV1 {
         let mut lines = vec!["The gate of this plan is closed.".to_owned()];
-        lines.extend(self.document.gate.reason_texts().cloned());
-        lines.extend(self.document.gate.open.then(|| self.replan_advice()));
+        lines.extend(self.regenerated_json.gate.reason_texts().cloned());
+        lines.extend(self.regenerated_json.gate.open.then(|| self.replan_advice()));
         self.refusal_result(Exit::Failed, &lines)
     }
 
     fn refuse_changed_commands(&self, deviation: &CommandMismatch<'_>) -> ApplyV1 {
-        let [expected, found] =
-            [&deviation.stored, &deviation.planned].map(|one| describe_command(one.as_ref()));
-        let writer = self.stored_file.version.as_deref().unwrap_or("before 0.1.2");
+        let [expected, found] = [&deviation.stored_command, &deviation.replanned_command]
+            .map(|one| describe_command(one.as_ref()));
+        let writer = self.stored_plan.version.as_deref().unwrap_or("before 0.1.2");
         let mut lines = vec![
             format!(
                 "callboard {} would run other commands than this plan, which is of version {writer}. The \
                  first difference:",
-                self.document.version
+                self.regenerated_json.version
             ),
             format!("  The plan:     {expected}"),
             format!("  This version: {found}"),
         ];
-        lines.extend(self.document.gate.reason_texts().cloned());
+        lines.extend(self.regenerated_json.gate.reason_texts().cloned());
         lines.push(self.replan_advice());
         lines.push(
             "If the change has begun, its apply.ps1 still goes on or back without callboard.".to_owned(),
@@ -195,23 +207,23 @@ impl LoadedPlan {
         result
     }
 
-    fn refuse_stale(&self, all: &[SettingMismatch]) -> ApplyV1 {
-        let first = if all.iter().all(|one| one.found == Value::Unknown) {
+    fn refuse_stale_plan(&self, all: &[SettingMismatch]) -> ApplyV1 {
+        let first = if all.iter().all(|one| one.actual == Value::Unknown) {
             "The export does not show how far the plan has come. Run collect.ps1 on each node, and name \
              the folder."
         } else {
             "The plan is stale: the export fits none of its points."
         };
         let (mut lines, mut differences) = (vec![first.to_owned()], Vec::new());
-        for SettingMismatch { setting, expected, found } in all {
+        for SettingMismatch { setting, expected, actual: found } in all {
             let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
             lines.push(if is_secret {
-                format!("  {setting}: differs; it may hold a password, and is {HIDDEN_VALUE}")
+                format!("  {setting}: differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
             } else {
                 format!("  {setting}: should be {expected}, is {found}")
             });
             let [expected, found] = [expected, found]
-                .map(|value| if is_secret { HIDDEN_VALUE.to_owned() } else { value.to_string() });
+                .map(|value| if is_secret { PASSWORD_PLACEHOLDER.to_owned() } else { value.to_string() });
             differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
         }
         let mut result = self.refusal_result(Exit::Stale, &lines);
@@ -225,8 +237,8 @@ fn describe_command(command: Option<&PlanCommand<'_>>) -> String {
     format!(
         "{}step {} ({}): {}",
         if command.is_undo { "the undo of " } else { "" },
-        command.step,
-        command.title,
-        if command.sensitive { HIDDEN_VALUE.to_owned() } else { command.call.to_string() }
+        command.step_number,
+        command.step_title,
+        if command.may_contain_password { PASSWORD_PLACEHOLDER.to_owned() } else { command.call.to_string() }
     )
 }

@@ -18,10 +18,10 @@ use crate::json::write_json;
 use crate::library;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
-use crate::reference::messages::find::{SearchResult, find, search_messages};
+use crate::reference::messages::find::{MessageSearchResult, find, search_messages};
 use crate::render;
 use crate::render::incident::IncidentPrinter;
-use crate::render::layout::Layout;
+use crate::render::layout::LayoutWriter;
 
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
@@ -61,14 +61,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Some(names) => ExplainInput::from_files(&names, io)?,
         None => ExplainInput::from_text(words)?,
     };
-    if !input.is_log() && print_named_page(&input.text, args, io)? {
+    if !input.is_log() && print_rule_source_or_file(&input.text, args, io)? {
         return Ok(Exit::Ok);
     }
     print_messages_and_incidents(input, args, io)
 }
 
-/// Prints the shipped file, rule or source that a query names. Returns false if it names none.
-fn print_named_page(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, Error> {
+/// Prints the built-in example file, validation rule or cited source that a query names. Returns false if it
+/// names none.
+fn print_rule_source_or_file(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, Error> {
     let format = args.format;
     if let Some(name) = query.trim().strip_prefix(SHIPPED) {
         match format {
@@ -99,9 +100,9 @@ fn print_named_page(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, E
     Ok(true)
 }
 
-/// Prints a shipped file, for users to copy and edit.
+/// Prints a built-in example file (`shipped:NAME`), for users to copy and edit.
 fn print_shipped_file(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
-    let copy = library::standalone_copy(name).map_err(|help| Error::UnknownName {
+    let copy = library::copy_with_shipped_references(name).map_err(|help| Error::UnknownName {
         kind: "shipped file",
         name: format!("{SHIPPED}{name}"),
         help,
@@ -111,11 +112,14 @@ fn print_shipped_file(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
 
 fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let is_log = input.is_log();
-    let ExplainInput { text, logs, files } = input;
+    let ExplainInput { text, logs, file_summaries: files } = input;
     let missing_file = input::missing_file_error(&args.words);
     let is_too_long = is_log && text.len() > MAX_SEARCHED_LOG_BYTES;
-    let found =
-        if is_too_long || missing_file.is_some() { SearchResult::default() } else { search_messages(&text) };
+    let found = if is_too_long || missing_file.is_some() {
+        MessageSearchResult::default()
+    } else {
+        search_messages(&text)
+    };
     let logs = answer::incident::describe_diagnosis(&logs.diagnose(), &files);
     let has_incidents = !logs.incidents.is_empty();
     let shows_logs = is_log || found.matches.is_empty() && has_incidents;
@@ -123,20 +127,20 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
         Format::Json => {
             let query = if is_log { &args.words.join(" ") } else { &text };
             let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
-            let result =
-                ExplainV1::matches(query, found.matches.iter().copied()).with_guesses(&found.guesses);
+            let result = ExplainV1::matches(query, found.matches.iter().copied())
+                .with_similar_messages(&found.similar_messages);
             write_json(&result.with_logs(has_records.then_some(logs)), io.out)?;
         }
         Format::Text if shows_logs => {
-            let layout = &mut Layout::for_output(io);
-            IncidentPrinter { is_verbose: args.verbose, has_several_files: files.len() > 1 }
+            let layout = &mut LayoutWriter::for_standard_output(io);
+            IncidentPrinter { is_verbose: args.verbose, has_several_log_files: files.len() > 1 }
                 .render(&logs, layout)?;
             if logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name()) {
                 render::message::print_messages_in_log(&text, &found.matches, layout)?;
             }
         }
         Format::Text => {
-            render::message::print_search_result(&text, &found, &mut Layout::for_output(io))?;
+            render::message::print_search_result(&text, &found, &mut LayoutWriter::for_standard_output(io))?;
             if args.verbose {
                 render::message::print_source_ids(&found.matches, io.out)?;
             }

@@ -4,10 +4,10 @@ use std::io::{BufReader, Cursor, Read};
 use std::path::{Path, PathBuf};
 
 use callboard_validator::files::Origin;
-use callboard_validator::logs::{LogSummary, Logs};
+use callboard_validator::logs::{LogSet, LogSummary};
 use callboard_validator::source::input;
 
-use crate::disk::{STANDARD_INPUT, name_of, path_from_name};
+use crate::disk::{STANDARD_INPUT, name_of, path_from_portable_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
@@ -25,22 +25,22 @@ const BINARY_SIGNATURES: [(&str, &str); 2] = [
     ("PK\u{3}\u{4}", "it is a ZIP archive; unpack it and name the logs"),
 ];
 
-/// The text to explain, and the logs in it.
+/// The input of `explain`: the text to look up, and the log records found in it.
 #[derive(Default)]
 pub(super) struct ExplainInput {
     /// The text to look up: the words of the command line, or the first megabyte of the files.
     pub(super) text: String,
-    pub(super) logs: Logs,
+    pub(super) logs: LogSet,
     /// The name and size of each file. Text on the command line has an empty name.
-    pub(super) files: Vec<(String, LogSummary)>,
+    pub(super) file_summaries: Vec<(String, LogSummary)>,
 }
 
 impl ExplainInput {
     /// Creates the input from the text of the command line, which may be an excerpt of a log.
     pub(super) fn from_text(text: String) -> Result<ExplainInput, Error> {
-        let mut logs = Logs::default();
+        let mut logs = LogSet::default();
         let summary = logs.read(&mut text.as_bytes())?;
-        Ok(ExplainInput { text, logs, files: vec![(String::new(), summary)] })
+        Ok(ExplainInput { text, logs, file_summaries: vec![(String::new(), summary)] })
     }
 
     /// Creates the input from files, each of which is read once, as a stream.
@@ -67,20 +67,22 @@ impl ExplainInput {
             self.text.push_str(&String::from_utf8_lossy(&start));
         }
         let is_long_log =
-            start.len() == MAX_MESSAGE_BYTES && Logs::default().read(&mut start.as_slice())?.is_log();
+            start.len() == MAX_MESSAGE_BYTES && LogSet::default().read(&mut start.as_slice())?.is_log();
         let summary = match is_long_log {
             true => self.logs.read(&mut BufReader::new(Cursor::new(start).chain(rest)))?,
             false => self.logs.read(&mut start.as_slice())?,
         };
-        self.files.push((name.to_owned(), summary));
+        self.file_summaries.push((name.to_owned(), summary));
         Ok(())
     }
 
     /// Returns true if the input is a log rather than one message. A file with a single record is a log;
     /// pasted text with a single record is not.
     pub(super) fn is_log(&self) -> bool {
-        self.files.iter().any(|(name, summary)| match name.as_str() {
-            "" | STANDARD_INPUT if self.files.len() == 1 => summary.records > 1 || summary.has_sections,
+        self.file_summaries.iter().any(|(name, summary)| match name.as_str() {
+            "" | STANDARD_INPUT if self.file_summaries.len() == 1 => {
+                summary.record_count > 1 || summary.has_section_headings
+            }
             _ => summary.is_log(),
         })
     }
@@ -93,7 +95,7 @@ pub(super) fn existing_files(words: &[String]) -> Option<Vec<String>> {
         if word.len() > MAX_PATH_BYTES || word.parse::<i64>().is_ok() || word.starts_with("0x") {
             return None;
         }
-        for name in inputs::expand_paths(&[PathBuf::from(word)]).iter().map(|path| name_of(path)) {
+        for name in inputs::expand_path_arguments(&[PathBuf::from(word)]).iter().map(|path| name_of(path)) {
             if !is_existing_file(&name) {
                 return None;
             }
@@ -106,7 +108,7 @@ pub(super) fn existing_files(words: &[String]) -> Option<Vec<String>> {
 }
 
 fn is_existing_file(name: &str) -> bool {
-    name == STANDARD_INPUT || path_from_name(name).metadata().is_ok_and(|file| !file.is_dir())
+    name == STANDARD_INPUT || path_from_portable_name(name).metadata().is_ok_and(|file| !file.is_dir())
 }
 
 /// Returns an error if all arguments look like file names, and one of them is missing or a folder.
@@ -117,7 +119,7 @@ pub(super) fn missing_file_error(words: &[String]) -> Option<Error> {
         is_one_word
             && (inputs::has_extension(word, &["log", "txt", "csv", "xml", "evtx"]) || stem == "ERRORLOG")
     };
-    let is_folder = |word: &String| word.contains(['/', '\\']) && path_from_name(word).is_dir();
+    let is_folder = |word: &String| word.contains(['/', '\\']) && path_from_portable_name(word).is_dir();
     let name = words.iter().find(|word| !is_existing_file(word))?;
     let why = if is_folder(name) { "it is a folder; name the logs in it" } else { "there is no such file" };
     let are_files = words.iter().all(|word| is_existing_file(word) || is_log_name(word) || is_folder(word));

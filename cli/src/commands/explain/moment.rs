@@ -2,24 +2,24 @@
 
 use std::path::PathBuf;
 
-use callboard_sim::chain::{Chain, ChainOutcome, Ends};
+use callboard_sim::chain::{StopCondition, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
-use callboard_sim::verdict::{Assessment, Takeover};
+use callboard_sim::verdict::{Assessment, RoleTakeover};
 use callboard_sim::world::{MoveCause, World};
 use callboard_validator::finding::Report;
 use callboard_validator::syntax::nearest::{join_names, nearest};
 use callboard_validator::what_if::Question;
 
-use crate::analysis::findings::suspect_roles;
+use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::commands::options::verbs::FollowingVerbs;
 use crate::commands::what_if;
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 
-/// The arguments that both subcommands share.
+/// The arguments that `explain placement` and `explain state` share.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Args {
@@ -39,11 +39,11 @@ pub struct Args {
 
 /// A simulation that was run up to the time that `explain state` or `explain placement` is asked about.
 pub(super) struct SimulatedMoment {
-    pub(super) path: String,
-    chain: Chain,
-    pub(super) outcome: ChainOutcome,
+    pub(super) estate_path: String,
+    action_chain: WhatIfSequence,
+    pub(super) outcome: WhatIfSequenceOutcome,
     seed: Option<u64>,
-    report: Report,
+    validation_report: Report,
 }
 
 impl SimulatedMoment {
@@ -51,31 +51,53 @@ impl SimulatedMoment {
         io.keep_input();
         let asked = &args.then.0;
         let estate = inputs::resolve_estate(&args.estate, io)?;
-        let Question { chain, asked, report, .. } =
-            what_if::read_question(&estate, asked, what_if::end_time_option("--at", args.at.as_deref()), io)?;
+        let Question { chain, asked, report, .. } = what_if::read_what_if_request(
+            &estate,
+            asked,
+            what_if::end_time_option("--at", args.at.as_deref()),
+            io,
+        )?;
         let played = what_if::simulate_actions(&chain, &asked, args.seed)?;
-        Ok(SimulatedMoment { path: estate, chain, outcome: played, seed: args.seed, report })
+        Ok(SimulatedMoment {
+            estate_path: estate,
+            action_chain: chain,
+            outcome: played,
+            seed: args.seed,
+            validation_report: report,
+        })
     }
 
     /// Assesses the impact of the simulated faults and actions.
     pub(super) fn assess_impact(&mut self) -> Assessment {
-        what_if::assess_outcome(&mut self.chain, &self.outcome, self.seed, &self.report, true)
+        what_if::assess_outcome(
+            &mut self.action_chain,
+            &self.outcome,
+            self.seed,
+            &self.validation_report,
+            true,
+        )
     }
 
     /// Simulates the failover or move of a role away from its owner node, starting at this moment.
-    pub(super) fn simulate_takeover(&self, role: GroupId, cause: MoveCause) -> Takeover {
-        let suspects = suspect_roles(self.estate(), &self.report.findings);
+    pub(super) fn simulate_takeover(&self, role: GroupId, cause: MoveCause) -> RoleTakeover {
+        let suspects = roles_with_unsimulated_problems(self.estate(), &self.validation_report.findings);
         match self.seed {
-            None => Takeover::simulate(&self.chain, &self.outcome, (role, cause), &Nominal, &suspects),
-            Some(seed) => {
-                Takeover::simulate(&self.chain, &self.outcome, (role, cause), &Seeded::new(seed), &suspects)
+            None => {
+                RoleTakeover::simulate(&self.action_chain, &self.outcome, (role, cause), &Nominal, &suspects)
             }
+            Some(seed) => RoleTakeover::simulate(
+                &self.action_chain,
+                &self.outcome,
+                (role, cause),
+                &Seeded::new(seed),
+                &suspects,
+            ),
         }
     }
 
     /// Returns the estate, with the changes that the simulated actions made.
     pub(super) fn estate(&self) -> &Estate {
-        self.chain.scenario.estate_version(self.world().estate)
+        self.action_chain.scenario.estate_version(self.world().estate)
     }
 
     pub(super) fn world(&self) -> &World {
@@ -84,9 +106,9 @@ impl SimulatedMoment {
 
     /// Returns the time given with `--at`, or else the time of the last simulated event.
     pub(super) fn at_ms(&self) -> u64 {
-        match self.chain.ends {
-            Ends::AtHorizon => self.chain.scenario.horizon.0,
-            Ends::AtRest => self.world().now.0,
+        match self.action_chain.ends {
+            StopCondition::AtHorizon => self.action_chain.scenario.horizon.0,
+            StopCondition::AtRest => self.world().now.0,
         }
     }
 }

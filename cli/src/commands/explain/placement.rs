@@ -6,7 +6,7 @@ use clap::ValueEnum;
 
 use super::moment::{self, SimulatedMoment, unknown_object_error};
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -17,7 +17,7 @@ use crate::render;
 ///
 /// NAME is a role, or one of its resources. `--then` simulates faults and actions first, as `what-if` does.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(&["rules"])))]
+#[command(mut_arg("show", set_show_values(&["rules"])))]
 pub struct Args {
     #[command(flatten)]
     moment: moment::Args,
@@ -28,7 +28,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
 /// The reason why a role must change its owner node.
@@ -56,7 +56,7 @@ impl From<MoveCauseOption> for MoveCause {
     }
 }
 
-/// Simulates the steps, and prints which node would take over the role.
+/// Runs `explain placement`: simulates the `--then` actions, and prints which node would take over the role.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let moment = SimulatedMoment::simulate(&args.moment, io)?;
     let (estate, name) = (moment.estate(), &args.moment.name);
@@ -72,7 +72,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if takeover.stops_cluster() {
         result.skip_all_without_quorum();
     }
-    let answer = answer::explain::placement_answer(&moment.path, estate, group, &mut result, &takeover);
+    let answer =
+        answer::explain::placement_answer(&moment.estate_path, estate, group, &mut result, &takeover);
     args.view.write_answer(
         args.format,
         &answer,

@@ -6,7 +6,7 @@ use callboard_validator::words::names::{refers_to_resource, refers_to_role, same
 
 use super::moment::{self, SimulatedMoment, unknown_object_error};
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -17,7 +17,7 @@ use crate::render;
 ///
 /// `--then` simulates faults and actions first, as `what-if` does.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(&["rules"])))]
+#[command(mut_arg("show", set_show_values(&["rules"])))]
 pub struct Args {
     #[command(flatten)]
     moment: moment::Args,
@@ -25,10 +25,11 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
-/// Simulates the steps, and prints the state of every object that has the name.
+/// Runs `explain state`: simulates the `--then` actions, and prints the state of every node, role or resource
+/// with the given name.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut moment = SimulatedMoment::simulate(&args.moment, io)?;
     let assessment = moment.assess_impact();
@@ -50,7 +51,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let result = StatesV1::of(estate, &moment.outcome.run, &subjects, moment.at_ms());
     args.view.write_answer(
         args.format,
-        &answer::explain::states_answer(&moment.path, (estate, &subjects), &result, &assessment),
+        &answer::explain::explain_state_answer(
+            &moment.estate_path,
+            (estate, &subjects),
+            &result,
+            &assessment,
+        ),
         || &result,
         (&["rules"], &|_, out| render::state::render(&result, out)),
         io,

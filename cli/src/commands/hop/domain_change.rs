@@ -31,16 +31,16 @@ impl DomainChange {
     /// neither option was given.
     pub(super) fn apply_to_estate(&self, estate: &mut Estate) -> Option<DomainPolicy> {
         self.describe_change()?;
-        let mut before = estate.domain.policy;
+        let mut before = estate.domain.controller_policy;
         if self.kdc_update.is_some() {
             // The default is the newest update, against which no update would change anything.
-            before.kdc_update.get_or_insert(KdcUpdate::CONFIGURABLE_DEFAULT);
+            before.kdc_update.get_or_insert(KdcUpdate::CONFIGURABLE_DEFAULT_ENC_TYPES);
         }
         let ntlm = self.ntlm.map_or(before.ntlm, |ntlm| match ntlm {
             NtlmOption::Allowed => NtlmPolicy::Allowed,
             NtlmOption::Blocked => NtlmPolicy::Blocked,
         });
-        estate.domain.policy =
+        estate.domain.controller_policy =
             DomainPolicy { kdc_update: self.kdc_update.or(before.kdc_update), ntlm, ..before };
         estate.domain.clear_directory_cache();
         Some(before)
@@ -62,7 +62,7 @@ impl DomainChange {
     /// service accounts have AES keys.
     pub(super) fn aes_keys_caveat(&self, estate: &Estate, before: DomainPolicy) -> Option<String> {
         let brings_aes = before.effective_kdc_update() < KdcUpdate::AES_BY_DEFAULT
-            && estate.domain.policy.effective_kdc_update() >= KdcUpdate::AES_BY_DEFAULT;
+            && estate.domain.controller_policy.effective_kdc_update() >= KdcUpdate::AES_BY_DEFAULT;
         let states_keys = |name: &str| {
             estate
                 .domain
@@ -70,7 +70,7 @@ impl DomainChange {
                 .iter()
                 .any(|one| one.name.eq_ignore_ascii_case(name) && one.has_aes_keys.is_some())
         };
-        let identities = estate.call_graph.services.iter().flat_map(|service| &service.identities);
+        let identities = estate.call_graph.services.iter().flat_map(|service| &service.identity_per_node);
         let accounts = identities.filter_map(|identity| identity.directory_account_on(""));
         let unstated: BTreeSet<String> =
             accounts.filter(|name| !name.ends_with('$') && !states_keys(name)).collect();

@@ -1,4 +1,5 @@
-//! `hop ESTATE`: follows the chains of calls and the SSIS requests of an estate.
+//! `hop ESTATE`: simulates authentication along an estate's chains of calls (client to service to service),
+//! and for its SSIS requests.
 
 use std::path::PathBuf;
 
@@ -16,8 +17,8 @@ use super::KdcOption;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
 use crate::answer;
-use crate::commands::options::view::{AnswerFormat, DetailOptions, allow_sections};
-use crate::commands::read_estate_for_calls;
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
+use crate::commands::read_estate_cluster_optional;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -26,13 +27,13 @@ use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopV1, HopsV1};
 use crate::render;
-use crate::render::hops::{CHAIN_SECTIONS, SECTIONS, SSIS_SECTIONS};
-use crate::render::layout::Layout;
+use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTIONS, SSIS_SECTIONS};
+use crate::render::layout::LayoutWriter;
 
 /// The options of `hop ESTATE`.
 #[derive(Debug, clap::Args)]
 #[group(id = "ways")]
-#[command(mut_arg("show", allow_sections(SECTIONS)))]
+#[command(mut_arg("show", set_show_values(SECTIONS)))]
 pub struct Args {
     /// The estate; `-` for standard input
     #[arg(required = true)]
@@ -59,15 +60,15 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: HopsFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
-/// The results of a chain or an SSIS request that a pipeline can fail on.
+/// The results of a chain of calls or an SSIS request that `--fail-on` turns into exit code 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum HopFailOn {
-    /// Nobody or ANONYMOUS LOGON arrives, or SSIS refuses a client.
+    /// A call is refused or arrives as ANONYMOUS LOGON, or SSIS refuses a client.
     Broken,
-    /// No source settles the result, or a fact is missing.
+    /// The result is not documented, or depends on a fact that the estate lacks.
     Unknown,
 }
 
@@ -90,22 +91,23 @@ impl HopFailOn {
 /// The output formats of `hop`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum HopsFormat {
-    /// For people.
+    /// Text for people.
     #[default]
     Text,
-    /// For programs.
+    /// JSON for programs.
     Json,
     /// The answer alone, in at most 30 lines.
     Brief,
-    /// A Mermaid sequence diagram for one chain, or for one client and one store.
+    /// A Mermaid sequence diagram for one chain of calls, or for one client and one SSIS package store.
     Mermaid,
 }
 
-/// Follows the chains and the SSIS hops of an estate, and writes the result.
+/// Runs `hop ESTATE`: simulates authentication for each chain of calls and each SSIS request, and writes the
+/// result.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
     let name = inputs::resolve_estate(path, io)?;
-    let (mut estate, report) = read_estate_for_calls(&name, io)?;
+    let (mut estate, report) = read_estate_cluster_optional(&name, io)?;
     let baseline = args.change.apply_to_estate(&mut estate);
     let has_ssis = estate.services.ids().any(|one| estate.is_ssis(one));
     // Without SSIS, an estate with calls has nobody who could open a package store.
@@ -123,12 +125,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut hops = HopsV1::of(&estate, args.mode.0, &rows);
     hops.chains = chains;
     let mut stores_answer =
-        (!rows.is_empty()).then(|| answer::hops::store_access_answer(&name, &estate, &hops));
+        (!rows.is_empty()).then(|| answer::hops::package_store_access_answer(&name, &estate, &hops));
     if let (Some(answer), Some(policy), Some(change)) =
         (&mut stores_answer, baseline, args.change.describe_change())
     {
         let mut earlier = estate.clone();
-        earlier.domain.policy = policy;
+        earlier.domain.controller_policy = policy;
         earlier.domain.clear_directory_cache();
         let before =
             HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
@@ -142,7 +144,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let (Some(answer), None) = (&chains_answer, &stores_answer) {
         hops.assumed.clone_from(&answer.assumed);
     }
-    write_hops(args, &name, &hops, (chains_answer, stores_answer), io)?;
+    write_hop_results(args, &name, &hops, (chains_answer, stores_answer), io)?;
     // The clients that were added on each node are not in the estate, so `--fail-on` ignores them.
     let requests: Vec<&HopV1> =
         hops.hops.iter().filter(|hop| has_ssis && stated_clients.contains(&hop.client)).collect();
@@ -164,8 +166,9 @@ fn simulate_store_access(
     name: &str,
 ) -> Result<Vec<Row>, Error> {
     let Some(selection) = chosen.store_selection(args.as_stated) else { return Ok(Vec::new()) };
-    table(estate, args.mode.0, &selection)
-        .ok_or_else(|| too_many_results_error(name, format!("more than {MAX_ROWS} {COMBINATIONS_PHRASE}")))
+    table(estate, args.mode.0, &selection).ok_or_else(|| {
+        too_many_results_error(name, format!("more than {MAX_ROWS} {STORE_COMBINATIONS_LABEL}"))
+    })
 }
 
 fn simulate_chains(
@@ -175,9 +178,13 @@ fn simulate_chains(
     baseline: Option<DomainPolicy>,
     name: &str,
 ) -> Result<Vec<ChainV1>, Error> {
-    let filter = |route: &CallRoute| chosen.includes_route(route);
-    let query =
-        ChainQuery { mode: args.mode.0, stated_owners_only: args.as_stated, filter: Some(&filter), baseline };
+    let filter = |route: &CallRoute| chosen.includes_call_chain(route);
+    let query = ChainQuery {
+        kdc_mode: args.mode.0,
+        stated_owners_only: args.as_stated,
+        route_filter: Some(&filter),
+        baseline_policy: baseline,
+    };
     let answers = call_chain::evaluate_chains(estate, query).ok_or_else(|| {
         too_many_results_error(
             name,
@@ -196,16 +203,16 @@ fn build_chain_answer(
 ) -> AnswerV1 {
     let mut answer =
         answer::chains::chains_answer(name, &hops.chains, args.change.describe_change().as_deref());
-    let prints_fixes = args.format == HopsFormat::Text && args.view.is_requested("fixes");
-    if let Some(reference) = answer::chains::see_fixes_advice(&hops.chains).filter(|_| prints_fixes) {
+    let prints_fixes = args.format == HopsFormat::Text && args.view.is_section_requested("fixes");
+    if let Some(reference) = answer::chains::pointer_to_fix_list(&hops.chains).filter(|_| prints_fixes) {
         answer.to_do = vec![reference];
     }
     answer.unknown.extend(baseline.and_then(|policy| args.change.aes_keys_caveat(estate, policy)));
     answer
 }
 
-/// Adds the estate's existing problems to an answer. The state of the cluster matters only to SSIS package
-/// stores; for chains of calls, only errors in the estate do.
+/// Adds the problems that the estate has even without a fault to an answer. The state of the cluster matters
+/// only to SSIS package stores; for chains of calls, only errors in the estate file do.
 fn add_estate_problems(
     answer: &mut AnswerV1,
     name: &str,
@@ -222,7 +229,7 @@ fn add_estate_problems(
 
 /// Writes the result of `hop`. `answers` holds the short answers about the chains and about the package
 /// stores, at least one of which is present.
-fn write_hops(
+fn write_hop_results(
     args: &Args,
     name: &str,
     hops: &HopsV1,
@@ -238,8 +245,14 @@ fn write_hops(
     };
     match answers {
         (Some(chains), stores) if format == AnswerFormat::Text => {
-            let offered = if stores.is_some() { &[] } else { args.view.sections_to_suggest(CHAIN_SECTIONS) };
-            render::chains::print_answer(&chains, &hops.chains, offered, &mut Layout::for_output(io))?;
+            let offered =
+                if stores.is_some() { &[] } else { args.view.sections_to_suggest(CALL_CHAIN_SECTIONS) };
+            render::chains::print_answer(
+                &chains,
+                &hops.chains,
+                offered,
+                &mut LayoutWriter::for_standard_output(io),
+            )?;
             let Some(stores) = stores else { return args.view.write_sections(SECTIONS, section, io) };
             writeln!(io.out)?;
             args.view.write_answer(format, &stores, || hops, (SECTIONS, section), io)
@@ -262,10 +275,10 @@ fn write_hops(
 fn write_sequence_diagram(hops: &HopsV1, name: &str, io: &mut Io<'_>) -> Result<(), Error> {
     match (hops.hops.as_slice(), hops.chains.as_slice()) {
         ([one], []) => Ok(render::sequence::render(one, io.out)?),
-        ([], [one]) => Ok(render::sequence::render_chain(one, io.out)?),
+        ([], [one]) => Ok(render::sequence::render_call_chain(one, io.out)?),
         (stores, []) => Err(too_many_results_error(
             name,
-            format!("{} {COMBINATIONS_PHRASE}, and a diagram shows one", stores.len()),
+            format!("{} {STORE_COMBINATIONS_LABEL}, and a diagram shows one", stores.len()),
         )),
         (stores, chains) => Err(too_many_results_error(
             name,
@@ -278,4 +291,4 @@ fn too_many_results_error(name: &str, found: String) -> Error {
     Error::TooMany { name: name.to_owned(), found, help: "choose with --client, --target and --as-stated" }
 }
 
-const COMBINATIONS_PHRASE: &str = "combinations of client, store and owner nodes";
+const STORE_COMBINATIONS_LABEL: &str = "combinations of client, store and owner nodes";

@@ -12,11 +12,11 @@ use crate::error::Error;
 /// The values of `--client` and `--target`, checked against the names in an estate.
 pub(super) struct HopFilter {
     /// The names of the selected clients; empty to select all.
-    clients: Vec<String>,
+    client_names: Vec<String>,
     /// Substrings of the names of the selected package stores and services; empty to select all.
-    targets: Vec<String>,
+    target_substrings: Vec<String>,
     /// The selected clients and SSIS package stores; `None` if the options select no package store.
-    stores: Option<Selection>,
+    package_stores: Option<Selection>,
 }
 
 impl HopFilter {
@@ -57,22 +57,28 @@ impl HopFilter {
         let selects_stores = !stores.is_empty()
             && selection.clients.is_empty() == clients.is_empty()
             && selection.targets.is_empty() == targets.is_empty();
-        Ok(HopFilter { clients, targets, stores: selects_stores.then_some(selection) })
+        Ok(HopFilter {
+            client_names: clients,
+            target_substrings: targets,
+            package_stores: selects_stores.then_some(selection),
+        })
     }
 
     pub(super) fn store_selection(&self, as_stated: bool) -> Option<Selection> {
-        self.stores.clone().map(|selection| Selection { as_stated, ..selection })
+        self.package_stores.clone().map(|selection| Selection { as_stated, ..selection })
     }
 
-    pub(super) fn includes_route(&self, route: &CallRoute) -> bool {
+    pub(super) fn includes_call_chain(&self, route: &CallRoute) -> bool {
         let is_on_route =
             |wanted: &String| route.path().skip(1).any(|service| name_contains(service, wanted));
-        (self.clients.is_empty() || self.clients.iter().any(|name| same_name(name, &route.client.name)))
-            && (self.targets.is_empty() || self.targets.iter().any(is_on_route))
+        (self.client_names.is_empty()
+            || self.client_names.iter().any(|name| same_name(name, &route.client.name)))
+            && (self.target_substrings.is_empty() || self.target_substrings.iter().any(is_on_route))
     }
 }
 
-/// Splits the lists of an option, and refuses a word that matches none of the `known` names.
+/// Splits an option's comma-separated values into names, and refuses a name that matches none of the `known`
+/// ones.
 fn parse_known_names(
     written: &[String],
     known: &[&str],

@@ -21,7 +21,7 @@ use crate::render;
 /// say that Windows does. Parts that a case lacks are not compared.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// The table, as JSON; `-` for standard input
+    /// The table of recorded delegation cases, as JSON; `-` for standard input
     file: PathBuf,
     /// Compare this KDC only; may be repeated
     #[arg(long = "mode", value_enum, value_name = "MODE", value_delimiter = ',')]
@@ -34,8 +34,8 @@ pub struct Args {
 /// Runs `callboard hop verify`: simulates each recorded case, and prints where the results differ.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let name = inputs::resolve_file(&args.file, io)?;
-    let table = read_case_table(&name, io)?;
-    render::verify::complaints(&table, io.err)?;
+    let table = read_recorded_cases(&name, io)?;
+    render::verify::print_case_file_problems(&table, io.err)?;
     if !table.complaints.is_empty() {
         return Ok(Exit::CouldNot);
     }
@@ -53,7 +53,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
 }
 
-fn read_case_table(name: &str, io: &Io<'_>) -> Result<CaseTable, Error> {
+fn read_recorded_cases(name: &str, io: &Io<'_>) -> Result<CaseTable, Error> {
     let unreadable = |why: String| Error::Unreadable { name: name.to_owned(), why };
     let bytes = inputs::read_file_bytes(name, io)?;
     recorded::read(name, bytes).map_err(|undecodable| {

@@ -10,7 +10,7 @@ use callboard_validator::words::releases;
 
 use crate::disk::restricted::RestrictedFiles;
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{STANDARD_INPUT, name_of, path_from_name};
+use crate::disk::{STANDARD_INPUT, name_of, path_from_portable_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -52,8 +52,8 @@ impl FileOptions {
         let folder = self.confine_to.as_deref().map(canonical_folder).transpose()?;
         let output_was_read = AtomicBool::new(false);
         let files = RestrictedFiles {
-            files: io.files.as_ref(),
-            confined_to: folder.clone(),
+            inner_reader: io.files.as_ref(),
+            allowed_folder: folder.clone(),
             output_was_read: &output_was_read,
 
             output_file: output.and_then(|path| path.canonicalize().ok()),
@@ -81,7 +81,7 @@ impl FileOptions {
             file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > bom.len())
         {
             if output_was_read.into_inner()
-                && file.expected_content.as_deref().is_some_and(cluster_exports::is_recognized_export)
+                && file.expected_old_content.as_deref().is_some_and(cluster_exports::is_recognized_export)
             {
                 io.out.write_all(&result)?;
                 let why = "it is one of the exports, and a result never replaces that: name another file"
@@ -100,7 +100,7 @@ impl FileOptions {
 }
 
 fn canonical_folder(path: &Path) -> Result<PathBuf, Error> {
-    let real = path_from_name(&name_of(path)).canonicalize().ok().filter(|real| real.is_dir());
+    let real = path_from_portable_name(&name_of(path)).canonicalize().ok().filter(|real| real.is_dir());
     real.ok_or_else(|| Error::Unreadable { name: name_of(path), why: "there is no such folder".to_owned() })
 }
 
@@ -108,10 +108,10 @@ fn canonical_folder(path: &Path) -> Result<PathBuf, Error> {
 pub(crate) fn prepare_output_file(path: &Path, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
     let name = name_of(path);
     let refused = |why| Error::Unwritable { name: name.clone(), why };
-    inputs::ensure_not_shipped(&name)?;
+    inputs::ensure_not_built_in(&name)?;
     inputs::remove_stale_temp_files([path].into_iter(), io)?;
     write::check_writable(path, true).map_err(refused)?;
-    let replaces = write::read_existing(path, false).map_err(refused)?;
+    let replaces = write::read_file_to_replace(path, false).map_err(refused)?;
     if replaces.clone().is_some_and(|bytes| is_state_file(&bytes) || check::describes_cluster(&name, bytes)) {
         return Err(refused(
             "it describes a cluster, and a result never replaces that: name another file".to_owned(),
@@ -120,8 +120,8 @@ pub(crate) fn prepare_output_file(path: &Path, io: &mut Io<'_>) -> Result<Pendin
     Ok(PendingWrite {
         path: path.to_owned(),
         bytes: Vec::new(),
-        expected_content: replaces,
-        is_user_named: false,
+        expected_old_content: replaces,
+        is_named_by_user: false,
     })
 }
 

@@ -21,14 +21,14 @@ pub enum Format {
 /// The lowest severity of a finding that fails the command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum FailOn {
-    /// Only errors.
+    /// Fail only on errors.
     #[value(alias = "errors")]
     #[default]
     Error,
-    /// Errors and warnings.
+    /// Fail on errors and warnings.
     #[value(aliases = ["warn", "warnings"])]
     Warning,
-    /// Every finding.
+    /// Fail on every finding.
     #[value(aliases = ["information", "note"])]
     Info,
 }

@@ -17,15 +17,15 @@ pub struct Selection {
     /// Report only these rules: codes or prefixes, such as SSIS or CLU01. Unreadable files are always
     /// reported
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
-    only: Vec<CodePrefix>,
+    only: Vec<RuleCodePrefix>,
     /// Do not report these rules: codes or prefixes
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
-    ignore: Vec<CodePrefix>,
+    ignore: Vec<RuleCodePrefix>,
     /// Do not report these rules in matching files; a pattern without `/` matches the file name
     #[arg(long, value_name = "GLOB:CODE[,CODE]")]
     per_file_ignore: Vec<PerFileIgnore>,
-    /// Leave out the warnings and notes that the estate accepts with `[[acknowledge]]`; GitHub makes an alert
-    /// of each
+    /// Leave out the warnings and notes that the estate accepts with `[[acknowledge]]`; GitHub would make an
+    /// alert of each
     #[arg(long)]
     hide_acknowledged: bool,
 }
@@ -46,7 +46,7 @@ impl Selection {
         let Report { findings, not_checked, sources, .. } = report;
         findings.retain(|finding| {
             let path = finding.place.map_or(name, |place| &sources.get(place.source).name);
-            let wanted = self.is_selected(finding.code) || self.blocks_selected_rules(finding);
+            let wanted = self.is_selected(finding.code) || self.prevents_selected_checks(finding);
             let ignored = self.is_ignored(finding.code)
                 || self.is_ignored_in_file(path, finding.code)
                 || self.hide_acknowledged
@@ -72,11 +72,11 @@ impl Selection {
     fn is_ignored_in_file(&self, path: &str, code: &str) -> bool {
         self.per_file_ignore
             .iter()
-            .any(|one| one.matches_path(path) && one.codes.iter().any(|it| it.matches(code)))
+            .any(|one| one.matches_path(path) && one.rule_code_prefixes.iter().any(|it| it.matches(code)))
     }
 
     /// Returns true if a finding is a read error that prevented the selected rules from being checked.
-    fn blocks_selected_rules(&self, finding: &Finding) -> bool {
+    fn prevents_selected_checks(&self, finding: &Finding) -> bool {
         let needs_configuration = |rule: &&Rule| {
             self.is_selected(rule.code)
                 && rule.checks.iter().any(|check| matches!(check, Check::NeedsEstateForConfiguration))
@@ -96,19 +96,19 @@ fn is_unreadable_file(finding: &Finding) -> bool {
 
 /// A rule code, or a prefix of rule codes.
 #[derive(Debug, Clone)]
-struct CodePrefix(String);
+struct RuleCodePrefix(String);
 
-impl CodePrefix {
+impl RuleCodePrefix {
     fn matches(&self, code: &str) -> bool {
         code.starts_with(&self.0)
     }
 }
 
-impl FromStr for CodePrefix {
+impl FromStr for RuleCodePrefix {
     type Err = String;
 
     fn from_str(word: &str) -> Result<Self, String> {
-        let codes = CodePrefix(word.trim().to_uppercase());
+        let codes = RuleCodePrefix(word.trim().to_uppercase());
         if !codes.0.is_empty() && RULES.iter().any(|rule| codes.matches(rule.code)) {
             return Ok(codes);
         }
@@ -121,7 +121,7 @@ impl FromStr for CodePrefix {
 }
 
 /// Maximum number of braces in a glob pattern, because the glob compiler is recursive.
-const MAX_BRACES: usize = 64;
+const MAX_GLOB_BRACES: usize = 64;
 
 /// One `--per-file-ignore` value: a glob and the rule codes to ignore in matching files.
 #[derive(Debug, Clone)]
@@ -129,7 +129,7 @@ struct PerFileIgnore {
     glob: GlobSet,
     /// Whether the glob has no `/`, and so matches only the file name.
     matches_name_only: bool,
-    codes: Vec<CodePrefix>,
+    rule_code_prefixes: Vec<RuleCodePrefix>,
 }
 
 impl PerFileIgnore {
@@ -150,8 +150,8 @@ impl FromStr for PerFileIgnore {
             .ok_or("write a pattern, a colon and codes, such as `old/*.toml:SSIS022`")?;
         let glob = glob.replace('\\', "/");
         let glob = glob.strip_prefix("./").unwrap_or(&glob);
-        if glob.matches('{').count() > MAX_BRACES {
-            return Err(format!("a pattern has at most {MAX_BRACES} pairs of braces"));
+        if glob.matches('{').count() > MAX_GLOB_BRACES {
+            return Err(format!("a pattern has at most {MAX_GLOB_BRACES} pairs of braces"));
         }
         let files = GlobBuilder::new(glob)
             .literal_separator(true)
@@ -161,11 +161,11 @@ impl FromStr for PerFileIgnore {
             .map_err(|error| error.to_string())?;
         let codes = codes
             .split(',')
-            .map(|code| code.parse::<CodePrefix>().map_err(|why| format!("`{}`: {why}", code.trim())));
+            .map(|code| code.parse::<RuleCodePrefix>().map_err(|why| format!("`{}`: {why}", code.trim())));
         Ok(PerFileIgnore {
             glob: files,
             matches_name_only: !glob.contains('/'),
-            codes: codes.collect::<Result<_, _>>()?,
+            rule_code_prefixes: codes.collect::<Result<_, _>>()?,
         })
     }
 }

@@ -3,7 +3,8 @@
 use callboard_validator::asked::RequestedAction;
 use clap::{Arg, ArgAction, ArgMatches, Command, Error, FromArgMatches};
 
-/// The actions of a command line: `VERB [TARGET]... [KEY=VALUE]... [--at T] [--then VERB ...]...`
+/// The faults and actions to simulate, as given on the command line:
+/// `VERB [TARGET]... [KEY=VALUE]... [--at T] [--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
 pub struct Verbs(pub Vec<RequestedAction>);
 
@@ -11,7 +12,8 @@ pub struct Verbs(pub Vec<RequestedAction>);
 #[doc(hidden)]
 pub use FollowingVerbs as Thens;
 
-/// The actions of a command line that has only `[--then VERB ...]...`
+/// The faults and actions to simulate, for a command that takes each of them after `--then`:
+/// `[--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
 pub struct FollowingVerbs(pub Vec<RequestedAction>);
 
@@ -79,8 +81,8 @@ impl FromArgMatches for FollowingVerbs {
 enum ActionWord {
     /// The verb directly after `--then`, which starts a new action.
     NextVerb(String),
-    /// A word that belongs to the current action.
-    Continuation(String),
+    /// A command-line word that continues the current action, such as its target or a `KEY=VALUE` argument.
+    TargetOrArgument(String),
     /// The value of `--at`, which is the time at which an action starts.
     StartTime(String),
 }
@@ -96,7 +98,7 @@ fn words_in_typed_order(matches: &ArgMatches, argument_ids: &[&str]) -> Vec<Acti
                 let found = match *argument {
                     THEN_ARG if position == 0 => ActionWord::NextVerb(word.clone()),
                     AT_ARG => ActionWord::StartTime(word.clone()),
-                    _ => ActionWord::Continuation(word.clone()),
+                    _ => ActionWord::TargetOrArgument(word.clone()),
                 };
                 words.push((indices.next().expect("every value has an index"), found));
             }
@@ -114,7 +116,7 @@ fn group_into_actions(words: Vec<ActionWord>) -> Vec<RequestedAction> {
         }
         let last = actions.last_mut().expect("one was just pushed");
         match word {
-            ActionWord::NextVerb(word) | ActionWord::Continuation(word) => last.words.push(word),
+            ActionWord::NextVerb(word) | ActionWord::TargetOrArgument(word) => last.words.push(word),
             ActionWord::StartTime(at) if last.at.is_none() => last.at = Some(at),
             ActionWord::StartTime(at) => last.words.push(format!("at={at}")),
         }

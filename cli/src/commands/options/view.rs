@@ -8,7 +8,7 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::write_json;
-use crate::render::layout::Layout;
+use crate::render::layout::LayoutWriter;
 use crate::render::{self, SectionPrinter};
 
 /// The output formats of a command that gives a short answer.
@@ -25,7 +25,7 @@ pub(crate) enum AnswerFormat {
 
 /// The output formats of a command that also supports `--format lines`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-pub(crate) enum LinesFormat {
+pub(crate) enum AnswerOrLinesFormat {
     /// Text for people.
     #[default]
     Text,
@@ -33,24 +33,24 @@ pub(crate) enum LinesFormat {
     Json,
     /// Only the answer, in at most 30 lines.
     Brief,
-    /// One line of key=value for each fact, for `grep`.
+    /// One line of key=value pairs for each simulated event or result, for `grep`.
     Lines,
 }
 
-impl LinesFormat {
+impl AnswerOrLinesFormat {
     /// Converts to an [`AnswerFormat`]; `None` for `lines`.
     pub(crate) fn answer_format(self) -> Option<AnswerFormat> {
         match self {
-            LinesFormat::Text => Some(AnswerFormat::Text),
-            LinesFormat::Json => Some(AnswerFormat::Json),
-            LinesFormat::Brief => Some(AnswerFormat::Brief),
-            LinesFormat::Lines => None,
+            AnswerOrLinesFormat::Text => Some(AnswerFormat::Text),
+            AnswerOrLinesFormat::Json => Some(AnswerFormat::Json),
+            AnswerOrLinesFormat::Brief => Some(AnswerFormat::Brief),
+            AnswerOrLinesFormat::Lines => None,
         }
     }
 }
 
 #[derive(Debug, Default, clap::Args)]
-pub(crate) struct DetailOptions {
+pub(crate) struct VerbosityOptions {
     /// Show everything below the answer
     #[arg(long, short)]
     pub(crate) verbose: bool,
@@ -60,14 +60,14 @@ pub(crate) struct DetailOptions {
 }
 
 /// Returns a function that sets the allowed values of `--show` to a command's section names.
-pub(crate) fn allow_sections(names: &'static [&'static str]) -> impl FnOnce(Arg) -> Arg {
+pub(crate) fn set_show_values(names: &'static [&'static str]) -> impl FnOnce(Arg) -> Arg {
     move |show| show.value_parser(PossibleValuesParser::new(names))
 }
 
-impl DetailOptions {
-    /// Returns the view that `--show SECTION` selects.
-    pub(crate) fn with_section(section: &str) -> DetailOptions {
-        DetailOptions { verbose: false, show: vec![section.to_owned()] }
+impl VerbosityOptions {
+    /// Returns the options that `--show SECTION` alone would set.
+    pub(crate) fn with_section(section: &str) -> VerbosityOptions {
+        VerbosityOptions { verbose: false, show: vec![section.to_owned()] }
     }
 
     /// Writes an answer as JSON with the full result, or as text followed by the requested sections.
@@ -81,25 +81,26 @@ impl DetailOptions {
     ) -> Result<(), Error> {
         match format {
             AnswerFormat::Json => write_json(&WithAnswer { answer: Some(answer), result: result() }, io.out),
-            AnswerFormat::Brief => Ok(render::answer::print_brief(answer, io.out)?),
+            AnswerFormat::Brief => Ok(render::answer::print_in_brief_format(answer, io.out)?),
             AnswerFormat::Text => {
                 render::answer::print_answer(
                     answer,
                     self.sections_to_suggest(names),
-                    &mut Layout::for_output(io),
+                    &mut LayoutWriter::for_standard_output(io),
                 )?;
                 self.write_sections(names, section, io)
             }
         }
     }
 
-    /// Returns the section names to suggest below an answer; none if `-v` or `--show` was given.
+    /// Returns the names of the output sections to suggest for `--show` below an answer; none if `-v` or
+    /// `--show` was given.
     pub(crate) fn sections_to_suggest<'a>(&self, names: &'a [&'a str]) -> &'a [&'a str] {
         if self.verbose || !self.show.is_empty() { &[] } else { names }
     }
 
     /// Returns true if `-v` or `--show` asks for this section of the output.
-    pub(crate) fn is_requested(&self, section: &str) -> bool {
+    pub(crate) fn is_section_requested(&self, section: &str) -> bool {
         self.verbose || self.show.iter().any(|shown| shown.eq_ignore_ascii_case(section))
     }
 
@@ -109,7 +110,8 @@ impl DetailOptions {
         section: SectionPrinter<'_>,
         io: &mut Io<'_>,
     ) -> Result<(), Error> {
-        let wanted: Vec<&str> = names.iter().copied().filter(|name| self.is_requested(name)).collect();
+        let wanted: Vec<&str> =
+            names.iter().copied().filter(|name| self.is_section_requested(name)).collect();
         let mut text = Vec::new();
         render::print_sections(&wanted, section, &mut text)?;
         if text.is_empty() && !self.show.is_empty() {

@@ -13,14 +13,14 @@ use crate::inputs;
 use crate::json::write_json;
 
 /// The output paths of `redact`: the folder for the redacted copy, and the file for the private name list.
-pub(super) struct Destination {
-    pub(super) folder: PathBuf,
-    pub(super) private_list: PathBuf,
+pub(super) struct RedactionPaths {
+    pub(super) copy_folder: PathBuf,
+    pub(super) name_mapping_file: PathBuf,
 }
 
-impl Destination {
-    pub(super) fn new(folder: &Path, private_list: Option<&Path>) -> Result<Destination, Error> {
-        inputs::ensure_not_shipped(&name_of(folder))?;
+impl RedactionPaths {
+    pub(super) fn new(folder: &Path, private_list: Option<&Path>) -> Result<RedactionPaths, Error> {
+        inputs::ensure_not_built_in(&name_of(folder))?;
         let Some(name) = folder.file_name().filter(|_| folder != Path::new(STANDARD_INPUT)) else {
             return Err(unwritable_error(
                 folder,
@@ -32,37 +32,39 @@ impl Destination {
         }
         let default_list = folder.with_file_name(format!("{}.private.json", name.display()));
         let private_list = private_list.map_or(default_list, Path::to_owned);
-        inputs::ensure_not_shipped(&name_of(&private_list))?;
+        inputs::ensure_not_built_in(&name_of(&private_list))?;
         if fs::symlink_metadata(&private_list).is_ok() {
             let why =
                 "it is there already, and an earlier copy may need it: name another file with --private-list";
             return Err(unwritable_error(&private_list, why));
         }
-        Ok(Destination { folder: folder.to_owned(), private_list })
+        Ok(RedactionPaths { copy_folder: folder.to_owned(), name_mapping_file: private_list })
     }
 
-    /// Writes the copy and the private list: all files or none.
+    /// Writes the redacted copy, and the private list that maps its names back: all files or none.
     pub(super) fn write_redaction(&self, redaction: Redaction) -> Result<(), Error> {
-        fs::create_dir_all(&self.folder)
-            .map_err(|error| unwritable_error(&self.folder, &error.to_string()))?;
+        fs::create_dir_all(&self.copy_folder)
+            .map_err(|error| unwritable_error(&self.copy_folder, &error.to_string()))?;
         // The folder is created first, because only existing paths can be canonicalized.
-        let folder_of_list = Path::new(".").join(&self.private_list).with_file_name("").canonicalize();
-        if folder_of_list.is_ok_and(|found| self.folder.canonicalize().is_ok_and(|folder| found == folder)) {
+        let folder_of_list = Path::new(".").join(&self.name_mapping_file).with_file_name("").canonicalize();
+        if folder_of_list
+            .is_ok_and(|found| self.copy_folder.canonicalize().is_ok_and(|folder| found == folder))
+        {
             return Err(unwritable_error(
-                &self.private_list,
+                &self.name_mapping_file,
                 "it would be handed on with the copy: name a file outside that folder",
             ));
         }
         let mut list = Vec::new();
         write_json(&redaction.private_list, &mut list)?;
         let new = |(name, bytes)| PendingWrite {
-            path: self.folder.join(name),
+            path: self.copy_folder.join(name),
             bytes,
-            expected_content: None,
-            is_user_named: false,
+            expected_old_content: None,
+            is_named_by_user: false,
         };
         let copy: Vec<PendingWrite> = redaction.files.0.into_iter().map(new).collect();
-        Ok(write::write_with_private_file(&copy, &self.private_list, &list)?)
+        Ok(write::write_with_private_file(&copy, &self.name_mapping_file, &list)?)
     }
 }
 

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::redact::redact;
 
-use super::options::view::{AnswerFormat, DetailOptions};
+use super::options::view::{AnswerFormat, VerbosityOptions};
 use super::report_cannot_simulate;
 use crate::answer;
 use crate::disk::name_of;
@@ -16,7 +16,7 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::redact::RedactV1;
-use destination::Destination;
+use destination::RedactionPaths;
 
 /// Copy an estate without your names, to show it to others
 ///
@@ -28,12 +28,12 @@ use destination::Destination;
   callboard redact estate.toml -o redacted
   callboard redact --restore redacted.private.json answer.txt")]
 pub(crate) struct Args {
-    /// The estate; with --restore, an answer about its copy
+    /// The estate; with --restore, callboard's output about the redacted copy
     file: PathBuf,
-    /// Where the private list goes (default: FOLDER.private.json)
+    /// Where to write the private list of original and replacement names (default: FOLDER.private.json)
     #[arg(long, value_name = "FILE")]
     private_list: Option<PathBuf>,
-    /// Print an answer with your own names, from this private list
+    /// Print output about a redacted copy with your own names, taken from this private list
     #[arg(long, value_name = "LIST", conflicts_with_all = ["private_list", "format"])]
     restore: Option<PathBuf>,
     /// Output format
@@ -44,7 +44,8 @@ pub(crate) struct Args {
 }
 
 impl Args {
-    /// Returns true if `--output` names the folder for the copy, and not a file for the printed result.
+    /// Returns true if `--output` names the folder for the redacted copy, and not a file for the printed
+    /// result.
     pub(crate) fn has_output_folder(&self) -> bool {
         self.restore.is_none()
     }
@@ -55,20 +56,24 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
 
     if let Some(list) = &args.restore {
-        return restore::print_restored(&inputs::resolve_file(&args.file, io)?, &name_of(list), io);
+        return restore::print_with_original_names(
+            &inputs::resolve_file(&args.file, io)?,
+            &name_of(list),
+            io,
+        );
     }
     let name = inputs::resolve_estate(&args.file, io)?;
     let folder = args.output.as_deref().unwrap_or(Path::new("redacted"));
-    let destination = Destination::new(folder, args.private_list.as_deref())?;
+    let destination = RedactionPaths::new(folder, args.private_list.as_deref())?;
     let redaction =
         redact(io.files.as_ref(), &name).map_err(|report| report_cannot_simulate(&report, &name, io))?;
     let result = RedactV1::from_redaction(
         &redaction,
-        name_of(&destination.folder),
-        name_of(&destination.private_list),
+        name_of(&destination.copy_folder),
+        name_of(&destination.name_mapping_file),
     );
     destination.write_redaction(redaction)?;
-    DetailOptions::default().write_answer(
+    VerbosityOptions::default().write_answer(
         args.format,
         &answer::redact::redaction_answer(&result),
         || &result,

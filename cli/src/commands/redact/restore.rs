@@ -11,8 +11,8 @@ use crate::io::Io;
 use crate::json::write_json;
 use crate::text::{printable, printable_lines};
 
-/// Prints an answer about a redacted copy with the original names.
-pub(super) fn print_restored(answer: &str, list: &str, io: &mut Io<'_>) -> Result<Exit, Error> {
+/// Prints callboard's output about a redacted estate, with the original names put back.
+pub(super) fn print_with_original_names(answer: &str, list: &str, io: &mut Io<'_>) -> Result<Exit, Error> {
     let not_a_list = |_| Error::Unreadable {
         name: list.to_owned(),
         why: "it is not a private list; `callboard redact` writes one as FOLDER.private.json".to_owned(),

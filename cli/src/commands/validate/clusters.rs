@@ -9,7 +9,7 @@ use callboard_validator::import::{self, Imported};
 use callboard_validator::words::names::{folded, same_name};
 
 use crate::cluster_exports;
-use crate::disk::{files_below, path_from_name};
+use crate::disk::{files_below, path_from_portable_name};
 use crate::error::Error;
 use crate::io::Io;
 
@@ -19,7 +19,7 @@ type ExportFiles = Vec<(String, Origin)>;
 pub(super) struct ClusterExports {
     /// The folder or file after which the imported estate is named.
     pub(super) path: PathBuf,
-    pub(super) imported: Result<Imported, Error>,
+    pub(super) import_result: Result<Imported, Error>,
     files: ExportFiles,
 }
 
@@ -27,14 +27,14 @@ impl ClusterExports {
     fn import_files(path: &Path, files: ExportFiles, io: &Io<'_>) -> ClusterExports {
         ClusterExports {
             path: path.to_owned(),
-            imported: cluster_exports::import_in_memory(&files, io),
+            import_result: cluster_exports::import_in_memory(&files, io),
             files,
         }
     }
 
     /// Returns the import if it is a complete cluster, that is, if it lists nodes and roles.
-    fn complete_import(&self) -> Option<&Imported> {
-        self.imported
+    fn import_if_complete(&self) -> Option<&Imported> {
+        self.import_result
             .as_ref()
             .ok()
             .filter(|one| one.counts[0] > 0 && one.counts[1] > 0 && !one.unknown.contains("node"))
@@ -42,41 +42,50 @@ impl ClusterExports {
 }
 
 /// The exports of one cluster that were found so far. They are imported together only once, at the end.
-struct ClusterGroup {
-    first: ClusterExports,
-    later_files: ExportFiles,
-    name: Option<String>,
-    /// The folded names of the nodes in all of the exports.
-    nodes: BTreeSet<String>,
+struct ClusterExportGroup {
+    first_exports: ClusterExports,
+    additional_files: ExportFiles,
+    cluster_name: Option<String>,
+    /// The case-folded names of the nodes in all exports of this cluster.
+    node_names: BTreeSet<String>,
 }
 
-impl ClusterGroup {
-    fn new(first: ClusterExports) -> ClusterGroup {
-        let import = first.complete_import();
+impl ClusterExportGroup {
+    fn new(first: ClusterExports) -> ClusterExportGroup {
+        let import = first.import_if_complete();
         let name = import.and_then(|import| import.cluster.clone());
-        let nodes = import.iter().flat_map(|import| &import.nodes).map(|node| folded(node)).collect();
-        ClusterGroup { first, later_files: Vec::new(), name, nodes }
+        let nodes = import.iter().flat_map(|import| &import.node_names).map(|node| folded(node)).collect();
+        ClusterExportGroup {
+            first_exports: first,
+            additional_files: Vec::new(),
+            cluster_name: name,
+            node_names: nodes,
+        }
     }
 
-    fn is_same_cluster(&self, other: &ClusterGroup) -> bool {
-        match (&self.name, &other.name) {
+    fn is_same_cluster(&self, other: &ClusterExportGroup) -> bool {
+        match (&self.cluster_name, &other.cluster_name) {
             (Some(name), Some(other_name)) => same_name(name, other_name),
-            (None, None) if self.first.path.is_dir() && other.first.path.is_dir() => false,
-            _ => !self.nodes.is_disjoint(&other.nodes),
+            (None, None) if self.first_exports.path.is_dir() && other.first_exports.path.is_dir() => false,
+            _ => !self.node_names.is_disjoint(&other.node_names),
         }
     }
 
     fn import(self, io: &Io<'_>) -> ClusterExports {
-        if self.later_files.is_empty() {
-            return self.first;
+        if self.additional_files.is_empty() {
+            return self.first_exports;
         }
-        ClusterExports::import_files(&self.first.path, [self.first.files, self.later_files].concat(), io)
+        ClusterExports::import_files(
+            &self.first_exports.path,
+            [self.first_exports.files, self.additional_files].concat(),
+            io,
+        )
     }
 }
 
 /// Groups the exports below a folder by cluster. Each export ends up in exactly one group.
-pub(super) fn find_clusters_below(folder: &Path, io: &Io<'_>) -> Vec<ClusterExports> {
-    let files = cluster_exports::list_export_candidates(folder);
+pub(super) fn find_clusters_in_folder(folder: &Path, io: &Io<'_>) -> Vec<ClusterExports> {
+    let files = cluster_exports::list_possible_export_files(folder);
     let is_export = |(name, origin): &(String, Origin)| import::is_export(io.files.as_ref(), name, *origin);
     let files: Vec<_> = files.into_iter().map(|file| (is_export(&file), file)).collect();
     group_by_cluster(folder, files, &files_below(folder, &["toml"]), io)
@@ -99,7 +108,7 @@ fn group_by_cluster(
     }
     let mut entries: BTreeMap<PathBuf, Vec<_>> = BTreeMap::new();
     for file in files {
-        let path = path_from_name(&file.1.0);
+        let path = path_from_portable_name(&file.1.0);
         let entry = path
             .strip_prefix(folder)
             .ok()
@@ -119,7 +128,8 @@ fn group_by_cluster(
             }
             _ => Vec::new(),
         };
-        if has_estate(&entry) || found.len() > 1 || found.iter().any(|one| one.complete_import().is_some()) {
+        if has_estate(&entry) || found.len() > 1 || found.iter().any(|one| one.import_if_complete().is_some())
+        {
             found.into_iter().for_each(|one| add_or_merge_cluster(&mut groups, one));
         } else {
             rest_has_export |= has_export;
@@ -141,13 +151,13 @@ fn group_by_cluster(
     clusters
 }
 
-fn add_or_merge_cluster(groups: &mut Vec<ClusterGroup>, exports: ClusterExports) {
-    let new = ClusterGroup::new(exports);
+fn add_or_merge_cluster(groups: &mut Vec<ClusterExportGroup>, exports: ClusterExports) {
+    let new = ClusterExportGroup::new(exports);
     match groups.iter_mut().find(|known| known.is_same_cluster(&new)) {
         Some(known) => {
-            known.name = known.name.take().or(new.name);
-            known.nodes.extend(new.nodes);
-            known.later_files.extend(new.first.files);
+            known.cluster_name = known.cluster_name.take().or(new.cluster_name);
+            known.node_names.extend(new.node_names);
+            known.additional_files.extend(new.first_exports.files);
         }
         None => groups.push(new),
     }

@@ -15,20 +15,20 @@ use jiff::civil::Date;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
-use crate::commands::options::view::{DetailOptions, allow_sections};
+use crate::commands::options::view::{VerbosityOptions, set_show_values};
 use crate::disk::canonical_path;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::{self, FindingsFormat, ValidationResults};
-use crate::inputs::{self, ScannedFiles};
+use crate::inputs::{self, FolderScanReader};
 use crate::io::Io;
-use crate::progress::Progress;
+use crate::progress::ProgressLine;
 use crate::render;
 use targets::ValidationTargets;
 
 /// Check estates, scenarios, SSIS configuration files and registry exports for mistakes
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", allow_sections(render::findings::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::findings::SECTIONS)))]
 pub struct Args {
     /// Files or folders to check, `-` for standard input
     #[arg(required_unless_present = "show_harm")]
@@ -54,7 +54,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     format: FindingsFormat,
     #[command(flatten)]
-    view: DetailOptions,
+    view: VerbosityOptions,
 }
 
 /// Runs `callboard validate`.
@@ -63,8 +63,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return show_harm::run(code, args.format.try_into()?, io);
     }
     let rules = args.selection.rules()?;
-    let targets = ValidationTargets::from_paths(&inputs::expand_paths(&args.paths), io)?;
-    let progress = Progress::start("checking files", io);
+    let targets = ValidationTargets::from_paths(&inputs::expand_path_arguments(&args.paths), io)?;
+    let progress = ProgressLine::start("checking files", io);
     let (names, mut reports, all_read) = check_targets(&targets, args.today, io.files.as_ref())?;
     drop(progress);
     for (name, report) in names.iter().zip(&mut reports) {
@@ -110,24 +110,24 @@ fn check_targets(
     let (mut read, mut checked) = (BTreeSet::new(), BTreeSet::new());
     let mut unreferenced: Vec<String> = Vec::new();
     let mut all_read = true;
-    for name in targets.primary_files.iter().chain(&targets.supporting_files) {
+    for name in targets.always_checked_files.iter().chain(&targets.config_and_registry_files) {
         // An estate is checked even if a scenario has already read it, because the scenario may override
         // parts of it.
-        if is_supporting_file(name) && read.contains(&canonical_path(name))
+        if is_config_or_registry_file(name) && read.contains(&canonical_path(name))
             || !checked.insert(canonical_path(name))
         {
             continue;
         }
-        let is_typed = !targets.scanned_files.contains(name);
-        let in_folder = ScannedFiles(files);
+        let is_typed = !targets.files_found_in_folders.contains(name);
+        let in_folder = FolderScanReader(files);
         let report = check::check_as_of(if is_typed { files } else { &in_folder }, name, today);
         match Error::unreadable(&report, name) {
             Some(error) if is_typed => return Err(error),
             Some(_) => all_read = false,
-            None if is_supporting_file(name) => unreferenced.push(name.clone()),
+            None if is_config_or_registry_file(name) => unreferenced.push(name.clone()),
             None => {}
         }
-        if !is_supporting_file(name) {
+        if !is_config_or_registry_file(name) {
             read.extend(report.sources.names().map(canonical_path));
         }
         names.push(name.clone());
@@ -176,7 +176,7 @@ fn remove_duplicate_findings(reports: &mut [Report]) {
 }
 
 /// Returns true for the name of an SSIS configuration file or a registry export.
-fn is_supporting_file(name: &str) -> bool {
+fn is_config_or_registry_file(name: &str) -> bool {
     let lower = name.to_lowercase();
     lower.ends_with(".reg") || lower.ends_with(".xml")
 }

@@ -1,8 +1,8 @@
 //! `validate --show-harm`: simulates the problem that a rule warns about.
 
 use crate::analysis::outcome::{Outcome, RunOptions};
-use crate::commands::options::view::{AnswerFormat, DetailOptions};
-use callboard_validator::rule::{Harm, Rule};
+use crate::commands::options::view::{AnswerFormat, VerbosityOptions};
+use callboard_validator::rule::{HarmDemonstration, Rule};
 
 use crate::commands::{Format, explain, run};
 use crate::error::Error;
@@ -12,12 +12,13 @@ use crate::json::runs::RunsV1;
 use crate::json::write_json;
 use crate::library::Library;
 
-/// Simulates the smallest scenario in which a rule's finding does harm, or says why there is none.
+/// Runs `validate --show-harm`: simulates the smallest scenario in which the mistake that a rule detects does
+/// harm, or says why there is none.
 pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
     let rule = explain::rule(code)?;
     match rule.harm {
-        Harm::Scenario(path) => simulate_harm(rule, path, format, io),
-        Harm::None(why) => {
+        HarmDemonstration::Scenario(path) => simulate_rule_violation(rule, path, format, io),
+        HarmDemonstration::None(why) => {
             let note = format!("{}: there is nothing to simulate: {why}", rule.code);
             match format {
                 Format::Text => writeln!(io.out, "{note}")?,
@@ -28,7 +29,7 @@ pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
 }
 
-fn simulate_harm(rule: &Rule, path: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
+fn simulate_rule_violation(rule: &Rule, path: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Ok(outcome) = Outcome::of(&Library, path, RunOptions::default()) else {
         return Err(Error::Unreadable { name: path.to_owned(), why: "the library is damaged".to_owned() });
     };
@@ -40,7 +41,7 @@ fn simulate_harm(rule: &Rule, path: &str, format: Format, io: &mut Io<'_>) -> Re
         }
     };
     run::write_outcomes(
-        &DetailOptions::with_section("timeline"),
+        &VerbosityOptions::with_section("timeline"),
         format,
         (std::slice::from_ref(&outcome), &[]),
         None,

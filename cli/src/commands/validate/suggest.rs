@@ -7,8 +7,8 @@ use callboard_validator::artefact::text::{decode, encode};
 use callboard_validator::finding::Report;
 use callboard_validator::suggestion::{Corrected, corrected};
 
-use crate::disk::write::{self, CHANGED_SINCE_READ, PendingWrite};
-use crate::disk::{STANDARD_INPUT, canonical_path, path_from_name};
+use crate::disk::write::{self, CHANGED_SINCE_READ_ERROR, PendingWrite};
+use crate::disk::{STANDARD_INPUT, canonical_path, path_from_portable_name};
 use crate::error::Error;
 use crate::formats::patch;
 use crate::inputs;
@@ -20,7 +20,7 @@ use crate::text::{count_with_noun, printable};
 pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error> {
     if write {
         let read: Vec<PathBuf> =
-            reports.iter().flat_map(|report| report.sources.names()).map(path_from_name).collect();
+            reports.iter().flat_map(|report| report.sources.names()).map(path_from_portable_name).collect();
         inputs::remove_stale_temp_files(read.iter().map(PathBuf::as_path), io)?;
     }
     let mut files: Vec<Corrected> = Vec::new();
@@ -91,19 +91,19 @@ fn prepare_corrected_write(file: &Corrected, is_user_named: bool) -> Result<Pend
     if file.name == STANDARD_INPUT {
         return Err(refused("it came from standard input".to_owned()));
     }
-    inputs::ensure_not_shipped(&file.name)?;
-    let path = path_from_name(&file.name);
-    let before = write::read_existing(&path, is_user_named).map_err(refused)?;
+    inputs::ensure_not_built_in(&file.name)?;
+    let path = path_from_portable_name(&file.name);
+    let before = write::read_file_to_replace(&path, is_user_named).map_err(refused)?;
     let before = before.ok_or_else(|| refused("there is no such file".to_owned()))?;
     let is_as_read = decode(before.clone()).is_ok_and(|now| now.text == file.before);
     if !is_as_read {
-        return Err(refused(CHANGED_SINCE_READ.to_owned()));
+        return Err(refused(CHANGED_SINCE_READ_ERROR.to_owned()));
     }
     Ok(PendingWrite {
         path,
         bytes: encode_like_original(&before, file)?,
-        expected_content: Some(before),
-        is_user_named,
+        expected_old_content: Some(before),
+        is_named_by_user: is_user_named,
     })
 }
 

@@ -7,7 +7,7 @@ use callboard_validator::import::{Imported, Note};
 
 use super::clusters::{self, ClusterExports};
 use crate::cluster_exports;
-use crate::disk::{files_below, name_of, path_from_name};
+use crate::disk::{files_below, name_of, path_from_portable_name};
 use crate::error::Error;
 use crate::inputs::{self, ResolvedPath};
 use crate::io::Io;
@@ -17,13 +17,13 @@ use crate::text::printable;
 #[derive(Default)]
 pub(super) struct ValidationTargets {
     /// The files that were found by scanning a folder. If one is unreadable, the others are still checked.
-    pub(super) scanned_files: BTreeSet<String>,
+    pub(super) files_found_in_folders: BTreeSet<String>,
     /// The files named on the command line, the estates and scenarios in folders, and the estates imported
     /// from exports.
-    pub(super) primary_files: Vec<String>,
+    pub(super) always_checked_files: Vec<String>,
     /// The configuration files and registry exports in folders. Each is checked alone unless an estate refers
     /// to it.
-    pub(super) supporting_files: Vec<String>,
+    pub(super) config_and_registry_files: Vec<String>,
     /// The notes from importing exports, keyed by the resulting estate's name, or by the exports' path if the
     /// import failed.
     pub(super) import_notes: Vec<(String, Vec<Note>)>,
@@ -33,7 +33,7 @@ impl ValidationTargets {
     pub(super) fn from_paths(paths: &[PathBuf], io: &mut Io<'_>) -> Result<ValidationTargets, Error> {
         let mut targets = ValidationTargets::default();
         for path in paths {
-            let on_disk = path_from_name(&name_of(path));
+            let on_disk = path_from_portable_name(&name_of(path));
             if on_disk.is_dir() {
                 targets.add_folder(path, &on_disk, io)?;
             } else if let Some((name, imported)) = cluster_exports::import_if_export(path, io)? {
@@ -47,18 +47,18 @@ impl ValidationTargets {
 
     fn add_folder(&mut self, path: &Path, folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
         let (found, before) = (
-            clusters::find_clusters_below(folder, io),
-            self.primary_files.len() + self.supporting_files.len(),
+            clusters::find_clusters_in_folder(folder, io),
+            self.always_checked_files.len() + self.config_and_registry_files.len(),
         );
         if found.is_empty() || !files_below(folder, &["toml"]).is_empty() {
             self.add_files(path, found.is_empty(), io)?;
         } else {
-            let artefacts = cluster_exports::list_supporting_files(path, io);
-            self.scanned_files.extend(artefacts.iter().cloned());
-            self.supporting_files.extend(artefacts);
+            let artefacts = cluster_exports::list_ssis_and_registry_files(path, io);
+            self.files_found_in_folders.extend(artefacts.iter().cloned());
+            self.config_and_registry_files.extend(artefacts);
         }
         let mut skipped = Vec::new();
-        for ClusterExports { path, imported, .. } in found {
+        for ClusterExports { path, import_result: imported, .. } in found {
             let (name, is_cluster) =
                 (name_of(&path), imported.as_ref().map_or(true, |one| one.counts[0] > 0));
             if let Err(error) = imported.and_then(|imported| self.add_cluster(&name, imported, io)) {
@@ -66,7 +66,7 @@ impl ValidationTargets {
             }
         }
         for (name, is_cluster, error) in skipped {
-            let has_others = self.primary_files.len() + self.supporting_files.len() > before;
+            let has_others = self.always_checked_files.len() + self.config_and_registry_files.len() > before;
             let why = match error {
                 Error::NotImported { why } | Error::Unreadable { why, .. } if has_others => why,
                 error => return Err(error),
@@ -81,10 +81,10 @@ impl ValidationTargets {
     }
 
     fn add_cluster(&mut self, name: &str, imported: Imported, io: &mut Io<'_>) -> Result<(), Error> {
-        let (estate, notes) = cluster_exports::mount_imported_estate(name, imported, io)?;
-        if !self.primary_files.contains(&estate) {
+        let (estate, notes) = cluster_exports::add_estate_to_file_reader(name, imported, io)?;
+        if !self.always_checked_files.contains(&estate) {
             self.import_notes.push((estate.clone(), notes.findings_not_in_estate()));
-            self.primary_files.push(estate);
+            self.always_checked_files.push(estate);
         }
         Ok(())
     }
@@ -92,7 +92,7 @@ impl ValidationTargets {
     fn add_files(&mut self, path: &Path, must_find_file: bool, io: &mut Io<'_>) -> Result<(), Error> {
         let files = match ResolvedPath::from_path(path, io)? {
             ResolvedPath::File(name) => {
-                self.primary_files.push(name);
+                self.always_checked_files.push(name);
                 return Ok(());
             }
             ResolvedPath::Folder(files) => inputs::keep_supported_files(files, io)?,
@@ -101,11 +101,11 @@ impl ValidationTargets {
             let what = "estate, scenario, configuration file or registry export";
             return Err(Error::NothingFound { name: name_of(path), what });
         }
-        self.scanned_files.extend(files.iter().cloned());
+        self.files_found_in_folders.extend(files.iter().cloned());
         let (toml_files, artefacts): (Vec<String>, Vec<String>) =
             files.into_iter().partition(|name| inputs::has_extension(name, &["toml"]));
-        self.primary_files.extend(toml_files);
-        self.supporting_files.extend(artefacts);
+        self.always_checked_files.extend(toml_files);
+        self.config_and_registry_files.extend(artefacts);
         Ok(())
     }
 }

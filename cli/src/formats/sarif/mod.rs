@@ -21,8 +21,8 @@ const SARIF_SCHEMA_URL: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 
 /// Builds the SARIF log for all checked files.
-pub(super) fn build_log(checked: ValidationResults<'_>) -> SarifLog {
-    let rules = mentioned_rules(checked);
+pub(super) fn build_sarif_log(checked: ValidationResults<'_>) -> SarifLog {
+    let rules = reported_or_skipped_rules(checked);
     let mut results = Vec::new();
     let mut seen = BTreeMap::new();
     let mut notifications = Vec::new();
@@ -62,7 +62,7 @@ pub(super) fn build_log(checked: ValidationResults<'_>) -> SarifLog {
 }
 
 /// Returns the rules that have a finding or were skipped, sorted by code.
-fn mentioned_rules(checked: ValidationResults<'_>) -> Vec<&'static Rule> {
+fn reported_or_skipped_rules(checked: ValidationResults<'_>) -> Vec<&'static Rule> {
     let rule_codes = |report: &Report| {
         let findings = report.findings.iter().map(|finding| finding.code);
         findings.chain(report.not_checked.iter().map(|skipped| skipped.code)).collect::<Vec<_>>()
@@ -90,7 +90,8 @@ fn rule_descriptor(rule: &'static Rule) -> RuleDescriptor {
     }
 }
 
-/// Returns the first paragraph of a rule's page on one line. GitHub requires a full description.
+/// Returns the first paragraph of a rule's documentation on one line, because GitHub requires SARIF's
+/// `fullDescription`.
 fn full_description(rule: &Rule) -> String {
     let paragraph = rule.page.split("\n\n").find_map(|part| part.strip_prefix("**What it checks.**"));
     paragraph.unwrap_or(rule.summary).split_whitespace().collect::<Vec<_>>().join(" ")
@@ -182,7 +183,7 @@ fn related_locations(finding: &Finding, report: &Report) -> Vec<SarifLocation> {
 }
 
 fn physical_location(place: Option<Place>, name: &str, report: &Report) -> PhysicalLocation {
-    let Some(position) = place.map(|place| SourcePosition::from_place(place, report)) else {
+    let Some(position) = place.map(|place| SourcePosition::from_byte_span(place, report)) else {
         // GitHub requires a region in every result.
         let region = SourceRegion { start_line: 1, start_column: 1, end_line: 1, end_column: 1 };
         return PhysicalLocation { artifact_location: artifact_location(name), region: Some(region) };

@@ -1,7 +1,8 @@
 //! Describes in a sentence each cause for which a chain of calls fails.
 
 use callboard_sim::call_chain::{
-    ChainFault, FailureCause, HopProtocol, MissingTicketReason, NoKerberosReason, NtlmBlocker, Uncertainty,
+    ChainFault, FailureCause, HopProtocol, MissingTicketReason, NoKerberosReason, NtlmBlocker,
+    UnknownOutcomeReason,
 };
 use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::CipherMismatch;
@@ -13,8 +14,9 @@ use crate::text::phrases::{join_list, quoted_name};
 impl ChainDescriber<'_> {
     pub(super) fn describe_cause(self, FailureCause { hop, fault }: &FailureCause) -> String {
         let (from, to) = (display_caller(self.route, *hop), self.display_callee(*hop));
-        let about =
-            |account: &str, predicate: &str| format!("{} {predicate}.", self.account_as_subject(account));
+        let about = |account: &str, predicate: &str| {
+            format!("{} {predicate}.", self.account_as_sentence_subject(account))
+        };
         match fault {
             ChainFault::NoKerberos(reason) => self.describe_kerberos_fallback(*hop, reason),
             ChainFault::NtlmBarred(NtlmBlocker::Caller) => format!("{from} does not fall back to NTLM."),
@@ -23,8 +25,10 @@ impl ChainDescriber<'_> {
             ChainFault::NtlmBarred(NtlmBlocker::ProtectedUser) => {
                 "Protected Users cannot use NTLM.".to_owned()
             }
-            ChainFault::WrongKey { owner, key } => self.describe_wrong_key(*hop, owner, key),
-            ChainFault::NoEncryptionType { account, mismatch } => {
+            ChainFault::WrongDecryptionKey { owner, key } => {
+                self.describe_ticket_key_mismatch(*hop, owner, key)
+            }
+            ChainFault::NoCommonEncryptionType { account, mismatch } => {
                 self.describe_encryption_mismatch(account, *mismatch)
             }
             ChainFault::NotAllowedToDelegate { account, has_list: false } => {
@@ -40,26 +44,28 @@ impl ChainDescriber<'_> {
                 &format!("is allowed to delegate, but {} is not on its list", self.display_spn(*hop)),
             ),
             ChainFault::TgtWithheld { account, reason } => self.describe_withheld_tgt(account, *reason),
-            ChainFault::KerberosOnly { account, reason } => about(account, &describe_kerberos_only(reason)),
-            ChainFault::SystemAsksAsComputer { account, computer } => format!(
+            ChainFault::NoProtocolTransition { account, reason } => {
+                about(account, &describe_kerberos_only_failure(reason))
+            }
+            ChainFault::SmbUsesComputerAccount { account, computer } => format!(
                 "{from} runs as {}, but Windows requests the ticket for a share as the computer, {}.",
                 self.display_account(account),
                 self.display_account(computer)
             ),
-            ChainFault::NotForwardable => {
+            ChainFault::TicketNotForwardable => {
                 format!("The ticket of {from} is not forwardable (`kinit` without -f).")
             }
-            ChainFault::NoImpersonation => {
+            ChainFault::ClientForbidsImpersonation => {
                 format!("{from} lets {to} identify the user, but not impersonate.")
             }
-            ChainFault::Sensitive { account } => {
+            ChainFault::SensitiveAccount { account } => {
                 about(account, "is marked as sensitive and cannot be delegated")
             }
-            ChainFault::Protected { account } => {
+            ChainFault::InProtectedUsers { account } => {
                 about(account, "is in Protected Users and cannot be delegated")
             }
-            ChainFault::Disabled { account } => about(account, "is disabled"),
-            ChainFault::GroupsUnreadable { account, user } => {
+            ChainFault::AccountDisabled { account } => about(account, "is disabled"),
+            ChainFault::UserGroupsUnreadable { account, user } => {
                 let user = self.display_account(user);
                 about(
                     account,
@@ -76,14 +82,14 @@ impl ChainDescriber<'_> {
             ChainFault::NoPasswordForCredSsp => {
                 format!("CredSSP needs the password, which {from} does not have.")
             }
-            ChainFault::NotImpersonating => {
+            ChainFault::ServiceDoesNotImpersonate => {
                 format!("{from} does not impersonate its callers, so it never tries to delegate.")
             }
-            ChainFault::CalledByNodeName => {
+            ChainFault::ShareCalledByNodeName => {
                 format!("{to} exists only under the network name of its role, not under that of a node.")
             }
-            ChainFault::Uncertain(uncertainty) => self.describe_uncertainty(*hop, uncertainty),
-            ChainFault::Other(refusal) => {
+            ChainFault::Uncertain(uncertainty) => self.describe_unknown_result(*hop, uncertainty),
+            ChainFault::OtherKdcRefusal(refusal) => {
                 format!("The domain controller refuses the ticket: {}.", refusal.why)
             }
         }
@@ -101,14 +107,14 @@ impl ChainDescriber<'_> {
         }
     }
 
-    fn describe_wrong_key(self, hop: usize, owner: &str, key: &str) -> String {
+    fn describe_ticket_key_mismatch(self, hop: usize, owner: &str, key: &str) -> String {
         let (spn, to, owner, key) = (
             self.display_spn(hop),
             self.display_callee(hop),
             self.display_account(owner),
             self.display_account(key),
         );
-        let is_kernel = self.route.endpoint(hop, self.placement).decrypts_in_kernel();
+        let is_kernel = self.route.endpoint(hop, self.role_placement).decrypts_in_kernel();
         let mode = if is_kernel { " in kernel mode" } else { "" };
         format!(
             "The ticket for {spn} is encrypted for {owner}, but {to} decrypts it with the key of {key}{mode} \
@@ -127,8 +133,8 @@ impl ChainDescriber<'_> {
                 )
             }
             NoKerberosReason::CalledByIpAddress => format!("{to} is called by its IP address"),
-            NoKerberosReason::CallerOffersNtlm => "the caller offers only NTLM".to_owned(),
-            NoKerberosReason::ServiceAcceptsNtlm => format!("{to} accepts only NTLM"),
+            NoKerberosReason::CallerOffersOnlyNtlm => "the caller offers only NTLM".to_owned(),
+            NoKerberosReason::ServiceAcceptsOnlyNtlm => format!("{to} accepts only NTLM"),
             NoKerberosReason::ServiceHasNoKey => {
                 format!("{to} runs as LocalService or a local user, and has no key")
             }
@@ -144,7 +150,7 @@ impl ChainDescriber<'_> {
         };
         format!(
             "{} {reason} (KDC_ERR_ETYPE_NOSUPP). Some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON.",
-            self.account_as_subject(account)
+            self.account_as_sentence_subject(account)
         )
     }
 
@@ -159,29 +165,32 @@ impl ChainDescriber<'_> {
             }
             None => "the service before it uses constrained delegation, which passes no TGT on",
         };
-        format!("{} is trusted for unconstrained delegation, but {reason}.", self.account_as_subject(account))
+        format!(
+            "{} is trusted for unconstrained delegation, but {reason}.",
+            self.account_as_sentence_subject(account)
+        )
     }
 
-    fn describe_uncertainty(self, hop: usize, uncertainty: &Uncertainty) -> String {
+    fn describe_unknown_result(self, hop: usize, uncertainty: &UnknownOutcomeReason) -> String {
         let (from, to) = (display_caller(self.route, hop), self.display_callee(hop));
         match uncertainty {
-            Uncertainty::UndocumentedDelegation => {
+            UnknownOutcomeReason::UndocumentedDelegation => {
                 "No source says that constrained delegation works from a remote session to SQL Server, even if it is allowed.".to_owned()
             }
-            Uncertainty::KernelModeWithDomainAccount => format!(
+            UnknownOutcomeReason::KernelModeWithDomainAccount => format!(
                 "{from} runs as a domain account, and kernel mode decrypts tickets as the computer. Microsoft does not document which of the two delegates."
             ),
-            Uncertainty::DisputedShareDelegation => format!(
+            UnknownOutcomeReason::ConflictingFileShareDocs => format!(
                 "Only the account of {from} may delegate to the share, with any protocol. Microsoft's pages differ on whether the computer account must too."
             ),
-            Uncertainty::LocalAccount(account) => format!(
+            UnknownOutcomeReason::NeedsMatchingLocalAccount(account) => format!(
                 "{} is a local account. It works only if the computer of {to} has one with the same name and password.",
                 truncate_identifier(account)
             ),
-            Uncertainty::AccountNotStated(service) => {
+            UnknownOutcomeReason::AccountNotStated(service) => {
                 format!("The estate does not state the account of {}. Add its `account`.", quoted_name(service))
             }
-            Uncertainty::AccountNotRead(account) => format!(
+            UnknownOutcomeReason::AccountNotImported(account) => format!(
                 "The import did not read the account {}. Add it as [[directory.account]].",
                 self.display_account(account)
             ),
@@ -189,23 +198,23 @@ impl ChainDescriber<'_> {
     }
 
     fn display_spn(self, hop: usize) -> String {
-        let by_name = || self.route.endpoint(hop, self.placement).canonical_spn();
+        let by_name = || self.route.endpoint(hop, self.role_placement).canonical_spn();
         truncate_identifier(&self.outcome.hops[hop].spn.clone().unwrap_or_else(by_name))
     }
 
     /// Formats an account as the subject of a sentence, such as "The computer account WEB1$".
-    fn account_as_subject(self, name: &str) -> String {
+    fn account_as_sentence_subject(self, name: &str) -> String {
         let kind = if is_computer_account(self.route, name) { "computer account" } else { "account" };
         format!("The {kind} {}", self.display_account(name))
     }
 }
 
-fn describe_kerberos_only(reason: &MissingTicketReason) -> String {
+fn describe_kerberos_only_failure(reason: &MissingTicketReason) -> String {
     let reason = match reason {
-        MissingTicketReason::Ntlm(_) => "the user logged on with NTLM",
+        MissingTicketReason::CallerUsedNtlm(_) => "the user logged on with NTLM",
         MissingTicketReason::LocalCall => "a call within one computer carries none",
         MissingTicketReason::NoWindowsLogon => "the user logged on without Windows authentication",
-        MissingTicketReason::OtherAccount => "that was issued for the account of the service",
+        MissingTicketReason::IssuedForOtherAccount => "that was issued for the account of the service",
     };
     format!("may delegate with \"Kerberos only\", and has no ticket of the user: {reason}")
 }

@@ -1,4 +1,5 @@
-//! A fix as edits of the estate, so that it can be tried in the file before it is made in the domain.
+//! The fix for a chain of calls as edits of the estate file, so that it can be simulated before it is made in
+//! the domain.
 
 use callboard_sim::call_chain::{
     AccountChange, CallChange, CallRoute, ClientChange, RouteChange, ServiceChange,
@@ -20,7 +21,8 @@ pub struct EstateEditV1 {
     /// The `name` of the table to edit; null for a call. An account that the estate does not list must be
     /// added.
     pub name: Option<String>,
-    /// The number of the call in the file, from 1. Null for other tables.
+    /// The position of the edited `call` table among the estate's calls, from 1. Null if another kind of
+    /// table is edited.
     pub number: Option<usize>,
     /// The estate key whose value changes.
     pub key: &'static str,
@@ -72,10 +74,10 @@ fn account_edit(account: &Account, change: &AccountChange) -> (Key, Value) {
             (Key::AllowedToDelegateTo, json!(account.allowed_to_delegate_to))
         }
         AccountChange::AcceptDelegationFrom(_) => (Key::AllowedToAct, json!(account.allowed_to_act)),
-        AccountChange::AllowAnyProtocol
+        AccountChange::AllowProtocolTransition
         | AccountChange::TrustForDelegation
-        | AccountChange::ClearUnconstrained
-        | AccountChange::ClearSensitive
+        | AccountChange::DisableUnconstrainedDelegation
+        | AccountChange::ClearSensitiveFlag
         | AccountChange::Enable => {
             let flags = UserAccountControl::NAMED.into_iter();
             let stated = flags.filter(|(_, flag)| account.flags.has(*flag) && !default.flags.has(*flag));
@@ -105,13 +107,13 @@ fn call_edits(route: &CallRoute, change: &CallChange) -> Vec<(Key, Value)> {
     let acts_as = |word: &str, login: Value| vec![(Key::CallAs, json!(word)), (Key::CallLogin, login)];
     match change {
         CallChange::UseHost(host) => vec![(Key::CallHost, json!(host)), (Key::CnameOf, Value::Null)],
-        CallChange::UseARecord => vec![(Key::CnameOf, Value::Null)],
+        CallChange::UseDnsARecord => vec![(Key::CnameOf, Value::Null)],
         CallChange::IncludePortInSpn => vec![(Key::IncludePortInSpn, json!(true))],
-        CallChange::Authenticate(protocol) => vec![(Key::OfferedAuthentication, json!(protocol.name()))],
-        CallChange::ActAs(CallAccount::Caller) => acts_as("caller", Value::Null),
-        CallChange::ActAs(CallAccount::Service) => acts_as("service", Value::Null),
-        CallChange::ActAs(CallAccount::SqlLogin(login)) => acts_as("stored-login", json!(login)),
-        CallChange::ActAs(CallAccount::WindowsLogin(identity)) => {
+        CallChange::SetAuthentication(protocol) => vec![(Key::OfferedAuthentication, json!(protocol.name()))],
+        CallChange::ConnectAsAccount(CallAccount::OriginalCaller) => acts_as("caller", Value::Null),
+        CallChange::ConnectAsAccount(CallAccount::OwnServiceAccount) => acts_as("service", Value::Null),
+        CallChange::ConnectAsAccount(CallAccount::SqlLogin(login)) => acts_as("stored-login", json!(login)),
+        CallChange::ConnectAsAccount(CallAccount::WindowsLogin(identity)) => {
             acts_as("stored-login", json!(format_identity(route, identity)))
         }
     }
@@ -119,7 +121,7 @@ fn call_edits(route: &CallRoute, change: &CallChange) -> Vec<(Key, Value)> {
 
 fn client_edit(change: &ClientChange) -> (Key, Value) {
     match change {
-        ClientChange::RequestForwardable => (Key::Forwardable, json!(true)),
+        ClientChange::RequestForwardableTickets => (Key::Forwardable, json!(true)),
         ClientChange::SetTgtForwarding(forwarding) => (Key::ForwardsTicket, json!(forwarding.name())),
         ClientChange::AllowImpersonationLevel(level) => {
             (Key::ImpersonationLevel, json!(impersonation_level_name(*level)))
@@ -136,12 +138,12 @@ pub(super) fn impersonation_level_name(level: ImpersonationLevel) -> &'static st
     }
 }
 
-/// Formats the account that a fix proposes as an estate states it: a domain account, or else
-/// `NetworkService`.
+/// Formats the service account that a fix proposes in the notation of the estate file: a domain account, or
+/// else `NetworkService`.
 fn format_identity(route: &CallRoute, identity: &ProcessIdentity) -> String {
     match identity {
-        ProcessIdentity::Domain { name, domain: Some(domain) } => format!(r"{domain}\{name}"),
-        ProcessIdentity::Domain { name, domain: None } => route.qualified_account_name(name),
+        ProcessIdentity::DomainAccount { name, domain: Some(domain) } => format!(r"{domain}\{name}"),
+        ProcessIdentity::DomainAccount { name, domain: None } => route.qualified_account_name(name),
         _ => "NetworkService".to_owned(),
     }
 }

@@ -1,4 +1,5 @@
-//! The fixes of a chain, with their side effects and what to do afterwards.
+//! The fixes for a broken chain of calls (client to service to service), with their side effects and the
+//! restarts that they need.
 
 use callboard_sim::call_chain::{
     AccountChange, CallRoute, ChainAnswer, Endpoint, Fix, FixApproach, RouteChange,
@@ -53,24 +54,24 @@ pub struct FixStepV1 {
 
 impl ChainFixV1 {
     pub(super) fn from_fix(answer: &ChainAnswer, fix: &Fix) -> ChainFixV1 {
-        let target = FixedChain { route: &fix.route, placement: &answer.placement };
+        let target = ChainWithFix { route: &fix.fixed_route, role_placement: &answer.role_placement };
         let steps: Vec<FixStepV1> =
-            fix.changes.chunk_by(is_same_step).map(|changes| target.describe_step(changes)).collect();
+            fix.changes.chunk_by(belong_to_same_step).map(|changes| target.describe_step(changes)).collect();
         let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
         ChainFixV1 {
             change: steps.iter().map(|step| step.change.as_str()).collect::<Vec<_>>().join(" "),
             powershell: (!commands.is_empty()).then(|| commands.join("\n")),
             verdict: fix.outcome.verdict.name(),
-            arrives_as: fix.outcome.arrives_as().map(str::to_owned),
+            arrives_as: fix.outcome.account_at_last_service().map(str::to_owned),
             weakens_security: fix.approach.weakens_security(),
             cautions: target
                 .describe_remoting_conflict(&fix.changes)
                 .into_iter()
                 .chain(describe_risks(fix))
                 .collect(),
-            afterwards: target.describe_follow_up(&fix.changes),
-            breaks: fix.broken_chains.clone(),
-            edits: edits::estate_edits(&fix.route, &fix.changes),
+            afterwards: target.describe_restarts_and_purges(&fix.changes),
+            breaks: fix.newly_broken_chains.clone(),
+            edits: edits::estate_edits(&fix.fixed_route, &fix.changes),
             steps,
         }
     }
@@ -78,7 +79,7 @@ impl ChainFixV1 {
 
 /// Returns true if two changes make the same kind of SPN change to one account, so that all spellings of an
 /// SPN are handled in one step.
-fn is_same_step(first: &RouteChange, second: &RouteChange) -> bool {
+fn belong_to_same_step(first: &RouteChange, second: &RouteChange) -> bool {
     use AccountChange::{AddSpn, AllowDelegationTo, RemoveSpn};
     let (RouteChange::Account(one, first), RouteChange::Account(other, second)) = (first, second) else {
         return false;
@@ -97,33 +98,36 @@ fn describe_risks(fix: &Fix) -> Vec<String> {
         FixApproach::ProtocolTransition => {
             Some("With any protocol, that account can act as any user there, without a logon.")
         }
-        FixApproach::ForwardTgt | FixApproach::Unconstrained => {
+        FixApproach::ForwardTgt | FixApproach::UnconstrainedDelegation => {
             Some("This weakens security: the server gets each user's TGT, and can use it anywhere.")
         }
         FixApproach::CredSsp => Some("This weakens security: the server gets the user's password."),
         FixApproach::AllowRc4 => {
             Some("This weakens security: the password can be cracked from an RC4 ticket.")
         }
-        FixApproach::RemoveProtection => Some("This weakens security: the account loses a protection."),
+        FixApproach::RemoveAccountProtection => {
+            Some("This weakens security: the account loses a protection.")
+        }
         _ if fix.outcome.uses_forwarded_tgt() => Some(
             "The chain then relies on the unconstrained delegation that is already set. A list is safer.",
         ),
         _ => None,
     };
-    let broken = fix.broken_chains.iter().map(|names| format_chain_path(names.iter().map(String::as_str)));
+    let broken =
+        fix.newly_broken_chains.iter().map(|names| format_chain_path(names.iter().map(String::as_str)));
     let breaks =
-        (!fix.broken_chains.is_empty()).then(|| format!("This breaks {}.", join_list(broken, "and")));
+        (!fix.newly_broken_chains.is_empty()).then(|| format!("This breaks {}.", join_list(broken, "and")));
     risk.map(str::to_owned).into_iter().chain(breaks).collect()
 }
 
 /// A chain of calls with a fix applied, for describing the fix's steps.
 #[derive(Clone, Copy)]
-pub(super) struct FixedChain<'a> {
+pub(super) struct ChainWithFix<'a> {
     pub(super) route: &'a CallRoute,
-    placement: &'a RolePlacement,
+    role_placement: &'a RolePlacement,
 }
 
-impl<'a> FixedChain<'a> {
+impl<'a> ChainWithFix<'a> {
     /// Returns a warning if the fix registers a computer's `HTTP` SPN for another account. PowerShell
     /// remoting asks for that same SPN, whether or not the estate lists it (`chains:C-41`).
     fn describe_remoting_conflict(self, changes: &[RouteChange]) -> Option<String> {
@@ -145,7 +149,7 @@ impl<'a> FixedChain<'a> {
 
     /// Describes the restarts and ticket purges that a fix needs, because tickets and refusals are cached
     /// (`chains:C-08`).
-    fn describe_follow_up(self, changes: &[RouteChange]) -> Option<String> {
+    fn describe_restarts_and_purges(self, changes: &[RouteChange]) -> Option<String> {
         let in_directory = changes.iter().any(|change| matches!(change, RouteChange::Account(..)));
         let is_changed = |account: &str| {
             changes.iter().any(|change| match change {
@@ -169,7 +173,7 @@ impl<'a> FixedChain<'a> {
                 _ => false,
             });
             if needs_restart || in_directory && !is_last {
-                let part = endpoint.type_info().restart_scope.map(|part| format!("{part} of "));
+                let part = endpoint.type_info().part_to_restart.map(|part| format!("{part} of "));
                 restarted.push(part.unwrap_or_default() + &quoted_name(&leg.service.name));
             }
         }
@@ -187,6 +191,6 @@ impl<'a> FixedChain<'a> {
     }
 
     pub(super) fn hop_endpoint(self, hop: usize) -> Endpoint<'a> {
-        self.route.endpoint(hop, self.placement)
+        self.route.endpoint(hop, self.role_placement)
     }
 }

@@ -1,4 +1,5 @@
-//! The `chains` of `hops/1`: the typed results of `call_chain`, with their sentences and commands.
+//! The `chains` field of `hops/1`: the authentication result of each chain of calls (client to service to
+//! service), with explanations and fixes.
 
 mod causes;
 mod edits;
@@ -20,7 +21,7 @@ use serde::Serialize;
 pub use edits::EstateEditV1;
 pub use fixes::{ChainFixV1, FixStepV1};
 
-use super::hops::{StepV1, exchange_to_json};
+use super::hops::{StepV1, protocol_exchange_to_json};
 use wording::ChainDescriber;
 
 /// The result of one chain of calls from a client through services, for one placement of its roles.
@@ -28,8 +29,8 @@ use wording::ChainDescriber;
 pub struct ChainV1 {
     /// The names of the chain's client and services, in call order.
     pub path: Vec<String>,
-    /// The owner node of each role in the first placement that has this result; the stated placement is tried
-    /// first. Null if the chain uses no role.
+    /// The owner node of each role, in the first assignment of roles to nodes that has this result; the
+    /// estate's own is tried first. Null if the chain uses no role.
     pub placement: Option<BTreeMap<String, String>>,
     /// Whether the roles are on other nodes than the estate states.
     pub after_failover: bool,
@@ -38,7 +39,8 @@ pub struct ChainV1 {
     pub verdict: &'static str,
     /// The number of the first call that is refused or arrives as ANONYMOUS LOGON, from 1.
     pub failing_hop: Option<usize>,
-    /// The number of the first call that needs a fix, which can precede the failing one.
+    /// The number of the first call in the chain that needs a configuration fix. It can precede the call that
+    /// fails.
     pub cause_hop: Option<usize>,
     /// The chain's result in one sentence.
     pub summary: String,
@@ -52,7 +54,7 @@ pub struct ChainV1 {
     pub message: Option<String>,
     /// Changes that make the chain work, each simulated, the safest first.
     pub fixes: Vec<ChainFixV1>,
-    /// Whether the search for fixes was skipped, because too many chains need one.
+    /// Whether the search for fixes was skipped, because too many chains of calls are broken.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fixes_omitted: bool,
     /// The default settings that callboard assumed, and that decide the chain's result.
@@ -61,7 +63,7 @@ pub struct ChainV1 {
     /// options.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before: Option<ChainBaselineV1>,
-    /// The chain's verdict as an enum, for code that evaluates it.
+    /// The authentication result of the chain of calls as an enum, for code that evaluates it.
     #[serde(skip)]
     pub(crate) arrival: ChainVerdict,
     /// Whether the verdict is `anonymous`, and the called service opens no session for an anonymous caller.
@@ -69,7 +71,7 @@ pub struct ChainV1 {
     pub(crate) opens_no_session: bool,
 }
 
-/// One call of a chain.
+/// One call, from a client or service to the next service, in a chain of calls.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ChainHopV1 {
     /// The client or service that makes the call.
@@ -98,7 +100,7 @@ pub struct ChainHopV1 {
     pub steps: Vec<StepV1>,
 }
 
-/// The result of a chain before a change to the domain.
+/// The result of a chain of calls without the domain change that `--kdc-update` or `--ntlm` simulates.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "ChainBeforeV1")]
 pub struct ChainBaselineV1 {
@@ -106,9 +108,9 @@ pub struct ChainBaselineV1 {
     pub verdict: &'static str,
     /// The authentication protocol of each call before the domain change.
     pub protocols: Vec<&'static str>,
-    /// Whether the change alters the verdict or a protocol.
+    /// Whether the simulated domain change alters the chain's verdict or the protocol of a call.
     pub changes: bool,
-    /// The chain's verdict as an enum, for code that evaluates it.
+    /// The chain's authentication result before the domain change as an enum, for code that evaluates it.
     #[serde(skip)]
     pub(crate) arrival: ChainVerdict,
 }
@@ -124,9 +126,9 @@ pub struct BrokenChainV1 {
 }
 
 impl BrokenChainV1 {
-    pub(super) fn from_break(
+    pub(super) fn from_broken_chain(
         estate: &Estate,
-        CallChainBreak { change, faults }: &CallChainBreak,
+        CallChainBreak { regression: change, causing_faults: faults }: &CallChainBreak,
     ) -> BrokenChainV1 {
         let chain = ChainV1::from_outcome(estate, &change.route, &change.placement, &change.outcome);
         BrokenChainV1 {
@@ -139,15 +141,15 @@ impl BrokenChainV1 {
 impl ChainV1 {
     /// Converts the result of a chain of calls to JSON, with its sentences and fixes.
     pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
-        let ChainAnswer { route, placement, outcome, .. } = answer;
+        let ChainAnswer { route, role_placement: placement, outcome, .. } = answer;
         let before = answer.baseline_outcome.as_ref().map(|before| ChainBaselineV1 {
             verdict: before.verdict.name(),
             protocols: before.hops.iter().map(|hop| hop.protocol.name()).collect(),
-            changes: !before.behaves_like(outcome),
+            changes: !before.same_verdict_and_protocols(outcome),
             arrival: before.verdict,
         });
         ChainV1 {
-            after_failover: !answer.is_stated,
+            after_failover: !answer.is_stated_placement,
             fixes: answer.fixes.iter().flatten().map(|fix| ChainFixV1::from_fix(answer, fix)).collect(),
             fixes_omitted: answer.fixes.is_none(),
             before,
@@ -162,7 +164,7 @@ impl ChainV1 {
         placement: &RolePlacement,
         outcome: &CallChainOutcome,
     ) -> ChainV1 {
-        let wording = ChainDescriber { route, placement, outcome };
+        let wording = ChainDescriber { route, role_placement: placement, outcome };
         let owners = placement.0.iter();
         let owners = owners.map(|(role, node)| {
             (estate.groups[*role].name.clone(), estate.cluster.nodes[*node].name.clone())
@@ -175,10 +177,10 @@ impl ChainV1 {
             spn: hop.spn.clone(),
             protocol: hop.protocol.name(),
             local: hop.is_local,
-            delegation: hop.mechanism.map(Mechanism::name),
-            arrives_as: hop.arrives_as.clone(),
-            rules: hop.rules.clone(),
-            steps: hop.steps.iter().map(exchange_to_json).collect(),
+            delegation: hop.delegation_mechanism.map(Mechanism::name),
+            arrives_as: hop.authenticated_account.clone(),
+            rules: hop.rule_ids.clone(),
+            steps: hop.auth_steps.iter().map(protocol_exchange_to_json).collect(),
         };
         ChainV1 {
             path: route.path().map(str::to_owned).collect(),
@@ -186,17 +188,17 @@ impl ChainV1 {
             after_failover: false,
             verdict: outcome.verdict.name(),
             failing_hop: outcome.failing_hop().map(|index| index + 1),
-            cause_hop: outcome.cause_hop().map(|index| index + 1),
+            cause_hop: outcome.first_hop_to_repair().map(|index| index + 1),
             summary: wording.summarize_outcome(),
-            causes: outcome.causes.iter().map(|cause| wording.describe_cause(cause)).collect(),
+            causes: outcome.failure_causes.iter().map(|cause| wording.describe_cause(cause)).collect(),
             hops: outcome.hops.iter().enumerate().map(hop).collect(),
-            message: outcome.message.clone(),
+            message: outcome.error_message.clone(),
             fixes: Vec::new(),
             fixes_omitted: false,
             assumed: outcome.assumptions.iter().map(|one| wording.describe_assumption(one)).collect(),
             before: None,
             arrival: outcome.verdict,
-            opens_no_session: wording.opens_no_session(),
+            opens_no_session: wording.rejects_anonymous_session(),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The sentence and the commands for each change of a fix.
+//! Describes each configuration change that fixes a chain of calls, as a sentence and as PowerShell commands.
 
 use callboard_sim::call_chain::{
     AccountChange, CallChange, ClientChange, Endpoint, RouteChange, ServiceChange,
@@ -11,16 +11,16 @@ use callboard_sim::model::call::{Authentication, CallAccount, ProcessIdentity};
 use callboard_sim::model::service_type::ServiceType;
 
 use super::edits;
-use super::fixes::{FixStepV1, FixedChain};
+use super::fixes::{ChainWithFix, FixStepV1};
 use super::wording::{display_caller, format_account, truncate_identifier};
 use crate::text::phrases::{display_host, join_list, quoted_name};
-use crate::text::powershell::{escape_comment, pasted_literal as literal};
+use crate::text::powershell::{escape_comment, string_literal_for_console as literal};
 
 /// The well-known SID of Windows Authorization Access Group, whose name depends on the language of the
 /// domain.
 const AUTHORIZATION_ACCESS_GROUP_SID: &str = "S-1-5-32-560";
 
-impl<'a> FixedChain<'a> {
+impl<'a> ChainWithFix<'a> {
     /// Describes one step of a fix, with its commands. All changes must be of one kind and to one object.
     pub(super) fn describe_step(self, changes: &[RouteChange]) -> FixStepV1 {
         match &changes[0] {
@@ -39,7 +39,7 @@ impl<'a> FixedChain<'a> {
                 )
             }
             RouteChange::Call(position, change) => {
-                let hop = self.route.legs.iter().position(|leg| leg.call.position == *position);
+                let hop = self.route.legs.iter().position(|leg| leg.call.index_in_file == *position);
                 self.describe_call_change(hop.expect("a fix changes its own chain"), change)
             }
             RouteChange::Client(client, change) => {
@@ -67,22 +67,22 @@ impl<'a> FixedChain<'a> {
                 spns.iter().map(|spn| format!("{set} -Add @{{ 'msDS-AllowedToDelegateTo' = {} }}", literal(spn))),
             ),
             AccountChange::AcceptDelegationFrom(other) => {
-                const LIST: &str = "PrincipalsAllowedToDelegateToAccount";
+                const RBCD_PROPERTY: &str = "PrincipalsAllowedToDelegateToAccount";
                 let from = format_account(self.route, other);
                 let commands = [
-                    format!("$allowed = @(({get} -Properties {LIST}).{LIST})"),
-                    format!("{set} -{LIST} ($allowed + ({}).DistinguishedName)", self.directory_cmdlet("Get", other)),
+                    format!("$allowed = @(({get} -Properties {RBCD_PROPERTY}).{RBCD_PROPERTY})"),
+                    format!("{set} -{RBCD_PROPERTY} ($allowed + ({}).DistinguishedName)", self.directory_cmdlet("Get", other)),
                 ];
                 new_fix_step(format!("Let {who} accept delegation from {from} (resource-based)."), commands)
             }
-            AccountChange::AllowAnyProtocol => new_fix_step(
+            AccountChange::AllowProtocolTransition => new_fix_step(
                 format!("Allow {who} to use any protocol (protocol transition)."),
                 control("-TrustedToAuthForDelegation $true"),
             ),
             AccountChange::TrustForDelegation => {
                 new_fix_step(format!("Trust {who} for unconstrained delegation."), control("-TrustedForDelegation $true"))
             }
-            AccountChange::ClearUnconstrained => new_fix_step(
+            AccountChange::DisableUnconstrainedDelegation => new_fix_step(
                 format!("Turn off unconstrained delegation for {who}. Every other server that it delegates to then needs an entry on its list."),
                 control("-TrustedForDelegation $false"),
             ),
@@ -90,7 +90,7 @@ impl<'a> FixedChain<'a> {
                 format!("Add {who} to {AUTHORIZATION_ACCESS_GROUP}."),
                 [format!("Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members {identity}")],
             ),
-            AccountChange::ClearSensitive => new_fix_step(
+            AccountChange::ClearSensitiveFlag => new_fix_step(
                 format!("Clear \"Account is sensitive and cannot be delegated\" for {who}."),
                 control("-AccountNotDelegated $false"),
             ),
@@ -140,7 +140,7 @@ impl<'a> FixedChain<'a> {
             ServiceChange::UseAppPoolCredentials => format!(
                 "Set useAppPoolCredentials to True for {service} (IIS Manager, Configuration Editor, windowsAuthentication)."
             ),
-            ServiceChange::RunAs(ProcessIdentity::Domain { name, .. }) => {
+            ServiceChange::RunAs(ProcessIdentity::DomainAccount { name, .. }) => {
                 format!("Run {service} as {} on every node.", format_account(self.route, name))
             }
             ServiceChange::RunAs(_) => format!("Run {service} as NETWORK SERVICE or a virtual account."),
@@ -157,7 +157,7 @@ impl<'a> FixedChain<'a> {
             CallChange::UseHost(new) => {
                 format!("Let {from} call {service} as {} (an A record in DNS).", truncate_identifier(new))
             }
-            CallChange::UseARecord => format!(
+            CallChange::UseDnsARecord => format!(
                 "Replace the CNAME {} with an A record in DNS, so that {from} asks for the SPN of that name. Run ipconfig /flushdns on {}.",
                 truncate_identifier(&to.called_host(&self.route.legs[hop].call)),
                 display_host(self.calling_computer(hop))
@@ -172,7 +172,7 @@ impl<'a> FixedChain<'a> {
                     [place, command],
                 );
             }
-            CallChange::Authenticate(Authentication::CredSsp) => {
+            CallChange::SetAuthentication(Authentication::CredSsp) => {
                 let commands = [
                     on(to.computer),
                     "Enable-WSManCredSSP -Role Server -Force".to_owned(),
@@ -186,8 +186,8 @@ impl<'a> FixedChain<'a> {
                     commands,
                 );
             }
-            CallChange::Authenticate(_) => format!("Let {from} use Negotiate for {service}."),
-            CallChange::ActAs(CallAccount::Caller) => {
+            CallChange::SetAuthentication(_) => format!("Let {from} use Negotiate for {service}."),
+            CallChange::ConnectAsAccount(CallAccount::OriginalCaller) => {
                 let caller = hop.checked_sub(1).map(|before| self.hop_endpoint(before).service.service_type);
                 let how = match caller {
                     Some(ServiceType::AspNetCore) => ": wrap the call in WindowsIdentity.RunImpersonated",
@@ -195,13 +195,13 @@ impl<'a> FixedChain<'a> {
                 };
                 format!("Let {from} impersonate its caller when it calls {service}{how}.")
             }
-            CallChange::ActAs(CallAccount::Service) => {
+            CallChange::ConnectAsAccount(CallAccount::OwnServiceAccount) => {
                 format!("Let {from} call {service} with its own account, and give that account access.")
             }
-            CallChange::ActAs(CallAccount::SqlLogin(_)) => {
+            CallChange::ConnectAsAccount(CallAccount::SqlLogin(_)) => {
                 format!("Create a SQL login on {service}, and let {from} use it.")
             }
-            CallChange::ActAs(CallAccount::WindowsLogin(_)) => {
+            CallChange::ConnectAsAccount(CallAccount::WindowsLogin(_)) => {
                 format!(
                     "Give {from} the credentials of an account that has access to {service} (in PowerShell, -Credential)."
                 )
@@ -221,7 +221,9 @@ fn new_fix_step(change: String, commands: impl IntoIterator<Item = String>) -> F
 
 fn describe_client_change(client: &str, change: &ClientChange) -> String {
     match change {
-        ClientChange::RequestForwardable => format!("Let {client} ask for a forwardable ticket (kinit -f)."),
+        ClientChange::RequestForwardableTickets => {
+            format!("Let {client} ask for a forwardable ticket (kinit -f).")
+        }
         ClientChange::SetTgtForwarding(TgtForwarding::Never) => {
             format!("Turn off the delegation switch of {client}, so that the TGT stays on the client.")
         }

@@ -45,7 +45,7 @@ pub(super) fn display_caller(route: &CallRoute, hop: usize) -> String {
 #[derive(Clone, Copy)]
 pub(super) struct ChainDescriber<'a> {
     pub(super) route: &'a CallRoute,
-    pub(super) placement: &'a RolePlacement,
+    pub(super) role_placement: &'a RolePlacement,
     pub(super) outcome: &'a CallChainOutcome,
 }
 
@@ -55,16 +55,19 @@ impl ChainDescriber<'_> {
         let (client, end) = (display_caller(self.route, 0), self.display_callee(last));
         let at = self.outcome.stopped_at_hop.unwrap_or(last);
         let (from, to) = (display_caller(self.route, at), self.display_callee(at));
-        let arrival = truncate_identifier(self.outcome.hops[at].arrives_as.as_deref().unwrap_or_default());
-        let is_service_anonymous =
-            matches!(self.outcome.causes[..], [FailureCause { fault: ChainFault::NoDomainIdentity, .. }]);
+        let arrival =
+            truncate_identifier(self.outcome.hops[at].authenticated_account.as_deref().unwrap_or_default());
+        let is_service_anonymous = matches!(
+            self.outcome.failure_causes[..],
+            [FailureCause { fault: ChainFault::NoDomainIdentity, .. }]
+        );
         match self.outcome.verdict {
             ChainVerdict::AsUser => format!("{client} reaches {end} as {arrival}."),
             ChainVerdict::AsService => {
                 format!("{client} reaches {end} as {arrival}, the account of a service, not as the user.")
             }
             ChainVerdict::AsStoredLogin => format!("{client} reaches {end} as {arrival}, a stored login."),
-            ChainVerdict::Anonymous if self.opens_no_session() => {
+            ChainVerdict::Anonymous if self.rejects_anonymous_session() => {
                 let reason = match is_service_anonymous {
                     true => "has no credentials for the network",
                     false => "cannot pass the user's credentials on (double hop)",
@@ -87,15 +90,16 @@ impl ChainDescriber<'_> {
         }
     }
 
-    /// Returns true if the verdict is `anonymous`, but the called service never sees ANONYMOUS LOGON.
-    pub(super) fn opens_no_session(self) -> bool {
+    /// Returns whether a call without credentials ends at a service that rejects it outright, instead of
+    /// reporting a login by ANONYMOUS LOGON as SQL Server does.
+    pub(super) fn rejects_anonymous_session(self) -> bool {
         let sees_it = |hop: usize| self.route.legs[hop].service.service_type.row().sees_anonymous_logon;
         self.outcome.verdict == ChainVerdict::Anonymous && !self.outcome.stopped_at_hop.is_some_and(sees_it)
     }
 
     pub(super) fn describe_assumption(self, assumption: &ChainAssumption) -> String {
         match assumption {
-            ChainAssumption::Impersonates(service) => {
+            ChainAssumption::ServiceImpersonates(service) => {
                 format!("{} impersonates its callers", quoted_name(service))
             }
             ChainAssumption::DoesNotImpersonate(service) => {
@@ -110,13 +114,13 @@ impl ChainDescriber<'_> {
                     quoted_name(service)
                 )
             }
-            ChainAssumption::KernelMode(service) => {
+            ChainAssumption::IisKernelModeAuth(service) => {
                 format!("{} uses kernel mode without useAppPoolCredentials", quoted_name(service))
             }
-            ChainAssumption::HasSpns { account, service } => {
+            ChainAssumption::AccountHasServiceSpns { account, service } => {
                 format!("{} has the SPNs of {}", self.display_account(account), quoted_name(service))
             }
-            ChainAssumption::NoFurtherSpns(account) => {
+            ChainAssumption::OnlyDefaultSpns(account) => {
                 format!("nobody has added an SPN to {}", self.display_account(account))
             }
             ChainAssumption::NoDelegationSettings(account) => {
@@ -132,22 +136,22 @@ impl ChainDescriber<'_> {
                     quoted_name(service)
                 )
             }
-            ChainAssumption::TrustedHost(address) => {
+            ChainAssumption::InWinRmTrustedHosts(address) => {
                 format!("{} is in TrustedHosts, or HTTPS is used", display_host(address))
             }
             ChainAssumption::LoopbackAllowed(alias) => {
                 format!("{} is in BackConnectionHostNames", display_host(alias))
             }
-            ChainAssumption::BrowserService(spn) => {
+            ChainAssumption::SqlBrowserReachable(spn) => {
                 format!("{} of the browser service is registered and allowed too", truncate_identifier(spn))
             }
             ChainAssumption::NewestKdcUpdate => {
                 format!("the domain controllers have the update of {}", KdcUpdate::NEWEST)
             }
-            ChainAssumption::OneDomain => {
+            ChainAssumption::AccountsInOneDomain => {
                 "all accounts are in one domain, because trusts are not simulated".to_owned()
             }
-            ChainAssumption::ShortNames => {
+            ChainAssumption::ShortHostNamesInSpns => {
                 "SPNs have short host names, because `directory.domain` is not set".to_owned()
             }
         }

@@ -5,16 +5,18 @@ pub mod table;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// Microsoft's table of trade-offs between SSIS placements, with simulated values.
+/// Microsoft's table of trade-offs between running SSIS in the SQL Server role and elsewhere, filled with
+/// simulated values.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ComparisonV1 {
     /// The format identifier, always `comparison/1`.
     pub schema: &'static str,
-    /// The estate of each column.
+    /// The compared estates, one for each column of the table.
     pub estates: ColumnsV1<EstateV1>,
     /// Caveats that apply to the whole table.
     pub notes: Vec<String>,
-    /// The five rows of Microsoft's table of trade-offs between SSIS placements.
+    /// The five rows of Microsoft's table of trade-offs between running SSIS in the SQL Server role and
+    /// elsewhere.
     pub rows: Vec<RowV1>,
     /// The topics that the simulation does not cover.
     pub not_modelled: Vec<&'static str>,
@@ -45,7 +47,7 @@ pub struct EstateV1 {
     pub measured: String,
 }
 
-/// One criterion of the trade-off table.
+/// One row of the table that compares where SSIS runs: a criterion, measured for each estate.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RowV1 {
     /// The row's number in Microsoft's table, from 1.
@@ -55,26 +57,26 @@ pub struct RowV1 {
     /// The measurement for each estate.
     #[serde(flatten)]
     pub cells: ColumnsV1<CellV1>,
-    /// The conditions of all cells, each with the name of its column.
+    /// The sentences on when each value of this row applies, each with the name of its column.
     pub conditions: Vec<String>,
 }
 
 /// The measurement of one criterion for one estate.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct CellV1 {
-    /// The main result, measured before any node is lost.
+    /// The main measured value of the table cell, taken before any node is lost.
     pub value: ValueV1,
     /// The unit of `value`: `verdict`, `% beyond capacity`, `bytes` or `ms` (of simulated time).
     pub unit: &'static str,
     /// Whether the value depends on assumed figures.
     pub assumed: bool,
-    /// A sentence that explains the value.
+    /// A sentence that explains the measured value of the table cell.
     pub detail: String,
     /// Sentences on when the value applies, and which of its preconditions are met or missing.
     pub conditions: Vec<String>,
-    /// The inputs of the measurement.
+    /// The settings and assumed values that the cell's measurement depends on.
     pub inputs: Vec<InputV1>,
-    /// The individual measurements behind the value.
+    /// The individual measurements behind the cell's value, such as one for each node or client.
     pub parts: Vec<PartV1>,
 }
 
@@ -82,7 +84,7 @@ pub struct CellV1 {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum ValueV1 {
-    /// A number in the accompanying unit.
+    /// A number, in the unit that the neighboring `unit` field names.
     Number(u64),
     /// A keyword or short phrase, such as `allowed`.
     Word(String),
@@ -91,15 +93,15 @@ pub enum ValueV1 {
 /// An input value that a measurement depends on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct InputV1 {
-    /// The name of the input.
+    /// The name of the setting or assumed value that the measurement depends on.
     pub name: String,
-    /// The value, with its unit.
+    /// The setting or assumed value as text, with its unit.
     pub value: String,
     /// Whether callboard assumed the value because the estate does not state it.
     pub assumed: bool,
 }
 
-/// One of the individual measurements behind a cell.
+/// One of the individual measurements behind a cell of the comparison table, such as the load of one node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct PartV1 {
     /// The situation that was measured: `before` (normal operation), or a fault or action.
@@ -112,7 +114,7 @@ pub struct PartV1 {
     pub unit: &'static str,
     /// The capacity that `value` is compared with, if it is known.
     pub of: Option<u64>,
-    /// A phrase that explains the value.
+    /// A phrase that explains this measurement.
     pub detail: String,
 }
 

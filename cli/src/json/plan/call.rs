@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 type NamedArgument = (Cow<'static, str>, PowerShellArgument);
 
-/// The form that the arguments of a PowerShell call have in JSON.
+/// The arguments of a PowerShell call as they appear in JSON: a map from parameter name to value.
 type ArgumentsByName = BTreeMap<String, PowerShellArgument>;
 
 /// A call of a cmdlet, or of a function of the change script.

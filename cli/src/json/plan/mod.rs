@@ -23,15 +23,16 @@ pub(crate) struct PlanV1 {
     pub(crate) version: &'static str,
     /// The hash that a reviewer approves: the SHA-256 of all other fields except `answer`.
     pub(crate) hash: String,
-    /// The SHA-256 of the plan's `answer` without its `to_do`. Missing before 0.1.2.
+    /// The SHA-256 of the plan's short answer (`answer`), without the advice in `to_do`. Missing before
+    /// callboard 0.1.2.
     #[schemars(default)]
     pub(crate) answer_hash: String,
     pub(crate) title: String,
     pub(crate) lineage: ClusterIdentityV1,
     pub(crate) engine: PowerShellEngineV1,
-    pub(crate) gate: GateV1,
+    pub(crate) gate: PlanSafetyGateV1,
     pub(crate) interruptions: Vec<PlanInterruptionV1>,
-    /// Problems that the plan introduces, but that do not close the gate.
+    /// Problems that the plan introduces, but that do not prevent it from being run.
     pub(crate) warnings: Vec<PlanWarningV1>,
     /// Errors of the current estate that the plan does not fix.
     pub(crate) older_errors: Vec<PlanWarningV1>,
@@ -75,20 +76,22 @@ pub(crate) struct PowerShellEngineV1 {
 
 /// The safety check that decides whether the plan may be run.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct GateV1 {
+#[schemars(rename = "GateV1")]
+pub(crate) struct PlanSafetyGateV1 {
     /// Whether the plan may be run.
     pub(crate) open: bool,
-    /// Current values that are missing from the estate, each with the command that reads it. An override
-    /// cannot accept these.
+    /// Current settings that are missing from the estate, each with the command that reads it. They block the
+    /// plan, even with `--override`.
     pub(crate) unread: Vec<String>,
-    /// The reasons why the script would not reach the desired estate. An override cannot accept these.
+    /// The reasons why the script would not reach the desired estate. They block the plan, even with
+    /// `--override`.
     pub(crate) obstacles: Vec<String>,
-    /// Harmful effects that close the gate, unless there is an override.
+    /// Harmful effects of the plan, which block it unless `--override` accepts them.
     pub(crate) objections: Vec<String>,
-    /// The reasons in `unread`, `obstacles` and `objections`, as structured data.
+    /// Everything that blocks the plan (`unread`, `obstacles` and `objections`), as structured data.
     #[schemars(default)]
     pub(crate) reasons: Vec<GateReasonV1>,
-    /// The reason given with `--override` for accepting the objections.
+    /// The reason given with `--override` for running the plan despite its harmful effects.
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,
 }
@@ -166,7 +169,7 @@ pub(crate) struct ScriptConditionV1 {
 pub(crate) struct ProcedurePhaseV1 {
     pub(crate) name: &'static str,
     pub(crate) documented: &'static [&'static str],
-    /// The numbers of the phase's steps, or `done before`, or `missing`.
+    /// The numbers of the plan's steps that carry out this task, or `done before`, or `missing`.
     pub(crate) state: String,
 }
 
@@ -175,14 +178,14 @@ pub(crate) struct ProcedurePhaseV1 {
 #[schemars(rename = "OriginV1")]
 pub(crate) struct PlanInputsV1 {
     pub(crate) current: EmbeddedEstateV1,
-    /// The desired estate. A patch plan has none.
+    /// The desired estate. A plan that only patches the nodes has none.
     pub(crate) desired: Option<EmbeddedEstateV1>,
     /// The pairs of old and new name from `--rename`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) renames: Vec<[String; 2]>,
     /// The Windows update that each node gets, such as `KB5031989`.
     pub(crate) update: Option<String>,
-    /// The time after which a restart marks a node as done, in a patch plan without `update`.
+    /// The time after which a restart counts a node as patched, if the plan names no Windows update.
     pub(crate) since: Option<String>,
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,

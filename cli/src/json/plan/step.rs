@@ -43,7 +43,7 @@ pub(crate) struct RehearsedStepV1 {
     /// The problems after this step that did not exist before the plan: errors, broken promises and lost
     /// client access.
     pub(crate) checks: Vec<String>,
-    /// The result of each simulated failure during the step, and of its undo.
+    /// The result of each failure that was simulated during the step, and the result of undoing the step.
     pub(crate) failures: Vec<String>,
     /// The preconditions of the step. If one is not met, the script stops with exit code 3.
     #[schemars(default)]
@@ -63,10 +63,11 @@ pub(crate) struct RehearsedStepV1 {
 pub(crate) struct PlanChangeV1 {
     /// The name of the setting that changes.
     pub(crate) what: String,
-    /// The setting's old value. Missing, like `undo`, if the step has just created the object.
+    /// The setting's old value. If the step has just created the object, this is missing, and so is the
+    /// `undo` command.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) from: Option<String>,
-    /// The setting's new value. Missing, like `do`, if the step removes the object.
+    /// The setting's new value. If the step removes the object, this is missing, and so is the `do` command.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) to: Option<String>,
     pub(crate) read: PowerShellCall,

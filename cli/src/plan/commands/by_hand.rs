@@ -11,11 +11,11 @@ use super::SettingTransition;
 use crate::json::plan::PowerShellCall;
 use crate::plan::planner::addresses;
 use crate::plan::planner::step::owning_object;
-use crate::text::powershell::pasted_literal as literal;
+use crate::text::powershell::string_literal_for_console as literal;
 
 const REPLICA_QUERY: &str = "the query of `callboard import --query`";
 
-fn lookup_command(kind: Kind, name: &str) -> String {
+fn object_lookup_command(kind: Kind, name: &str) -> String {
     let noun = match kind {
         Kind::Estate | Kind::Cluster | Kind::Quorum => return "Get-Cluster".to_owned(),
         Kind::Network => "Network",
@@ -30,7 +30,7 @@ fn lookup_command(kind: Kind, name: &str) -> String {
     }
 }
 
-fn join_literals(texts: &[String], separator: &str) -> String {
+fn join_powershell_strings(texts: &[String], separator: &str) -> String {
     if texts.is_empty() {
         "''".to_owned()
     } else {
@@ -42,7 +42,7 @@ fn join_literals(texts: &[String], separator: &str) -> String {
 fn invoke_on_owning_node(setting: &Setting, command: &str) -> String {
     let node = match owning_object(setting) {
         (Kind::Node, node) => literal(node),
-        (kind, disk) => format!("({}).OwnerNode.Name", lookup_command(kind, disk)),
+        (kind, disk) => format!("({}).OwnerNode.Name", object_lookup_command(kind, disk)),
     };
     format!("Invoke-Command -ComputerName {node} {{ {command} }}")
 }
@@ -66,7 +66,7 @@ fn registry_path(key: &str) -> String {
 /// Returns the command that displays a setting's current value.
 pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
     let (kind, name) = owning_object(setting);
-    let piped = |command: &str| format!("{} | {command} | Format-List *", lookup_command(kind, name));
+    let piped = |command: &str| format!("{} | {command} | Format-List *", object_lookup_command(kind, name));
     match setting {
         Setting::Property(_, property) if property.is_private() => {
             piped(&format!("Get-ClusterParameter -Name {}", property.name))
@@ -96,18 +96,19 @@ pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
             invoke_on_owning_node(setting, &format!("icacls.exe {}", literal(path)))
         }
         Setting::Update(_) => invoke_on_owning_node(setting, "Get-HotFix"),
-        Setting::Replica(_) => REPLICA_QUERY.to_owned(),
+        Setting::ReplicaTaskDone(_) => REPLICA_QUERY.to_owned(),
         Setting::Other { .. } if setting.key() == Some(Key::Replicas) => REPLICA_QUERY.to_owned(),
-        Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
-            "the script of `callboard import --collector`".to_owned()
-        }
+        Setting::Other { .. }
+        | Setting::InstanceSetupOnNode { .. }
+        | Setting::DiskFilesMoved { .. }
+        | Setting::SqlFilePathsUpdated(_) => "the script of `callboard import --collector`".to_owned(),
         Setting::Node(_)
         | Setting::Role(_)
         | Setting::Resource(_)
-        | Setting::Name { .. }
+        | Setting::ObjectName { .. }
         | Setting::Owner(_)
         | Setting::State(_)
-        | Setting::Property(..) => format!("{} | Format-List *", lookup_command(kind, name)),
+        | Setting::Property(..) => format!("{} | Format-List *", object_lookup_command(kind, name)),
     }
 }
 
@@ -115,14 +116,14 @@ pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
 ///
 /// Only the changes for which the script uses its own functions or other parameters are written out here.
 pub(in crate::plan) fn console_write_command(
-    &SettingTransition { setting, from, to, before, after, .. }: &SettingTransition<'_>,
+    &SettingTransition { setting, from, to, cluster_before: before, cluster_after: after, .. }: &SettingTransition<'_>,
     call: &PowerShellCall,
 ) -> String {
     let ((kind, name), text) = (owning_object(setting), literal(&to.to_string()));
     let object = if kind == Kind::Role {
-        lookup_command(kind, &localized_role_name(after, name))
+        object_lookup_command(kind, &localized_role_name(after, name))
     } else {
-        lookup_command(kind, name)
+        object_lookup_command(kind, name)
     };
     let piped = |command: &str| format!("{object} | {command}");
     match (setting, to) {
@@ -141,7 +142,9 @@ pub(in crate::plan) fn console_write_command(
         (Setting::State(_), _) => {
             piped(if *to == Value::ONLINE { "Start-ClusterResource" } else { "Stop-ClusterResource" })
         }
-        (Setting::Name { .. }, _) => format!("({}).Name = {text}", lookup_command(kind, &from.to_string())),
+        (Setting::ObjectName { .. }, _) => {
+            format!("({}).Name = {text}", object_lookup_command(kind, &from.to_string()))
+        }
         (Setting::Property(_, of), _)
             if of.estate_key() == Key::Address
                 && !addresses::subnet_changes(before, after, name).is_empty() =>
@@ -161,7 +164,7 @@ pub(in crate::plan) fn console_write_command(
         }
         (Setting::Property(_, of), _) => property_command(&object, of, to),
         (Setting::PreferredOwners(_) | Setting::PossibleOwners(_), _) => {
-            piped(&format!("Set-ClusterOwnerNode -Owners {}", join_literals(&to.names(), ", ")))
+            piped(&format!("Set-ClusterOwnerNode -Owners {}", join_powershell_strings(&to.names(), ", ")))
         }
         (Setting::Dependencies(_), _) => {
             piped(&format!("Set-ClusterResourceDependency -Dependency {}", dependency_expression(to)))
@@ -197,8 +200,10 @@ fn node_local_command(setting: &Setting, from: &Value, to: &Value) -> Option<Str
         (Setting::File(_, path), Value::File(file)) => {
             let folder = parent_of(path)
                 .map(|folder| format!("New-Item -ItemType Directory -Force -Path {}\n    ", literal(folder)));
-            let lines =
-                join_literals(&file.text.lines().map(str::to_owned).collect::<Vec<_>>(), ",\n        ");
+            let lines = join_powershell_strings(
+                &file.text.lines().map(str::to_owned).collect::<Vec<_>>(),
+                ",\n        ",
+            );
             format!(
                 "{}Set-Content -LiteralPath {} -Encoding {} -Value {lines}",
                 folder.unwrap_or_default(),
@@ -225,7 +230,7 @@ fn property_command(object: &str, property: &Property, to: &Value) -> String {
     let value = match to {
         Value::Number(number) => number.to_string(),
         Value::Text(text) => literal(text),
-        _ => join_literals(&to.names(), ", "),
+        _ => join_powershell_strings(&to.names(), ", "),
     };
     match property.name {
         "DnsName" => format!(
@@ -268,7 +273,7 @@ fn dependency_expression(to: &Value) -> String {
         "({text} -f {})",
         names
             .iter()
-            .map(|name| format!("({}).Id", lookup_command(Kind::Resource, name)))
+            .map(|name| format!("({}).Id", object_lookup_command(Kind::Resource, name)))
             .collect::<Vec<_>>()
             .join(", ")
     )
@@ -287,7 +292,7 @@ fn registry_command(key: &str, name: &str, from: &Value, to: &Value) -> String {
         RegistryData::STRING | RegistryData::EXPAND_STRING => literal(&data.text),
         RegistryData::DWORD => format!("0x{:08X}", data.text.parse::<u32>().unwrap_or_default()),
         RegistryData::MULTI_STRING => {
-            join_literals(&data.text.lines().map(str::to_owned).collect::<Vec<_>>(), ", ")
+            join_powershell_strings(&data.text.lines().map(str::to_owned).collect::<Vec<_>>(), ", ")
         }
         RegistryData::QWORD => format!("([BitConverter]::ToInt64({}, 0))", bytes()),
         _ => format!("({})", bytes()),
@@ -305,7 +310,7 @@ fn registry_command(key: &str, name: &str, from: &Value, to: &Value) -> String {
 
 /// Returns the menu path for a change in Failover Cluster Manager or another Windows tool, if there is one.
 pub(in crate::plan) fn menu_path(
-    &SettingTransition { setting, from, to, after, .. }: &SettingTransition<'_>,
+    &SettingTransition { setting, from, to, cluster_after: after, .. }: &SettingTransition<'_>,
 ) -> Option<String> {
     let (kind, name) = owning_object(setting);
     let place = match kind {
@@ -347,7 +352,7 @@ pub(in crate::plan) fn menu_path(
                 "Take Offline"
             }
         }
-        (Setting::Name { .. }, _) => {
+        (Setting::ObjectName { .. }, _) => {
             return Some(format!("Failover Cluster Manager: {place}{from}, Properties, General, Name."));
         }
         (Setting::Property(_, of), _) if of.name == "Address" => "Properties, General",
@@ -387,7 +392,7 @@ pub(in crate::plan) fn menu_path(
 
 /// Returns the usual cause if this kind of change fails.
 pub(in crate::plan) fn usual_failure_cause(
-    &SettingTransition { setting, from, to, after, .. }: &SettingTransition<'_>,
+    &SettingTransition { setting, from, to, cluster_after: after, .. }: &SettingTransition<'_>,
 ) -> &'static str {
     match setting {
         Setting::Node(_) if *from == Value::None => {
@@ -397,7 +402,9 @@ pub(in crate::plan) fn usual_failure_cause(
         Setting::Owner(role) if after.availability_group_in_role(role).is_some() => {
             "the replica is not synchronized (error 41142), or the statement was not run on it."
         }
-        Setting::Replica(_) => "the statement was not run on the primary, or a replica is disconnected.",
+        Setting::ReplicaTaskDone(_) => {
+            "the statement was not run on the primary, or a replica is disconnected."
+        }
         Setting::Owner(_) => "the node is paused, or is no possible owner of one of the resources.",
         Setting::State(name) if *to == Value::ONLINE => match after.description().type_of(name) {
             "IP Address" => "another computer has the address, or the node is not in its network.",
@@ -420,11 +427,13 @@ pub(in crate::plan) fn usual_failure_cause(
             "the account does not exist in this domain."
         }
         Setting::Update(_) => "the restart takes longer than expected.",
-        Setting::Instance { .. } => {
+        Setting::InstanceSetupOnNode { .. } => {
             "the node waits for a restart, or the cluster has no current validation report."
         }
-        Setting::Files { .. } => "a file is still open, or the new disk is too small.",
-        Setting::FilePaths(_) => "the new folder does not exist, or the service account may not write to it.",
+        Setting::DiskFilesMoved { .. } => "a file is still open, or the new disk is too small.",
+        Setting::SqlFilePathsUpdated(_) => {
+            "the new folder does not exist, or the service account may not write to it."
+        }
         Setting::Other { .. } if setting.key() == Some(Key::SqlServiceAccount) => {
             "the password is wrong, or a node is down."
         }
@@ -433,7 +442,7 @@ pub(in crate::plan) fn usual_failure_cause(
         }
         Setting::Other { .. } => "nobody checks this change but you.",
         Setting::Role(_)
-        | Setting::Name { .. }
+        | Setting::ObjectName { .. }
         | Setting::Resource(_)
         | Setting::Property(..)
         | Setting::PreferredOwners(_)

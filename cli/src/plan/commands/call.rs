@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::json::plan::{PowerShellArgument, PowerShellCall};
-use crate::text::powershell::{pasted_literal, script_literal};
+use crate::text::powershell::{string_literal_for_console, string_literal_for_script};
 
 impl PowerShellArgument {
     pub(in crate::plan) fn from_texts(texts: Vec<String>) -> PowerShellArgument {
@@ -43,7 +43,7 @@ impl PowerShellCall {
         let input = if self.input.is_some() { format!("{lookup} | ") } else { String::new() };
         let parameters = self.parameters.iter().map(|(name, value)| match value {
             PowerShellArgument::Switch(true) => format!(" -{name}"),
-            PowerShellArgument::Text(text) => format!(" -{name} {}", pasted_literal(text)),
+            PowerShellArgument::Text(text) => format!(" -{name} {}", string_literal_for_console(text)),
             _ => format!(" -{name} {value}"),
         });
         format!("{input}{}{}", self.command, String::from_iter(parameters))
@@ -77,7 +77,7 @@ impl fmt::Display for PowerShellArgument {
         match self {
             PowerShellArgument::Switch(on) => write!(f, "${on}"),
             PowerShellArgument::Number(number) => write!(f, "{number}"),
-            PowerShellArgument::Text(text) => f.write_str(&script_literal(text)),
+            PowerShellArgument::Text(text) => f.write_str(&string_literal_for_script(text)),
             PowerShellArgument::Call(call) => write!(f, "({call})"),
             // Without the comma PowerShell would unpack the inner list.
             PowerShellArgument::List(items) if matches!(items[..], [PowerShellArgument::List(_)]) => {

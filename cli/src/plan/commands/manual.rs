@@ -11,26 +11,26 @@ use crate::plan::planner::services::{engine_service_name, sql_instance_name};
 /// Returns the command that verifies a manual change. If there is none, the person confirms the step.
 pub(super) fn verification_call(setting: &Setting, plan: &Plan) -> Option<PowerShellCall> {
     match setting {
-        Setting::Instance { node, resource } => Some(
+        Setting::InstanceSetupOnNode { node, resource } => Some(
             PowerShellCall::new("Read-Instance")
                 .with_text("Node", node)
-                .with_text("Instance", &sql_instance_name(&plan.end, resource)?),
+                .with_text("Instance", &sql_instance_name(&plan.final_cluster, resource)?),
         ),
         Setting::Other { name, .. } if setting.key() == Some(Key::SqlServiceAccount) => {
-            let owners = plan.end.read(&Setting::PossibleOwners(name.clone())).names();
+            let owners = plan.final_cluster.read(&Setting::PossibleOwners(name.clone())).names();
             let is_up = |node: &&String| {
-                [&plan.start, &plan.end]
+                [&plan.initial_cluster, &plan.final_cluster]
                     .iter()
                     .all(|one| one.read(&Setting::Node((*node).clone())) == Value::UP)
             };
             let node = owners
                 .iter()
                 .find(is_up)
-                .filter(|_| !plan.start.read(setting).is_equivalent_to(&Value::None))?;
+                .filter(|_| !plan.initial_cluster.read(setting).is_equivalent_to(&Value::None))?;
             Some(service_call(
                 "Read-Account",
                 node,
-                &engine_service_name(&sql_instance_name(&plan.end, name)?),
+                &engine_service_name(&sql_instance_name(&plan.final_cluster, name)?),
             ))
         }
         _ => None,
@@ -40,28 +40,28 @@ pub(super) fn verification_call(setting: &Setting, plan: &Plan) -> Option<PowerS
 /// Returns the instruction for a change that only a person can make; `None` if no specific text exists for
 /// it.
 pub(super) fn manual_instruction(transition: &SettingTransition<'_>) -> Option<String> {
-    let SettingTransition { setting, to, after, is_undo, .. } = *transition;
+    let SettingTransition { setting, to, cluster_after: after, is_undo, .. } = *transition;
     Some(match setting {
-        Setting::Instance { node, resource } if *to == Value::PRESENT => format!(
+        Setting::InstanceSetupOnNode { node, resource } if *to == Value::PRESENT => format!(
             "On {node}, run SQL Server Setup: Installation, Add node to a SQL Server failover cluster \
              (setup.exe /ACTION=AddNode), for {resource}. Then install the SQL Server updates that the \
              other nodes have."
         ),
-        Setting::Instance { node, resource } => format!(
+        Setting::InstanceSetupOnNode { node, resource } => format!(
             "On {node}, run SQL Server Setup: Maintenance, Remove node from a SQL Server failover cluster \
              (setup.exe /ACTION=RemoveNode), for {resource}."
         ),
-        Setting::FilePaths(sql) if is_undo => format!(
+        Setting::SqlFilePathsUpdated(sql) if is_undo => format!(
             "In {sql}, give each database file its old path again (ALTER DATABASE ... MODIFY FILE). Then \
              bring the databases online that could not start."
         ),
-        Setting::FilePaths(sql) => format!(
+        Setting::SqlFilePathsUpdated(sql) => format!(
             "Back up the databases of {sql}. List their files (sys.master_files), and give each file \
              whose drive goes away its new path (ALTER DATABASE ... MODIFY FILE). The paths count from the \
              next start. For master and the error log, change the startup parameters in SQL Server \
              Configuration Manager."
         ),
-        Setting::Files { from, to: targets } => {
+        Setting::DiskFilesMoved { from, to: targets } => {
             let old = describe_disk(after, from);
             let new: Vec<String> = targets.iter().map(|disk| describe_disk(after, disk)).collect();
             let new = if new.is_empty() { "another place".to_owned() } else { new.join(" and ") };

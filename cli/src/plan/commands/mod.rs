@@ -20,11 +20,12 @@ use crate::text::sha256;
 
 /// The resource types that the script can create from the estate's properties. Others need a disk, a setup
 /// program or a wizard.
-const SCRIPTED_TYPES: [&str; 4] = ["Generic Service", "Generic Application", "IP Address", "Network Name"];
+const SCRIPTABLE_RESOURCE_TYPES: [&str; 4] =
+    ["Generic Service", "Generic Application", "IP Address", "Network Name"];
 
 /// Returns the call that looks up an object by exact name. The cmdlets' own `-Name` would interpret
 /// wildcards.
-fn lookup_call(kind: Kind, name: &str) -> PowerShellCall {
+fn object_lookup_call(kind: Kind, name: &str) -> PowerShellCall {
     PowerShellCall::new(match kind {
         Kind::Estate | Kind::Cluster | Kind::Quorum => return PowerShellCall::new("Get-Cluster"),
         Kind::Network => "Find-Network",
@@ -43,7 +44,7 @@ fn registry_call(command: &'static str, node: &str, key: &str, name: &str) -> Po
     PowerShellCall::new(command).with_text("Node", node).with_text("Key", key).with_text("Name", name)
 }
 
-fn path_call(command: &'static str, volume: &Volume, path: &str) -> PowerShellCall {
+fn file_system_call(command: &'static str, volume: &Volume, path: &str) -> PowerShellCall {
     PowerShellCall::new(command)
         .with_argument(
             "Node",
@@ -91,7 +92,7 @@ fn may_host_primary(cluster: &LiveCluster, node: &str) -> bool {
 }
 
 /// Returns the call with which the change script reads a setting's current value.
-pub(super) fn read_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -> PowerShellCall {
+pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -> PowerShellCall {
     let named = |command, name: &str| PowerShellCall::new(command).with_text("Name", name);
     match setting {
         Setting::Node(name) => named("Read-Node", name),
@@ -99,7 +100,7 @@ pub(super) fn read_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -
         Setting::Resource(name) => named("Read-Resource", name),
         Setting::State(name) => named("Read-State", name),
         Setting::Owner(role) => named("Read-Owner", role),
-        Setting::Property(name, property) => lookup_call(property.of, name)
+        Setting::Property(name, property) => object_lookup_call(property.of, name)
             .pipe_to(if property.is_private() { "Read-Parameter" } else { "Read-Property" })
             .with_text("Name", property.name),
         Setting::PreferredOwners(role) => named("Read-PreferredOwner", role),
@@ -110,7 +111,12 @@ pub(super) fn read_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -
         Setting::StartType { node, service } => service_call("Read-StartType", node, service),
         Setting::ServiceAccount { node, service } => service_call("Read-Account", node, service),
         Setting::Service { node, service } => {
-            let all = plan.start.estate().resources.iter().chain(plan.end.estate().resources.iter());
+            let all = plan
+                .initial_cluster
+                .estate()
+                .resources
+                .iter()
+                .chain(plan.final_cluster.estate().resources.iter());
             let running = all.filter(|one| {
                 matches!(
                     &one.kind,
@@ -124,10 +130,10 @@ pub(super) fn read_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -
             )
         }
         Setting::RegistryValue { node, key, name } => registry_call("Read-Registry", node, key, name),
-        Setting::Folder(volume, path) => path_call("Read-Folder", volume, path),
-        Setting::File(volume, path) => path_call("Read-TextFile", volume, path),
+        Setting::Folder(volume, path) => file_system_call("Read-Folder", volume, path),
+        Setting::File(volume, path) => file_system_call("Read-TextFile", volume, path),
         Setting::Rights { volume, path, account } => {
-            path_call("Read-Right", volume, path).with_text("Account", account)
+            file_system_call("Read-Right", volume, path).with_text("Account", account)
         }
         Setting::Update(node) => match &origin.update {
             Some(update) => {
@@ -137,8 +143,8 @@ pub(super) fn read_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -
                 .with_text("Node", node)
                 .with_text("Since", origin.since.as_deref().unwrap_or_default()),
         },
-        Setting::Replica(_) => confirmation_call("Read-Confirmation", setting),
-        Setting::Name { kind, old, new } => {
+        Setting::ReplicaTaskDone(_) => confirmation_call("Read-Confirmation", setting),
+        Setting::ObjectName { kind, old, new } => {
             let kind = match kind {
                 Kind::Role => "Role",
                 Kind::Network => "Network",
@@ -148,10 +154,11 @@ pub(super) fn read_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -
                 .with_text("Kind", kind)
                 .with_argument("Names", PowerShellArgument::from_texts(vec![old.clone(), new.clone()]))
         }
-        Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
-            manual::verification_call(setting, plan)
-                .unwrap_or_else(|| confirmation_call("Read-Confirmation", setting))
-        }
+        Setting::Other { .. }
+        | Setting::InstanceSetupOnNode { .. }
+        | Setting::DiskFilesMoved { .. }
+        | Setting::SqlFilePathsUpdated(_) => manual::verification_call(setting, plan)
+            .unwrap_or_else(|| confirmation_call("Read-Confirmation", setting)),
     }
 }
 
@@ -160,10 +167,10 @@ pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
     matches!(
         setting,
         Setting::Other { .. }
-            | Setting::Instance { .. }
-            | Setting::Files { .. }
-            | Setting::FilePaths(_)
-            | Setting::Replica(_)
+            | Setting::InstanceSetupOnNode { .. }
+            | Setting::DiskFilesMoved { .. }
+            | Setting::SqlFilePathsUpdated(_)
+            | Setting::ReplicaTaskDone(_)
     ) && manual::verification_call(setting, plan).is_none()
 }
 
@@ -172,21 +179,22 @@ pub(super) struct SettingTransition<'a> {
     pub(super) setting: &'a Setting,
     pub(super) from: &'a Value,
     pub(super) to: &'a Value,
-    pub(super) before: &'a LiveCluster,
+    pub(super) cluster_before: &'a LiveCluster,
     /// The simulated cluster after the setting has changed.
-    pub(super) after: &'a LiveCluster,
+    pub(super) cluster_after: &'a LiveCluster,
     pub(super) is_undo: bool,
 }
 
 /// Returns the call with which the change script changes a setting, or asks a person to change it.
-pub(super) fn write_call(
+pub(super) fn write_setting_call(
     transition: &SettingTransition<'_>,
     plan: &Plan,
     origin: &PlanInputsV1,
 ) -> PowerShellCall {
-    let SettingTransition { setting, from, to, before, after, is_undo } = *transition;
+    let SettingTransition { setting, from, to, cluster_before: before, cluster_after: after, is_undo } =
+        *transition;
     let (text, is_removed) = (to.to_string(), *to == Value::None);
-    let resource = |name: &str, command| lookup_call(Kind::Resource, name).pipe_to(command);
+    let resource = |name: &str, command| object_lookup_call(Kind::Resource, name).pipe_to(command);
     match setting {
         // A drain would move a primary replica without asking whether the other one has caught up.
         Setting::Node(name)
@@ -197,12 +205,12 @@ pub(super) fn write_call(
                  {name} over in SQL Server. Then drain {name}: Suspend-ClusterNode with -Drain."
             ))
         }
-        Setting::Node(name) => node_call(name, from, to),
+        Setting::Node(name) => change_node_call(name, from, to),
         Setting::Role(name) if is_removed => {
-            lookup_call(Kind::Role, name).pipe_to("Remove-ClusterGroup").with_switch("Force")
+            object_lookup_call(Kind::Role, name).pipe_to("Remove-ClusterGroup").with_switch("Force")
         }
         Setting::Role(name) => PowerShellCall::new("Add-ClusterGroup").with_text("Name", name),
-        Setting::Resource(name) => resource_call(name, transition),
+        Setting::Resource(name) => change_resource_call(name, transition),
         Setting::State(name) => resource(
             name,
             if *to == Value::ONLINE { "Start-ClusterResource" } else { "Stop-ClusterResource" },
@@ -219,12 +227,12 @@ pub(super) fn write_call(
                 &replicas::failover_instruction(role, transition).unwrap_or_else(without_replicas),
             )
         }
-        Setting::Replica(work) => confirmation_call("Request-Confirmation", setting)
+        Setting::ReplicaTaskDone(work) => confirmation_call("Request-Confirmation", setting)
             .with_text("Task", &replicas::replica_instruction(work, transition)),
         Setting::Owner(role) => {
-            lookup_call(Kind::Role, role).pipe_to("Move-ClusterGroup").with_text("Node", &text)
+            object_lookup_call(Kind::Role, role).pipe_to("Move-ClusterGroup").with_text("Node", &text)
         }
-        Setting::Name { kind, .. } => lookup_call(*kind, &from.to_string())
+        Setting::ObjectName { kind, .. } => object_lookup_call(*kind, &from.to_string())
             .pipe_to("Set-Property")
             .with_text("Name", "Name")
             .with_text("Value", &text),
@@ -232,12 +240,12 @@ pub(super) fn write_call(
             before, after, name,
         )
         .iter()
-        .fold(property_call(name, of, to), |call, (key, value)| {
+        .fold(set_property_call(name, of, to), |call, (key, value)| {
             call.with_text(if *key == Key::Network { "Network" } else { "Mask" }, value)
         }),
-        Setting::Property(name, of) => property_call(name, of, to),
+        Setting::Property(name, of) => set_property_call(name, of, to),
         Setting::PreferredOwners(role) => {
-            lookup_call(Kind::Role, role).pipe_to("Set-ClusterOwnerNode").with_argument(
+            object_lookup_call(Kind::Role, role).pipe_to("Set-ClusterOwnerNode").with_argument(
                 "Owners",
                 if to.names().is_empty() {
                     PowerShellArgument::Text(String::new())
@@ -250,7 +258,7 @@ pub(super) fn write_call(
             .with_argument("Owners", PowerShellArgument::from_texts(to.names())),
         Setting::Dependencies(name) => resource(name, "Set-ClusterResourceDependency")
             .with_argument("Dependency", dependency_expression(to)),
-        Setting::Witness => witness_call(to),
+        Setting::Witness => set_witness_call(to),
         Setting::Checkpoint { resource: name, key } if is_removed => PowerShellCall::new("Find-Checkpoint")
             .with_text("Name", name)
             .with_text("Key", key)
@@ -281,18 +289,18 @@ pub(super) fn write_call(
             _ => registry_call("Remove-Registry", node, key, name),
         },
         Setting::Folder(volume, path) => {
-            path_call(if is_removed { "Remove-EmptyFolder" } else { "New-Folder" }, volume, path)
+            file_system_call(if is_removed { "Remove-EmptyFolder" } else { "New-Folder" }, volume, path)
         }
         Setting::File(volume, path) => match to {
-            Value::File(file) => path_call("Set-TextFile", volume, path)
+            Value::File(file) => file_system_call("Set-TextFile", volume, path)
                 .with_text("Encoding", if file.is_utf16 { "Unicode" } else { "UTF8" })
                 .with_argument(
                     "Lines",
                     PowerShellArgument::from_texts(file.text.lines().map(str::to_owned).collect()),
                 ),
-            _ => path_call("Remove-TextFile", volume, path),
+            _ => file_system_call("Remove-TextFile", volume, path),
         },
-        Setting::Rights { volume, path, account } => path_call("Set-Right", volume, path)
+        Setting::Rights { volume, path, account } => file_system_call("Set-Right", volume, path)
             .with_text("Account", account)
             .with_text("Letters", if is_removed { "" } else { &text }),
         Setting::Update(node) => manual_task_call(&format!(
@@ -300,7 +308,10 @@ pub(super) fn write_call(
             if is_removed { "Remove" } else { "Install" },
             origin.update.as_deref().unwrap_or("the updates")
         )),
-        Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
+        Setting::Other { .. }
+        | Setting::InstanceSetupOnNode { .. }
+        | Setting::DiskFilesMoved { .. }
+        | Setting::SqlFilePathsUpdated(_) => {
             let task = manual::manual_instruction(transition).unwrap_or_else(|| {
                 let what = describe_section_changes(setting, origin, is_undo)
                     .unwrap_or_else(|| format!("{from} to {to}"));
@@ -339,8 +350,8 @@ fn describe_section_changes(setting: &Setting, origin: &PlanInputsV1, is_undo: b
     (!section_changes.is_empty()).then(|| section_changes.join("; "))
 }
 
-fn node_call(name: &str, from: &Value, to: &Value) -> PowerShellCall {
-    let piped = |command| lookup_call(Kind::Node, name).pipe_to(command);
+fn change_node_call(name: &str, from: &Value, to: &Value) -> PowerShellCall {
+    let piped = |command| object_lookup_call(Kind::Node, name).pipe_to(command);
     match (from, to) {
         (Value::None, _) => {
             PowerShellCall::new("Add-ClusterNode").with_text("Name", name).with_switch("NoStorage")
@@ -353,20 +364,20 @@ fn node_call(name: &str, from: &Value, to: &Value) -> PowerShellCall {
     }
 }
 
-fn resource_call(name: &str, transition: &SettingTransition<'_>) -> PowerShellCall {
+fn change_resource_call(name: &str, transition: &SettingTransition<'_>) -> PowerShellCall {
     match (transition.from, transition.to) {
         (Value::Resource { .. }, Value::Resource { role, .. }) => {
             PowerShellCall::new("Move-Resource").with_text("Name", name).with_text("Role", role)
         }
-        (_, Value::Resource { kind, role }) if SCRIPTED_TYPES.contains(&kind.as_str()) => {
-            lookup_call(Kind::Role, role)
+        (_, Value::Resource { kind, role }) if SCRIPTABLE_RESOURCE_TYPES.contains(&kind.as_str()) => {
+            object_lookup_call(Kind::Role, role)
                 .pipe_to("Add-ClusterResource")
                 .with_text("Name", name)
                 .with_text("ResourceType", kind)
         }
         (_, Value::Resource { kind, role }) => {
             let volumes: String = transition
-                .after
+                .cluster_after
                 .description()
                 .mount_points(name)
                 .iter()
@@ -379,18 +390,18 @@ fn resource_call(name: &str, transition: &SettingTransition<'_>) -> PowerShellCa
         (Value::Resource { kind, .. }, _) if kind.starts_with("SQL Server") => {
             manual_task_call(&format!("Remove {name} with the tools of SQL Server."))
         }
-        _ => lookup_call(Kind::Resource, name).pipe_to("Remove-ClusterResource").with_switch("Force"),
+        _ => object_lookup_call(Kind::Resource, name).pipe_to("Remove-ClusterResource").with_switch("Force"),
     }
 }
 
-fn property_call(name: &str, property: &Property, to: &Value) -> PowerShellCall {
+fn set_property_call(name: &str, property: &Property, to: &Value) -> PowerShellCall {
     let value = match to {
         Value::Number(number) => PowerShellArgument::Number(*number),
         Value::Text(text) => PowerShellArgument::Text(text.clone()),
         _ if property.is_list() => PowerShellArgument::from_texts(to.names()),
         _ => PowerShellArgument::Text(String::new()),
     };
-    let piped = |command| lookup_call(property.of, name).pipe_to(command);
+    let piped = |command| object_lookup_call(property.of, name).pipe_to(command);
     match property.name {
         "Address" => piped("Set-Address"),
         "DnsName" => piped("Set-DnsName"),
@@ -416,7 +427,7 @@ fn dependency_expression(to: &Value) -> PowerShellArgument {
 }
 
 /// Returns the call that sets the witness, using the parameter names that every Windows release accepts.
-fn witness_call(to: &Value) -> PowerShellCall {
+fn set_witness_call(to: &Value) -> PowerShellCall {
     let quorum = PowerShellCall::new("Set-ClusterQuorum");
     match to {
         Value::Witness(Witness::Disk, disk) => quorum.with_text("NodeAndDiskMajority", disk),

@@ -11,10 +11,10 @@ use crate::text::tsql;
 /// Returns the instruction for a planned failover; `None` if the estate does not list the role's replicas.
 pub(super) fn failover_instruction(
     role: &str,
-    &SettingTransition { to, before, .. }: &SettingTransition<'_>,
+    &SettingTransition { to, cluster_before: before, .. }: &SettingTransition<'_>,
 ) -> Option<String> {
     let view = before.availability_group_in_role(role)?;
-    let replica = view.estate.possible_replica_on(view.group, before.node(&to.to_string()).ok()?)?;
+    let replica = view.estate.replica_able_to_run_on(view.group, before.node(&to.to_string()).ok()?)?;
     Some(format!(
         "Connect to {}. Never force the failover: if SQL Server refuses it, wait until the replica is \
          SYNCHRONIZED. Run: {};",
@@ -26,7 +26,7 @@ pub(super) fn failover_instruction(
 /// Returns the instruction for an operation on an availability group replica, or for its undo.
 pub(super) fn replica_instruction(
     work: &ReplicaTask,
-    &SettingTransition { before, is_undo, .. }: &SettingTransition<'_>,
+    &SettingTransition { cluster_before: before, is_undo, .. }: &SettingTransition<'_>,
 ) -> String {
     let ReplicaTask { availability_group: group, replica, .. } = work;
     let connect = format!("Connect to {}", describe_primary(before, group));
@@ -40,7 +40,9 @@ pub(super) fn replica_instruction(
             "{connect}, and repeat this query until it shows every database as SYNCHRONIZED: {};",
             tsql::synchronization_states_query(group, replica)
         ),
-        Some(ReplicaOperation::SetKey { key, to, .. }) => set_key_instruction(work, key, to, &connect),
+        Some(ReplicaOperation::SetEstateKey { key, to, .. }) => {
+            replica_setting_instruction(work, key, to, &connect)
+        }
         Some(ReplicaOperation::Add(table)) => format!(
             "Add {replica} to {group} with {} and {} (ALTER AVAILABILITY GROUP ... ADD REPLICA), join it, \
              and seed its databases.",
@@ -67,7 +69,7 @@ fn describe_primary(cluster: &LiveCluster, group: &str) -> String {
     )
 }
 
-fn set_key_instruction(
+fn replica_setting_instruction(
     ReplicaTask { availability_group: group, replica, .. }: &ReplicaTask,
     key: Key,
     to: Json,

@@ -8,20 +8,20 @@ use super::{join_with_and, procedure, setting_changes};
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
 use crate::plan::commands;
 use crate::plan::planner::Plan;
-use crate::plan::planner::conditions::{Condition, roles_owned_by};
+use crate::plan::planner::conditions::{StepCondition, roles_owned_by};
 
 /// Converts a condition to its JSON form: a label, the expected value, and the call that reads the actual
 /// value.
 pub(super) fn condition_to_json(
-    condition: &Condition,
+    condition: &StepCondition,
     plan: &Plan,
     origin: &PlanInputsV1,
 ) -> ScriptConditionV1 {
     let (what, is, read) = match condition {
-        Condition::HasValue(setting, value) => {
-            (setting.to_string(), value.to_string(), commands::read_call(setting, plan, origin))
+        StepCondition::SettingHasValue(setting, value) => {
+            (setting.to_string(), value.to_string(), commands::read_setting_call(setting, plan, origin))
         }
-        Condition::OwnsOnlyRoles { node, roles } => {
+        StepCondition::NodeOwnsOnlyRoles { node, roles } => {
             let (read, roles) =
                 (PowerShellCall::new("Read-NodeRole").with_text("Node", node), Vec::from_iter(roles.clone()));
             if roles.is_empty() {
@@ -35,12 +35,12 @@ pub(super) fn condition_to_json(
                 )
             }
         }
-        Condition::DriveLetters { disk, letters } => (
+        StepCondition::DiskHasDriveLetters { disk, letters } => (
             format!("Drive letter of {disk}"),
             letters.to_string(),
             PowerShellCall::new("Read-DriveLetter").with_text("Name", disk),
         ),
-        Condition::NoPendingRestart(node) => (
+        StepCondition::NoPendingRestart(node) => (
             format!("Pending restart of {node}"),
             Value::None.to_string(),
             PowerShellCall::new("Read-PendingRestart").with_text("Node", node),
@@ -52,9 +52,9 @@ pub(super) fn condition_to_json(
 /// Returns the preconditions of the whole plan: the states of the nodes, the witness and the affected roles
 /// are as rehearsed.
 pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
-    let estate = plan.start.estate();
+    let estate = plan.initial_cluster.estate();
     let affected_roles: Vec<_> =
-        setting_changes(plan).filter_map(|change| plan.start.role(change.role()?).ok()).collect();
+        setting_changes(plan).filter_map(|change| plan.initial_cluster.role(change.role()?).ok()).collect();
     let is_relevant = |id| {
         estate.cluster.witness.is_some_and(|witness| witness.resource == id)
             || affected_roles.contains(&estate.resources[id].group) && !estate.is_alternative(id)
@@ -64,15 +64,18 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
         .pairs()
         .filter(|(id, _)| is_relevant(*id))
         .map(|(_, one)| Setting::State(one.name.clone()))
-        .filter(|state| plan.start.read(state) == Value::ONLINE);
+        .filter(|state| plan.initial_cluster.read(state) == Value::ONLINE);
     let is_unchanged = |setting: &Setting| {
-        plan.start.read(setting) == plan.end.read(setting)
-            && plan.settings.iter().all(|planned| planned.identity() != setting.identity())
+        plan.initial_cluster.read(setting) == plan.final_cluster.read(setting)
+            && plan.changed_settings.iter().all(|planned| planned.identity() != setting.identity())
     };
-    let nodes = plan.start.description().names(Kind::Node).into_iter().map(Setting::Node);
+    let nodes = plan.initial_cluster.description().names(Kind::Node).into_iter().map(Setting::Node);
     let unchanged = nodes.chain(states).filter(is_unchanged).map(|setting| {
-        let fact =
-            condition_to_json(&Condition::HasValue(setting.clone(), plan.end.read(&setting)), plan, origin);
+        let fact = condition_to_json(
+            &StepCondition::SettingHasValue(setting.clone(), plan.final_cluster.read(&setting)),
+            plan,
+            origin,
+        );
         ScriptConditionV1 { only_at_start: origin.desired.is_some(), ..fact }
     });
     let roles = initial_placement_conditions(plan)
@@ -82,18 +85,21 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
 
 /// Returns later steps' conditions on role placement, to check them before the first change instead of
 /// failing halfway.
-fn initial_placement_conditions(plan: &Plan) -> impl Iterator<Item = Condition> {
+fn initial_placement_conditions(plan: &Plan) -> impl Iterator<Item = StepCondition> {
     let (mut first, mut of_first_step) = (BTreeMap::new(), Vec::new());
     for (at, step) in plan.steps.iter().enumerate() {
-        for condition in &step.conditions.before {
-            if let Condition::OwnsOnlyRoles { node, roles } = condition {
+        for condition in &step.conditions.preconditions {
+            if let StepCondition::NodeOwnsOnlyRoles { node, roles } = condition {
                 first.entry(node).or_insert(roles);
                 of_first_step.extend((at == 0).then_some(node));
             }
         }
     }
     first.into_iter().filter(move |(node, _)| !of_first_step.contains(node)).map(|(node, roles)| {
-        Condition::OwnsOnlyRoles { node: node.clone(), roles: roles | &roles_owned_by(&plan.start, node) }
+        StepCondition::NodeOwnsOnlyRoles {
+            node: node.clone(),
+            roles: roles | &roles_owned_by(&plan.initial_cluster, node),
+        }
     })
 }
 
@@ -102,21 +108,23 @@ fn initial_placement_conditions(plan: &Plan) -> impl Iterator<Item = Condition> 
 pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
     let mut settings: Vec<Setting> = plan
         .workloads
-        .interruptions(&plan.start, &plan.end)
+        .reported_outage_times(&plan.initial_cluster, &plan.final_cluster)
         .into_keys()
         .map(Setting::State)
-        .filter(|state| plan.end.read(state) == Value::ONLINE)
+        .filter(|state| plan.final_cluster.read(state) == Value::ONLINE)
         .collect();
     let mut ssis_checks = Vec::new();
     for change in setting_changes(plan) {
         match &change.setting {
             Setting::Node(node) if change.from == Value::None => settings.extend(
-                plan.end
+                plan.final_cluster
                     .settings_of(Kind::Node, node)
                     .into_iter()
                     .filter(|one| matches!(one, Setting::StartType { .. })),
             ),
-            Setting::State(name) if change.to == Value::ONLINE && procedure::is_ssis(&plan.end, name) => {
+            Setting::State(name)
+                if change.to == Value::ONLINE && procedure::is_ssis(&plan.final_cluster, name) =>
+            {
                 ssis_checks.push(ScriptConditionV1 {
                     what: format!("Warnings of {name} about its configuration file"),
                     is: Value::None.to_string(),
@@ -128,8 +136,8 @@ pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCo
         }
     }
     let at_end = |setting: Setting| {
-        let value = plan.end.read(&setting);
-        condition_to_json(&Condition::HasValue(setting, value), plan, origin)
+        let value = plan.final_cluster.read(&setting);
+        condition_to_json(&StepCondition::SettingHasValue(setting, value), plan, origin)
     };
     settings.into_iter().map(at_end).chain(ssis_checks).collect()
 }

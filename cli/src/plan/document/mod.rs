@@ -16,11 +16,11 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 
 use super::commands;
 use crate::json::plan::{
-    ClusterIdentityV1, GateV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanV1, PlanWarningV1,
-    PowerShellEngineV1, RehearsedStepV1,
+    ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanV1,
+    PlanWarningV1, PowerShellEngineV1, RehearsedStepV1,
 };
 use crate::plan::planner::Plan;
-use crate::plan::planner::step::{ObjectLifecycle, SettingChange, owning_object};
+use crate::plan::planner::step::{EffectOnObject, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, to_sentence};
@@ -36,8 +36,9 @@ fn setting_changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
 impl PlanV1 {
     /// Builds the JSON plan. Its hashes are empty until [`PlanV1::compute_hashes`] is called.
     pub(crate) fn from_plan(plan: &Plan, origin: PlanInputsV1) -> PlanV1 {
-        let cluster = |key| plan.start.description().text_value("", key).unwrap_or_default().to_owned();
-        let (mut steps, gate) = (steps::steps_to_json(plan, &origin), &plan.gate);
+        let cluster =
+            |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
+        let (mut steps, gate) = (steps::steps_to_json(plan, &origin), &plan.safety_gate);
         PlanV1 {
             schema: "plan/1",
             version: env!("CARGO_PKG_VERSION"),
@@ -50,14 +51,14 @@ impl PlanV1 {
             interruptions: interruptions_to_json(plan, &steps),
             warnings: reasons::warnings_to_json(gate),
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
-            preparations: plan.preparations.clone(),
+            preparations: plan.manual_preparations.clone(),
             other_orders: plan
-                .overwritten_edits
+                .overwritten_registry_edits
                 .iter()
-                .flat_map(|lost| procedure::describe_other_orders(plan, lost))
+                .flat_map(|lost| procedure::describe_checkpoint_order_effects(plan, lost))
                 .collect(),
             not_included: manual_follow_ups(plan, &origin),
-            phases: procedure::assign_phases(plan, &mut steps),
+            phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
             now: "No step is done.".to_owned(),
             not_on: setting_changes(plan)
                 .filter_map(|change| match &change.setting {
@@ -76,7 +77,7 @@ impl PlanV1 {
 
     /// Returns the notice that every output shows if the user has overridden the plan's safety checks (the
     /// gate).
-    pub(crate) fn override_line(&self) -> Option<String> {
+    pub(crate) fn safety_override_notice(&self) -> Option<String> {
         self.gate.overridden.as_ref().map(|reason| format!("The gate is overridden: {reason}"))
     }
 
@@ -104,11 +105,11 @@ impl PlanV1 {
             }
         };
         let lines: Vec<String> =
-            self.interruptions.iter().map(describe).chain(self.not_simulated_line()).collect();
+            self.interruptions.iter().map(describe).chain(self.unsimulated_steps_notice()).collect();
         if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
     }
 
-    pub(crate) fn not_simulated_line(&self) -> Option<String> {
+    pub(crate) fn unsimulated_steps_notice(&self) -> Option<String> {
         let ids: Vec<usize> = self.steps.iter().filter(|step| !step.simulated).map(|step| step.id).collect();
         (!ids.is_empty()).then(|| {
             let [noun, verb, effect] = if ids.len() == 1 {
@@ -121,14 +122,14 @@ impl PlanV1 {
     }
 }
 
-impl GateV1 {
+impl PlanSafetyGateV1 {
     pub(crate) fn reason_texts(&self) -> impl Iterator<Item = &String> {
         self.reasons.iter().map(|reason| &reason.text)
     }
 }
 
 impl PlanInterruptionV1 {
-    /// Describes the outage as a phrase, such as "offline for 30 s".
+    /// Describes how long a plan interrupts a resource or service, such as "offline for 30 s".
     pub(crate) fn describe_duration(&self) -> String {
         if let Some(last) = self.outages.last().filter(|_| self.for_good) {
             return format!("offline from step {} on", last.from_step);
@@ -173,12 +174,12 @@ fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     if let Some(ssis) = procedure::created_ssis_resource(plan) {
         return format!(
             "Make {ssis} a cluster resource in the role {}",
-            plan.end.description().role_of(ssis)
+            plan.final_cluster.description().role_of(ssis)
         );
     }
     let is_old_name = |role: &str| {
         setting_changes(plan).any(
-            |change| matches!(&change.setting, Setting::Name { kind: Kind::Role, old, .. } if old == role),
+            |change| matches!(&change.setting, Setting::ObjectName { kind: Kind::Role, old, .. } if old == role),
         )
     };
     let mut roles: BTreeSet<String> =
@@ -203,7 +204,7 @@ fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     match &plan.steps[..] {
         [] => "Change nothing".to_owned(),
         [only] => only.step.title.clone(),
-        _ if roles.len() > 4 => format!("Change {}", count_with_noun(plan.settings.len(), "setting")),
+        _ if roles.len() > 4 => format!("Change {}", count_with_noun(plan.changed_settings.len(), "setting")),
         _ => format!("Change {}", join_with_and(roles)),
     }
 }
@@ -237,19 +238,21 @@ fn interruptions_to_json(plan: &Plan, steps: &[RehearsedStepV1]) -> Vec<PlanInte
         })
         .collect();
     // The cluster's own name and address sort last, because clients rarely use them.
-    let is_core = |name: &str| plan.end.resource(name).is_ok_and(|id| !is_used(plan.end.estate(), id));
+    let is_core = |name: &str| {
+        plan.final_cluster.resource(name).is_ok_and(|id| !is_used(plan.final_cluster.estate(), id))
+    };
     all.sort_by_key(|one| Reverse((one.for_good, !is_core(&one.of), one.seconds)));
     all
 }
 
 /// Returns a sentence for each task that the plan leaves to the operator.
 fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
-    let (mut all, described) = (plan.manual_follow_ups.clone(), plan.end.description());
-    for change in setting_changes(plan).filter(|change| change.lifecycle == ObjectLifecycle::Kept) {
+    let (mut all, described) = (plan.manual_follow_ups.clone(), plan.final_cluster.description());
+    for change in setting_changes(plan).filter(|change| change.lifecycle == EffectOnObject::Kept) {
         match &change.setting {
             Setting::Dependencies(name)
                 if described.type_of(name) == "Network Name"
-                    && change.after.read(&Setting::State(name.clone())) == Value::ONLINE =>
+                    && change.cluster_after.read(&Setting::State(name.clone())) == Value::ONLINE =>
             {
                 all.push(format!(
                     "Check that DNS has the addresses of {name}; Update-ClusterNetworkNameResource \
@@ -259,7 +262,7 @@ fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
             Setting::PreferredOwners(_) | Setting::PossibleOwners(_)
                 if change
                     .role()
-                    .is_some_and(|role| commands::has_availability_group(&change.after, role)) =>
+                    .is_some_and(|role| commands::has_availability_group(&change.cluster_after, role)) =>
             {
                 all.push(format!(
                     "{}: SQL Server sets them again at each failover. Change the failover mode of the \
@@ -274,9 +277,9 @@ fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
         let down = described
             .names(Kind::Node)
             .into_iter()
-            .filter(|node| plan.start.read(&Setting::Node(node.clone())) == Value::DOWN);
+            .filter(|node| plan.initial_cluster.read(&Setting::Node(node.clone())) == Value::DOWN);
         all.extend(down.map(|node| format!("Update {node} yourself: it is down.")));
-        if commands::has_unlisted_replicas(&plan.start) {
+        if commands::has_unlisted_replicas(&plan.initial_cluster) {
             all.push(
                 "Before each drain, check that the replicas are synchronized, and fail availability \
                      groups over in SQL Server."

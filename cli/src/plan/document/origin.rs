@@ -1,7 +1,7 @@
 //! The inputs embedded in a plan. `apply` and `gate` plan again from them, so that they need not trust the
 //! rest of the file.
 
-use callboard_validator::change::{Description, ESTATE_FILE, Refusal};
+use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Refusal};
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::source::text::{Encoding, decode, encode};
@@ -12,7 +12,7 @@ use crate::plan::planner::{self, Plan, PlanGoal};
 const UTF_16_MARKER: &str = "\u{feff}";
 
 impl EmbeddedEstateV1 {
-    pub(crate) fn from_description(description: &Description) -> EmbeddedEstateV1 {
+    pub(crate) fn from_description(description: &ClusterDescription) -> EmbeddedEstateV1 {
         EmbeddedEstateV1(
             description
                 .files()
@@ -41,11 +41,11 @@ impl EmbeddedEstateV1 {
         MemoryFiles(self.0.iter().map(|(name, text)| (name.clone(), bytes(text))).collect())
     }
 
-    fn to_description(&self) -> Result<Description, Refusal> {
+    fn to_description(&self) -> Result<ClusterDescription, Refusal> {
         let files = self.to_memory_files();
         check::estate(&files, ESTATE_FILE)
             .estate
-            .and_then(|_| Description::read(&files, ESTATE_FILE))
+            .and_then(|_| ClusterDescription::read(&files, ESTATE_FILE))
             .ok_or_else(|| Refusal("an estate of the plan cannot be simulated".to_owned()))
     }
 }
@@ -54,10 +54,11 @@ impl PlanInputsV1 {
     /// Plans and rehearses the change from the estates that are embedded in the plan file.
     pub(crate) fn rebuild_plan(&self) -> Result<Plan, Refusal> {
         let goal = match &self.desired {
-            Some(desired) => {
-                PlanGoal::Estate { desired: desired.to_description()?, renames: self.renames.clone() }
-            }
-            None => PlanGoal::Patch { can_be_removed: self.update.is_some() },
+            Some(desired) => PlanGoal::ReachDesiredEstate {
+                desired: desired.to_description()?,
+                renames: self.renames.clone(),
+            },
+            None => PlanGoal::PatchNodes { can_be_removed: self.update.is_some() },
         };
         planner::build_plan(self.current.to_description()?, &goal)
     }

@@ -6,7 +6,7 @@ use callboard_validator::words::names::same_name;
 
 use crate::json::plan::{ProcedurePhaseV1, RehearsedStepV1};
 use crate::plan::planner::Plan;
-use crate::plan::planner::order::OverwrittenEdit;
+use crate::plan::planner::order::OverwrittenRegistryEdit;
 use crate::plan::planner::step::SettingChange;
 use crate::text::phrases::{join_list, singular_or_plural};
 
@@ -24,7 +24,7 @@ pub(super) fn is_ssis(cluster: &LiveCluster, resource: &str) -> bool {
 /// Returns the name of the SSIS resource that the plan creates, if any.
 pub(super) fn created_ssis_resource(plan: &Plan) -> Option<&str> {
     super::setting_changes(plan).find_map(|change| match &change.setting {
-        Setting::Resource(name) if change.from == Value::None && is_ssis(&plan.end, name) => {
+        Setting::Resource(name) if change.from == Value::None && is_ssis(&plan.final_cluster, name) => {
             Some(name.as_str())
         }
         _ => None,
@@ -32,9 +32,10 @@ pub(super) fn created_ssis_resource(plan: &Plan) -> Option<&str> {
 }
 
 fn procedure_step_numbers(change: &SettingChange, ssis: &str) -> &'static [&'static str] {
-    let is_ssis_service =
-        |node, service| change.after.service(node, service).is_ok_and(|id| change.after.estate().is_ssis(id));
-    let in_its_role = || change.role() == Some(change.after.description().role_of(ssis));
+    let is_ssis_service = |node, service| {
+        change.cluster_after.service(node, service).is_ok_and(|id| change.cluster_after.estate().is_ssis(id))
+    };
+    let in_its_role = || change.role() == Some(change.cluster_after.description().role_of(ssis));
     match &change.setting {
         _ if change.to == Value::None || change.to == Value::OFFLINE => &[],
         Setting::StartType { node, service }
@@ -56,8 +57,12 @@ fn procedure_step_numbers(change: &SettingChange, ssis: &str) -> &'static [&'sta
     }
 }
 
-/// Returns the status of each phase of Microsoft's procedure, and sets `phase` and `documented` in the steps.
-pub(super) fn assign_phases(plan: &Plan, steps: &mut [RehearsedStepV1]) -> Vec<ProcedurePhaseV1> {
+/// Returns the status of each phase of Microsoft's procedure for clustering SSIS, and sets `phase` and
+/// `documented` in the plan's steps.
+pub(super) fn assign_ssis_procedure_phases(
+    plan: &Plan,
+    steps: &mut [RehearsedStepV1],
+) -> Vec<ProcedurePhaseV1> {
     let Some(ssis) = created_ssis_resource(plan) else { return Vec::new() };
     for (step, rehearsed) in steps.iter_mut().zip(&plan.steps) {
         step.documented = rehearsed
@@ -74,12 +79,12 @@ pub(super) fn assign_phases(plan: &Plan, steps: &mut [RehearsedStepV1]) -> Vec<P
             .find(|(_, all)| step.documented.iter().any(|number| all.contains(number)))
             .map(|(name, _)| *name);
     }
-    let (estate, world) = (plan.end.estate(), plan.end.simulation().world());
-    let is_satisfied = plan.end.resource(ssis).map_or([false; 4], |id| {
+    let (estate, world) = (plan.final_cluster.estate(), plan.final_cluster.simulation().world());
+    let is_satisfied = plan.final_cluster.resource(ssis).map_or([false; 4], |id| {
         [
             estate.resources[id].possible_owners.iter().all(|node| estate.service_of(id, node).is_some()),
             true,
-            callboard_sim::ssis::effective(estate, world, id).is_some_and(|found| !found.is_wrong()),
+            callboard_sim::ssis::effective_config(estate, world, id).is_some_and(|found| !found.is_wrong()),
             world.serving(estate, id),
         ]
     });
@@ -107,9 +112,14 @@ pub(super) fn assign_phases(plan: &Plan, steps: &mut [RehearsedStepV1]) -> Vec<P
 }
 
 /// Describes what would happen to a registry edit if it and the checkpoint were made in another order.
-pub(super) fn describe_other_orders(
+pub(super) fn describe_checkpoint_order_effects(
     plan: &Plan,
-    OverwrittenEdit { resource, node, restored_value: restored, lasts_when_online }: &OverwrittenEdit,
+    OverwrittenRegistryEdit {
+        resource,
+        node,
+        restored_value: restored,
+        persists_if_made_online: lasts_when_online,
+    }: &OverwrittenRegistryEdit,
 ) -> Vec<String> {
     let whose = if created_ssis_resource(plan) == Some(resource) { ", as on Microsoft's page" } else { "" };
     let lost = format!(

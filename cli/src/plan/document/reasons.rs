@@ -5,7 +5,7 @@ use callboard_validator::change::Setting;
 use callboard_validator::finding::{Finding, Severity};
 
 use super::join_with_and;
-use crate::json::plan::{GateReasonV1, GateV1, PlanWarningV1};
+use crate::json::plan::{GateReasonV1, PlanSafetyGateV1, PlanWarningV1};
 use crate::plan::commands::by_hand;
 use crate::plan::planner::failures::FailureEvent;
 use crate::plan::planner::gate::SafetyGate;
@@ -14,12 +14,14 @@ use crate::plan::planner::reasons::{
 };
 use crate::text::phrases::{quote_argument, singular_or_plural, to_sentence};
 
-pub(super) fn gate_to_json(gate: &SafetyGate, overridden: Option<String>) -> GateV1 {
-    let unread: Vec<GateReasonV1> = gate.unread_settings.iter().map(describe_unread_setting).collect();
-    let obstacles: Vec<GateReasonV1> = gate.obstacles.iter().map(describe_obstacle).collect();
-    let objections: Vec<GateReasonV1> = gate.objections.iter().map(describe_objection).collect();
+pub(super) fn gate_to_json(gate: &SafetyGate, overridden: Option<String>) -> PlanSafetyGateV1 {
+    let unread: Vec<GateReasonV1> =
+        gate.settings_with_unknown_value.iter().map(describe_unread_setting).collect();
+    let obstacles: Vec<GateReasonV1> = gate.hard_blockers.iter().map(describe_hard_blocker).collect();
+    let objections: Vec<GateReasonV1> =
+        gate.overridable_blockers.iter().map(describe_overridable_blocker).collect();
     let texts = |reasons: &[GateReasonV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
-    GateV1 {
+    PlanSafetyGateV1 {
         open: gate.is_open(overridden.is_some()),
         unread: texts(&unread),
         obstacles: texts(&obstacles),
@@ -34,32 +36,32 @@ pub(super) fn warnings_to_json(gate: &SafetyGate) -> Vec<PlanWarningV1> {
         .uncertainties
         .iter()
         .map(describe_uncertainty)
-        .chain(gate.cautions.iter().map(describe_caution))
+        .chain(gate.plan_warnings.iter().map(describe_plan_warning))
         .map(|reason| PlanWarningV1 { rule: None, reason });
-    cautions.chain(gate.warnings.iter().map(finding_to_warning)).collect()
+    cautions.chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
 }
 
 pub(super) fn finding_to_warning(finding: &Finding) -> PlanWarningV1 {
     PlanWarningV1 {
         rule: Some(finding.code),
-        reason: plan_reason("finding", &[&finding.object], to_sentence(&finding.message)),
+        reason: gate_reason_for_plan("finding", &[&finding.object], to_sentence(&finding.message)),
     }
 }
 
 pub(super) fn describe_failure_event(event: &FailureEvent) -> String {
     match event {
         FailureEvent::CommandFails => "the command fails".to_owned(),
-        FailureEvent::KeepsFailing(resource) => format!("{resource} keeps failing"),
+        FailureEvent::ResourceKeepsFailing(resource) => format!("{resource} keeps failing"),
         FailureEvent::NodeLost(node) => format!("{node} is lost"),
     }
 }
 
-fn plan_reason(kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
+fn gate_reason_for_plan(kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
     GateReasonV1 { kind, step: None, objects: objects.iter().map(|name| (*name).clone()).collect(), text }
 }
 
-fn step_reason(step: usize, kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
-    GateReasonV1 { step: Some(step), ..plan_reason(kind, objects, text) }
+fn gate_reason_for_step(step: usize, kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
+    GateReasonV1 { step: Some(step), ..gate_reason_for_plan(kind, objects, text) }
 }
 
 fn windows_release_name(version: WindowsVersion) -> &'static str {
@@ -71,25 +73,25 @@ fn describe_unread_setting(setting: &Setting) -> GateReasonV1 {
         "{setting}: not read. Put the value into the current estate; this reads it: {}",
         by_hand::console_read_command(setting)
     );
-    plan_reason("unread", &[&setting.to_string()], text)
+    gate_reason_for_plan("unread", &[&setting.to_string()], text)
 }
 
-fn describe_obstacle(obstacle: &HardBlocker) -> GateReasonV1 {
+fn describe_hard_blocker(obstacle: &HardBlocker) -> GateReasonV1 {
     match obstacle {
         HardBlocker::StepRefused { title, why } => {
-            plan_reason("step-refused", &[], format!("The step \"{title}\" cannot be done: {why}."))
+            gate_reason_for_plan("step-refused", &[], format!("The step \"{title}\" cannot be done: {why}."))
         }
-        HardBlocker::WitnessPathMissing => plan_reason(
+        HardBlocker::WitnessPathMissing => gate_reason_for_plan(
             "witness-path",
             &[],
             "The desired estate does not say where the witness is: add `share-path`.".to_owned(),
         ),
-        HardBlocker::WitnessPathNotUnc(path) => plan_reason(
+        HardBlocker::WitnessPathNotUnc(path) => gate_reason_for_plan(
             "witness-path",
             &[path],
             format!(r"The witness needs a path like \\SERVER\share, not {path}."),
         ),
-        HardBlocker::PropertyMissing { resource, property } => plan_reason(
+        HardBlocker::PropertyMissing { resource, property } => gate_reason_for_plan(
             "property-missing",
             &[resource],
             format!(
@@ -97,12 +99,12 @@ fn describe_obstacle(obstacle: &HardBlocker) -> GateReasonV1 {
                 property.name, property.key
             ),
         ),
-        HardBlocker::ValueNotReached { setting, found, wanted } => plan_reason(
+        HardBlocker::DesiredValueNotReached { setting, found, wanted } => gate_reason_for_plan(
             "not-reached",
             &[&setting.to_string()],
             format!("{setting} ends as {found}, not as {wanted}."),
         ),
-        HardBlocker::AmbiguousProgress { step } => step_reason(
+        HardBlocker::AmbiguousProgress { step } => gate_reason_for_step(
             *step,
             "ambiguous-point",
             &[],
@@ -111,7 +113,7 @@ fn describe_obstacle(obstacle: &HardBlocker) -> GateReasonV1 {
                  place. Make two plans."
             ),
         ),
-        HardBlocker::NoClusterCmdlets(version) => plan_reason(
+        HardBlocker::NoClusterCmdlets(version) => gate_reason_for_plan(
             "no-cmdlets",
             &[],
             format!(
@@ -124,9 +126,9 @@ fn describe_obstacle(obstacle: &HardBlocker) -> GateReasonV1 {
     }
 }
 
-fn describe_objection(objection: &OverridableBlocker) -> GateReasonV1 {
+fn describe_overridable_blocker(objection: &OverridableBlocker) -> GateReasonV1 {
     match objection {
-        OverridableBlocker::CannotBeOnline { role, node, resource } => plan_reason(
+        OverridableBlocker::CannotBeOnline { role, node, resource } => gate_reason_for_plan(
             "cannot-be-online",
             &[role, node, resource],
             format!(
@@ -134,7 +136,7 @@ fn describe_objection(objection: &OverridableBlocker) -> GateReasonV1 {
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
-        OverridableBlocker::LeftOffline(names) => plan_reason(
+        OverridableBlocker::WorkloadsLeftOffline(names) => gate_reason_for_plan(
             "left-offline",
             &Vec::from_iter(names),
             format!(
@@ -142,15 +144,17 @@ fn describe_objection(objection: &OverridableBlocker) -> GateReasonV1 {
                 join_with_and(names)
             ),
         ),
-        OverridableBlocker::PromiseBroken(promise) => {
-            plan_reason("promise-broken", &[], format!("A promise that holds today is broken: {promise}."))
-        }
-        OverridableBlocker::Finding(finding) => {
+        OverridableBlocker::PromiseBroken(promise) => gate_reason_for_plan(
+            "promise-broken",
+            &[],
+            format!("A promise that holds today is broken: {promise}."),
+        ),
+        OverridableBlocker::NewValidationFinding(finding) => {
             let kind = if finding.severity == Severity::Error { "error" } else { "warning" };
             let text = format!("The plan brings the {kind} {}: {}.", finding.code, finding.message);
-            plan_reason("finding", &[&finding.object], text)
+            gate_reason_for_plan("finding", &[&finding.object], text)
         }
-        OverridableBlocker::Collision { step, finding } => step_reason(
+        OverridableBlocker::DuplicateIdentifier { step, finding } => gate_reason_for_step(
             *step,
             "collision",
             &[&finding.object],
@@ -160,15 +164,17 @@ fn describe_objection(objection: &OverridableBlocker) -> GateReasonV1 {
                 finding.message, finding.code
             ),
         ),
-        OverridableBlocker::MaskDiffers { resource, mask, network_mask: of_network } => plan_reason(
-            "mask-differs",
-            &[resource],
-            format!(
-                "{resource} would have the mask {mask} in a network of {of_network}. Correct its \
+        OverridableBlocker::SubnetMaskDiffers { resource, mask, network_mask: of_network } => {
+            gate_reason_for_plan(
+                "mask-differs",
+                &[resource],
+                format!(
+                    "{resource} would have the mask {mask} in a network of {of_network}. Correct its \
                  `subnet-mask`."
-            ),
-        ),
-        OverridableBlocker::ServiceDisabled { node, service, start_type } => plan_reason(
+                ),
+            )
+        }
+        OverridableBlocker::ServiceDisabled { node, service, start_type } => gate_reason_for_plan(
             "service-disabled",
             &[node, service],
             format!(
@@ -183,22 +189,25 @@ fn describe_objection(objection: &OverridableBlocker) -> GateReasonV1 {
                     ("wrong-configuration", "is Online with a wrong configuration")
                 }
             };
-            plan_reason(
+            gate_reason_for_plan(
                 kind,
                 &[role, node, resource],
                 format!("When the role {role} is on {node}, {resource} {words}."),
             )
         }
-        OverridableBlocker::WrongConfiguration { step, resource, node } => step_reason(
+        OverridableBlocker::WrongConfiguration { step, resource, node } => gate_reason_for_step(
             *step,
             "wrong-configuration",
             &[resource, node],
             format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
         ),
-        OverridableBlocker::QuorumLost { step } => {
-            step_reason(*step, "quorum-lost", &[], format!("In step {step} the cluster loses quorum."))
-        }
-        OverridableBlocker::NoRecovery { step, event, offline } => step_reason(
+        OverridableBlocker::QuorumLost { step } => gate_reason_for_step(
+            *step,
+            "quorum-lost",
+            &[],
+            format!("In step {step} the cluster loses quorum."),
+        ),
+        OverridableBlocker::UnrecoverableStepFailure { step, event, offline } => gate_reason_for_step(
             *step,
             "no-recovery",
             &Vec::from_iter(offline),
@@ -212,7 +221,7 @@ fn describe_objection(objection: &OverridableBlocker) -> GateReasonV1 {
 }
 
 /// Describes when a risk exists: while some nodes are unavailable, or else from a step on.
-fn describe_period(step: usize, unavailable_nodes: &[String]) -> String {
+fn describe_risk_period(step: usize, unavailable_nodes: &[String]) -> String {
     match unavailable_nodes.len() {
         0 => format!("From step {step} on"),
         count => {
@@ -226,7 +235,7 @@ fn describe_period(step: usize, unavailable_nodes: &[String]) -> String {
 }
 
 /// Lists the parts of the cluster that must not fail while its redundancy is reduced.
-fn describe_critical_parts(nodes: &[String], needs_witness: bool) -> String {
+fn list_single_points_of_failure(nodes: &[String], needs_witness: bool) -> String {
     let mut parts: Vec<&str> =
         nodes.iter().map(String::as_str).chain(needs_witness.then_some("the witness")).collect();
     if parts.is_empty() {
@@ -235,7 +244,7 @@ fn describe_critical_parts(nodes: &[String], needs_witness: bool) -> String {
     join_with_and(parts)
 }
 
-fn describe_failure_cost(stops_cluster: bool, roles: &[String]) -> String {
+fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
     if stops_cluster {
         "the whole cluster could stop".to_owned()
     } else {
@@ -243,32 +252,34 @@ fn describe_failure_cost(stops_cluster: bool, roles: &[String]) -> String {
     }
 }
 
-fn describe_caution(caution: &PlanWarning) -> GateReasonV1 {
+fn describe_plan_warning(caution: &PlanWarning) -> GateReasonV1 {
     match caution {
-        PlanWarning::PromiseNotKept(promise) => plan_reason(
+        PlanWarning::PromiseNotKept(promise) => gate_reason_for_plan(
             "promise-not-kept",
             &[],
             format!("A promise is not kept, before or after: {promise}."),
         ),
         PlanWarning::ClientRefused(refusal) => {
-            plan_reason("client-refused", &[], format!("Afterwards {refusal}."))
+            gate_reason_for_plan("client-refused", &[], format!("Afterwards {refusal}."))
         }
-        PlanWarning::NewSinglePointOfFailure { node, offline } => plan_reason(
+        PlanWarning::NewSinglePointOfFailure { node, offline } => gate_reason_for_plan(
             "fragile",
             &[node],
             format!("Afterwards the loss of {node} leaves {} offline.", join_with_and(offline)),
         ),
-        PlanWarning::Overload { step, node, unit, load, capacity, is_permanent: lasts } => step_reason(
-            *step,
-            "overload",
-            &[node],
-            format!(
-                "After step {step}, {node} is overloaded {}: its roles need {load} of {unit}, and it has \
+        PlanWarning::NodeOverload { step, node, unit, load, capacity, is_permanent: lasts } => {
+            gate_reason_for_step(
+                *step,
+                "overload",
+                &[node],
+                format!(
+                    "After step {step}, {node} is overloaded {}: its roles need {load} of {unit}, and it has \
                  {capacity}.",
-                if *lasts { "for good" } else { "for a while" }
-            ),
-        ),
-        PlanWarning::PossiblyRenamedDisk { old, new } => plan_reason(
+                    if *lasts { "for good" } else { "for a while" }
+                ),
+            )
+        }
+        PlanWarning::PossiblyRenamedDisk { old, new } => gate_reason_for_plan(
             "disk-taken-as-new",
             &[old, new],
             format!(
@@ -286,23 +297,24 @@ fn describe_caution(caution: &PlanWarning) -> GateReasonV1 {
             roles,
             can_lose_data,
         } => {
-            let (when, parts) = (describe_period(*step, away), describe_critical_parts(nodes, *witness));
-            let cost = describe_failure_cost(*stops_cluster, roles);
+            let (when, parts) =
+                (describe_risk_period(*step, away), list_single_points_of_failure(nodes, *witness));
+            let cost = describe_failure_impact(*stops_cluster, roles);
             let loss = if *can_lose_data { ", and going on could lose data" } else { "" };
-            step_reason(
+            gate_reason_for_step(
                 *step,
                 "must-not-fail",
                 &Vec::from_iter(nodes),
                 format!("{when}, {parts} must not fail: {cost}{loss}."),
             )
         }
-        PlanWarning::PossibleOverload { step, node } => step_reason(
+        PlanWarning::PossibleNodeOverload { step, node } => gate_reason_for_step(
             *step,
             "overload",
             &[node],
             format!("In step {step}, {node} is overloaded if Windows picks it for the roles that move."),
         ),
-        PlanWarning::FailedStart { step, resource, node } => step_reason(
+        PlanWarning::ResourceStartFails { step, resource, node } => gate_reason_for_step(
             *step,
             "failed-start",
             &[resource, node],
@@ -310,7 +322,7 @@ fn describe_caution(caution: &PlanWarning) -> GateReasonV1 {
                 "In step {step}, {resource} fails on {node} before its role comes online on another node."
             ),
         ),
-        PlanWarning::NewAddress(name) => plan_reason(
+        PlanWarning::AddressInNewSubnet(name) => gate_reason_for_plan(
             "new-address",
             &[name],
             format!(
@@ -318,18 +330,18 @@ fn describe_caution(caution: &PlanWarning) -> GateReasonV1 {
                  and MultiSubnetFailover=True."
             ),
         ),
-        PlanWarning::PendingFailback(role) => plan_reason(
+        PlanWarning::PendingFailback(role) => gate_reason_for_plan(
             "failback",
             &[role],
             format!("In the next failback window the cluster moves {role} back, with another outage."),
         ),
-        PlanWarning::AccessLost { step, client } => step_reason(
+        PlanWarning::ClientAccessLost { step, client } => gate_reason_for_step(
             *step,
             "client-refused",
             &[client],
             format!("After step {step}, {client} is refused what it can do today."),
         ),
-        PlanWarning::SsisdbInAvailabilityGroup(group) => plan_reason(
+        PlanWarning::SsisdbInAvailabilityGroup(group) => gate_reason_for_plan(
             "ssisdb-in-group",
             &[group],
             format!(
@@ -338,13 +350,13 @@ fn describe_caution(caution: &PlanWarning) -> GateReasonV1 {
                  Windows alone do not need that."
             ),
         ),
-        PlanWarning::NoAutomaticFailover { step, until, group } => step_reason(
+        PlanWarning::NoAutomaticFailover { step, until, group } => gate_reason_for_step(
             *step,
             "no-automatic-failover",
             &[group],
             format!("From step {step} to step {until}, {group} does not fail over by itself."),
         ),
-        PlanWarning::NoCheckpointCmdlets(version) => plan_reason(
+        PlanWarning::NoCheckpointCmdlets(version) => gate_reason_for_plan(
             "no-cmdlets",
             &[],
             format!(
@@ -358,7 +370,7 @@ fn describe_caution(caution: &PlanWarning) -> GateReasonV1 {
 
 fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
     match uncertainty {
-        PlanUncertainty::RandomTieBreaker { step } => step_reason(
+        PlanUncertainty::RandomTieBreaker { step } => gate_reason_for_step(
             *step,
             "random-choice",
             &[],
@@ -367,7 +379,7 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
                  Give it a witness first."
             ),
         ),
-        PlanUncertainty::RandomPlacement { step, roles } => step_reason(
+        PlanUncertainty::RandomPlacement { step, roles } => gate_reason_for_step(
             *step,
             "random-choice",
             &Vec::from_iter(roles),
@@ -377,24 +389,24 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
                 if roles.is_empty() { "a role".to_owned() } else { join_with_and(roles) }
             ),
         ),
-        PlanUncertainty::UnknownConfiguration(service) => plan_reason(
+        PlanUncertainty::UnknownSsisConfiguration(service) => gate_reason_for_plan(
             "missing-fact",
             &[service],
             format!("The estate does not show which configuration {service} reads on its next node."),
         ),
-        PlanUncertainty::UnknownResources(role) => plan_reason(
+        PlanUncertainty::UnknownResources(role) => gate_reason_for_plan(
             "missing-fact",
             &[role],
             format!(
                 "The role {role} must start again. Its resources were not read, so its outage is unknown."
             ),
         ),
-        PlanUncertainty::UnregisteredAddress(name) => plan_reason(
+        PlanUncertainty::AddressNotInDns(name) => gate_reason_for_plan(
             "dns-registration",
             &[name],
             format!("The new address of {name} is not registered in DNS, so clients may not find it."),
         ),
-        PlanUncertainty::SuspectRole { role, node } => plan_reason(
+        PlanUncertainty::RoleMayFailOnNode { role, node } => gate_reason_for_plan(
             "suspect",
             &[role, node],
             format!(
@@ -402,7 +414,7 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
                  validate` says why."
             ),
         ),
-        PlanUncertainty::UnknownReplicas(group) => plan_reason(
+        PlanUncertainty::UnknownReplicas(group) => gate_reason_for_plan(
             "replicas-not-read",
             &[group],
             format!(
@@ -410,7 +422,7 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
                  prints the query that tells."
             ),
         ),
-        PlanUncertainty::IncompleteSimulation { step } => step_reason(
+        PlanUncertainty::IncompleteSimulation { step } => gate_reason_for_step(
             *step,
             "not-simulated",
             &[],

@@ -6,7 +6,7 @@ use callboard_validator::change::{Key, Kind, ReplicaOperation, Setting, Value};
 use crate::json::plan::DocumentationLinkV1;
 use crate::plan::planner::step::SettingChange;
 
-const SETUP_PAGE: (&str, &str) = (
+const SQL_SETUP_PAGE: (&str, &str) = (
     "Add or remove nodes in a failover cluster instance (Setup)",
     "sql/sql-server/failover-clusters/install/add-or-remove-nodes-in-a-sql-server-failover-cluster-setup",
 );
@@ -28,9 +28,9 @@ const SYSTEM_DATABASES_PAGE: (&str, &str) =
 const ROBOCOPY_PAGE: (&str, &str) = ("robocopy", "windows-server/administration/windows-commands/robocopy");
 const DRIVE_LETTER_PAGE: (&str, &str) =
     ("Change a drive letter", "windows-server/storage/disk-management/change-a-drive-letter");
-const ADDRESS_PAGE: (&str, &str) =
+const SET_CLUSTER_PARAMETER_PAGE: (&str, &str) =
     ("Set-ClusterParameter", "powershell/module/failoverclusters/set-clusterparameter");
-const ACCOUNT_PAGE: (&str, &str) = (
+const SERVICE_ACCOUNT_PAGE: (&str, &str) = (
     "Change the service startup account",
     "sql/database-engine/configure-windows/scm-services-change-the-service-startup-account",
 );
@@ -58,38 +58,40 @@ const ROLLING_UPGRADE_PAGE: (&str, &str) = (
     "Upgrade availability group replicas",
     "sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances",
 );
-const ALTER_GROUP_PAGE: (&str, &str) =
+const ALTER_AVAILABILITY_GROUP_PAGE: (&str, &str) =
     ("ALTER AVAILABILITY GROUP", "sql/t-sql/statements/alter-availability-group-transact-sql");
 
 /// Returns the pages of Microsoft's documentation that describe how to make a change.
 pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLinkV1> {
     let pages: &[(&str, &str)] = match (&change.setting, change.setting.key()) {
-        (Setting::Instance { .. }, _) => &[SETUP_PAGE],
+        (Setting::InstanceSetupOnNode { .. }, _) => &[SQL_SETUP_PAGE],
         (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE_PAGE],
         (Setting::Node(_), _) if change.to == Value::None => &[EVICT_PAGE],
         (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN_PAGE],
-        (Setting::Replica(work), _) => match work.operation {
+        (Setting::ReplicaTaskDone(work), _) => match work.operation {
             ReplicaOperation::SetMode { to: ModeChange::Availability(_), .. } => &[AVAILABILITY_MODE_PAGE],
             ReplicaOperation::SetMode { .. } => &[FAILOVER_MODE_PAGE],
             ReplicaOperation::Synchronize(_) => &[PLANNED_FAILOVER_PAGE],
-            _ => &[ALTER_GROUP_PAGE],
+            _ => &[ALTER_AVAILABILITY_GROUP_PAGE],
         },
-        (Setting::Owner(role), _) if change.before.availability_group_in_role(role).is_some() => {
+        (Setting::Owner(role), _) if change.cluster_before.availability_group_in_role(role).is_some() => {
             &[PLANNED_FAILOVER_PAGE]
         }
-        (Setting::Update(_), _) if !change.before.estate().availability_groups.is_empty() => {
+        (Setting::Update(_), _) if !change.cluster_before.estate().availability_groups.is_empty() => {
             &[ROLLING_UPGRADE_PAGE]
         }
         (Setting::Update(_), _) => &[PATCH_PAGE],
-        (Setting::FilePaths(_), _) => &[DEPENDENCIES_PAGE, USER_DATABASES_PAGE, SYSTEM_DATABASES_PAGE],
-        (Setting::Files { .. }, _) => &[ROBOCOPY_PAGE],
-        (Setting::Name { kind: Kind::Role, .. }, _) => &[ROLE_NAME_PAGE],
-        (Setting::Name { kind: Kind::Network, .. }, _) => &[NETWORK_NAME_PAGE],
-        (Setting::Name { .. }, _) => &[RESOURCE_NAME_PAGE],
+        (Setting::SqlFilePathsUpdated(_), _) => {
+            &[DEPENDENCIES_PAGE, USER_DATABASES_PAGE, SYSTEM_DATABASES_PAGE]
+        }
+        (Setting::DiskFilesMoved { .. }, _) => &[ROBOCOPY_PAGE],
+        (Setting::ObjectName { kind: Kind::Role, .. }, _) => &[ROLE_NAME_PAGE],
+        (Setting::ObjectName { kind: Kind::Network, .. }, _) => &[NETWORK_NAME_PAGE],
+        (Setting::ObjectName { .. }, _) => &[RESOURCE_NAME_PAGE],
         (Setting::Witness, _) => &[WITNESS_PAGE],
         (_, Some(Key::Volumes)) => &[DRIVE_LETTER_PAGE],
-        (_, Some(Key::Address)) => &[ADDRESS_PAGE],
-        (_, Some(Key::SqlServiceAccount | Key::ServiceAccount)) => &[ACCOUNT_PAGE],
+        (_, Some(Key::Address)) => &[SET_CLUSTER_PARAMETER_PAGE],
+        (_, Some(Key::SqlServiceAccount | Key::ServiceAccount)) => &[SERVICE_ACCOUNT_PAGE],
         _ => &[],
     };
     pages

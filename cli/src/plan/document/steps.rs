@@ -11,11 +11,11 @@ use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, RehearsedStepV1, SideEffectV1,
 };
 use crate::plan::commands::{self, SettingTransition, by_hand};
-use crate::plan::planner::checks::StateChecks;
-use crate::plan::planner::conditions::Condition;
+use crate::plan::planner::checks::StateCheckResults;
+use crate::plan::planner::conditions::StepCondition;
 use crate::plan::planner::failures::{FailureResult, RecoveryMethod};
-use crate::plan::planner::step::{ObjectLifecycle, SettingChange, owning_object, time_between};
-use crate::plan::planner::{Plan, RehearsedStep};
+use crate::plan::planner::step::{EffectOnObject, SettingChange, owning_object, time_between};
+use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::phrases::{display_duration, singular_or_plural};
 
 impl PlanChangeV1 {
@@ -33,20 +33,20 @@ pub(super) fn steps_to_json(plan: &Plan, origin: &PlanInputsV1) -> Vec<Rehearsed
     (1..).zip(&plan.steps).map(|(id, rehearsed)| step_to_json(id, rehearsed, plan, origin)).collect()
 }
 
-fn forward_transition(change: &SettingChange) -> SettingTransition<'_> {
+fn to_setting_transition(change: &SettingChange) -> SettingTransition<'_> {
     SettingTransition {
         setting: &change.setting,
         from: &change.from,
         to: &change.to,
-        before: &change.before,
-        after: &change.after,
+        cluster_before: &change.cluster_before,
+        cluster_after: &change.cluster_after,
         is_undo: false,
     }
 }
 
 fn step_to_json(
     id: usize,
-    RehearsedStep { step, checks, failures, conditions }: &RehearsedStep,
+    SimulatedStep { step, checks, failures, conditions }: &SimulatedStep,
     plan: &Plan,
     origin: &PlanInputsV1,
 ) -> RehearsedStepV1 {
@@ -58,7 +58,7 @@ fn step_to_json(
     let main = step
         .changes
         .iter()
-        .rfind(|change| change.lifecycle == ObjectLifecycle::Kept)
+        .rfind(|change| change.lifecycle == EffectOnObject::Kept)
         .unwrap_or(step.last_change());
     let step_outages =
         || plan.outages.iter().filter_map(|outage| Some((outage, *outage.time_per_step.get(&id)?)));
@@ -67,20 +67,20 @@ fn step_to_json(
     let mut sources: Vec<_> = step
         .changes
         .iter()
-        .filter(|change| change.lifecycle == ObjectLifecycle::Kept)
+        .filter(|change| change.lifecycle == EffectOnObject::Kept)
         .flat_map(sources::documentation_links)
         .collect();
     sources.dedup();
     let no_way_back = match step.changes.iter().any(|change| is_old_value_unknown(change, plan)) {
         true => Some("the old value was not read".to_owned()),
-        false => failures.undo.as_ref().err().map(ToString::to_string),
+        false => failures.undo_outage_times.as_ref().err().map(ToString::to_string),
     };
     let undone =
-        failures.undo.iter().filter(|_| no_way_back.is_none()).map(|interrupted| {
+        failures.undo_outage_times.iter().filter(|_| no_way_back.is_none()).map(|interrupted| {
             format!("The undo leads back, and interrupts {}.", describe_outages(interrupted))
         });
     let facts =
-        |all: &[Condition]| all.iter().map(|one| facts::condition_to_json(one, plan, origin)).collect();
+        |all: &[StepCondition]| all.iter().map(|one| facts::condition_to_json(one, plan, origin)).collect();
     RehearsedStepV1 {
         id,
         title: step.title.clone(),
@@ -107,7 +107,7 @@ fn step_to_json(
             )
         },
         now: describe_state_after_step(id, plan),
-        risk: by_hand::usual_failure_cause(&forward_transition(
+        risk: by_hand::usual_failure_cause(&to_setting_transition(
             step.changes
                 .iter()
                 .rfind(|change| matches!(change.setting, Setting::Rights { .. }))
@@ -115,19 +115,19 @@ fn step_to_json(
         )),
         checks: describe_problems(checks),
         failures: match step.is_simulated {
-            true => failures.results.iter().map(describe_failure).chain(undone).collect(),
+            true => failures.failure_results.iter().map(describe_failure).chain(undone).collect(),
             false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
         },
         no_way_back,
-        requires: facts(&conditions.before),
-        undo_requires: facts(&conditions.before_undo),
-        results: facts(&conditions.after),
+        requires: facts(&conditions.preconditions),
+        undo_requires: facts(&conditions.undo_preconditions),
+        results: facts(&conditions.postconditions),
         changes,
     }
 }
 
 /// Returns a sentence for each validation error, broken promise and refused client request after a step.
-fn describe_problems(checks: &StateChecks) -> Vec<String> {
+fn describe_problems(checks: &StateCheckResults) -> Vec<String> {
     let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
     errors
         .map(|finding| format!("Error {}: {}.", finding.code, finding.message))
@@ -139,10 +139,10 @@ fn describe_problems(checks: &StateChecks) -> Vec<String> {
 /// Returns where a step must be run, judged by its main change: `any-node`, `node:NAME` or `owner-of:ROLE`.
 fn execution_location(main: &SettingChange) -> String {
     match (&main.setting, owning_object(&main.setting), main.role()) {
-        (Setting::Node(_) | Setting::Property(..) | Setting::Name { .. }, ..) => "any-node".to_owned(),
+        (Setting::Node(_) | Setting::Property(..) | Setting::ObjectName { .. }, ..) => "any-node".to_owned(),
         (_, (Kind::Node, node), _) => format!("node:{node}"),
         (
-            Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } | Setting::Files { .. },
+            Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } | Setting::DiskFilesMoved { .. },
             _,
             Some(role),
         ) => {
@@ -154,13 +154,13 @@ fn execution_location(main: &SettingChange) -> String {
 
 /// Describes the cluster after step `id`: offline workloads, paused nodes and quorum votes.
 fn describe_state_after_step(id: usize, plan: &Plan) -> String {
-    let RehearsedStep { step, checks, .. } = &plan.steps[id - 1];
-    let mut offline = plan.workloads.offline_main_workloads(step.cluster_after());
+    let SimulatedStep { step, checks, .. } = &plan.steps[id - 1];
+    let mut offline = plan.workloads.offline_except_auxiliary(step.cluster_after());
     if offline.is_empty() {
         offline = plan.workloads.offline_workloads(step.cluster_after());
     }
     let is_all_simulated = plan.steps[..id].iter().all(|earlier| earlier.step.is_simulated);
-    let [held, votes, needed] = checks.votes;
+    let [held, votes, needed] = checks.quorum_votes;
     format!(
         "{}{} The cluster has {held} of {votes} votes, and needs {needed}.",
         if offline.is_empty() && !is_all_simulated {
@@ -185,7 +185,10 @@ fn describe_state_after_step(id: usize, plan: &Plan) -> String {
 }
 
 fn is_old_value_unknown(change: &SettingChange, plan: &Plan) -> bool {
-    plan.gate.unread_settings.iter().any(|unread| unread.identity() == change.setting.identity())
+    plan.safety_gate
+        .settings_with_unknown_value
+        .iter()
+        .any(|unread| unread.identity() == change.setting.identity())
 }
 
 fn describe_outages(interrupted: &BTreeMap<String, Millis>) -> String {
@@ -197,8 +200,8 @@ fn describe_outages(interrupted: &BTreeMap<String, Millis>) -> String {
 
 fn describe_failure(failure: &FailureResult) -> String {
     let mut results = Vec::new();
-    if !failure.interrupted.is_empty() {
-        results.push(format!("it interrupts {}", describe_outages(&failure.interrupted)));
+    if !failure.outage_times.is_empty() {
+        results.push(format!("it interrupts {}", describe_outages(&failure.outage_times)));
     }
     if !failure.offline_without_plan.is_empty() {
         results.push(format!(
@@ -206,14 +209,14 @@ fn describe_failure(failure: &FailureResult) -> String {
             join_with_and(failure.offline_without_plan.iter().cloned())
         ));
     }
-    if !failure.offline.is_empty() {
+    if !failure.offline_due_to_plan.is_empty() {
         results.push(format!(
             "it leaves {} offline{}",
-            join_with_and(failure.offline.iter().cloned()),
+            join_with_and(failure.offline_due_to_plan.iter().cloned()),
             match failure.recovery {
                 Some(RecoveryMethod::BringOnline) => " until you bring it online, if need be on another node",
-                Some(RecoveryMethod::Continue) => " until you do the remaining steps that can be done",
-                Some(RecoveryMethod::Undo) =>
+                Some(RecoveryMethod::ContinuePlan) => " until you do the remaining steps that can be done",
+                Some(RecoveryMethod::UndoSteps) =>
                     " until you undo the steps that can be undone, and bring it online",
                 Some(RecoveryMethod::Failover) => " until you fail it over in SQL Server",
                 Some(RecoveryMethod::ForcedFailover) =>
@@ -224,7 +227,7 @@ fn describe_failure(failure: &FailureResult) -> String {
     }
     format!(
         "If {}, {}.",
-        reasons::describe_failure_event(&failure.event),
+        reasons::describe_failure_event(&failure.failure),
         if results.is_empty() { "nothing is interrupted".to_owned() } else { results.join("; ") }
     )
 }
@@ -234,16 +237,16 @@ fn undo_summary(change: &SettingChange, count: usize) -> String {
         (Setting::Property(..), ..) if count > 1 => "the old values",
         (Setting::Property(_, property), ..) if property.may_hold_password() => "the old value",
         (Setting::Node(_), Value::None, _) => "evict it",
-        (Setting::Instance { .. }, ..) => "Setup again",
-        (Setting::Files { .. }, ..) => "move them back",
-        (Setting::Replica(work), ..) => match &work.operation {
+        (Setting::InstanceSetupOnNode { .. }, ..) => "Setup again",
+        (Setting::DiskFilesMoved { .. }, ..) => "move them back",
+        (Setting::ReplicaTaskDone(work), ..) => match &work.operation {
             ReplicaOperation::SetMode { from, .. } => return format!("back to {}", from.key_and_value().1),
             ReplicaOperation::Synchronize(_) => "only a confirmation",
-            ReplicaOperation::SetKey { .. } => "the old value",
+            ReplicaOperation::SetEstateKey { .. } => "the old value",
             ReplicaOperation::Add(_) => "remove it",
             ReplicaOperation::Remove(_) => "add it again",
         },
-        (Setting::FilePaths(_), ..) => "the old paths",
+        (Setting::SqlFilePathsUpdated(_), ..) => "the old paths",
         (Setting::Folder(..), Value::None, _) => "delete it if it is empty",
         (_, Value::None, _) => "remove it",
         (.., Value::None) => "add it again",
@@ -272,7 +275,7 @@ fn change_to_json(
         false => (&Value::None, &Value::DONE),
     };
     let commands = |transition: SettingTransition<'_>| {
-        let mut call = commands::write_call(&transition, plan, origin);
+        let mut call = commands::write_setting_call(&transition, plan, origin);
         let command =
             call.manual_instruction().is_none().then(|| by_hand::console_write_command(&transition, &call));
         if !is_simulated && command.is_some() {
@@ -288,20 +291,21 @@ fn change_to_json(
         setting,
         from: &change.to,
         to: &change.from,
-        before: &change.after,
-        after: &change.before,
+        cluster_before: &change.cluster_after,
+        cluster_after: &change.cluster_before,
         is_undo: true,
     };
-    let (make, by_hand) =
-        (change.lifecycle != ObjectLifecycle::Removed).then(|| commands(forward_transition(change))).unzip();
-    let (undo, undo_by_hand) = (change.lifecycle != ObjectLifecycle::Created && *from != Value::Unknown)
+    let (make, by_hand) = (change.lifecycle != EffectOnObject::Removed)
+        .then(|| commands(to_setting_transition(change)))
+        .unzip();
+    let (undo, undo_by_hand) = (change.lifecycle != EffectOnObject::Created && *from != Value::Unknown)
         .then(|| commands(undo_transition))
         .unzip();
     PlanChangeV1 {
         what: setting.to_string(),
-        from: (change.lifecycle != ObjectLifecycle::Created).then(|| from.to_string()),
-        to: (change.lifecycle != ObjectLifecycle::Removed).then(|| to.to_string()),
-        read: commands::read_call(setting, plan, origin),
+        from: (change.lifecycle != EffectOnObject::Created).then(|| from.to_string()),
+        to: (change.lifecycle != EffectOnObject::Removed).then(|| to.to_string()),
+        read: commands::read_setting_call(setting, plan, origin),
         also: change
             .side_effects
             .iter()

@@ -18,13 +18,13 @@ use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::words::names::same_name;
 
 use super::step::Step;
-use crate::analysis::findings::suspect_roles;
+use crate::analysis::findings::roles_with_unsimulated_problems;
 
 /// How thoroughly the planner tests an estate's promises (its declared availability guarantees).
 #[derive(Clone, Copy)]
-pub(super) enum PromiseDepth<'a> {
-    /// Tests each single fault with typical times. With a role name, tests only that role's promises, and
-    /// skips resource faults in unrelated roles.
+pub(super) enum PromiseTestDepth<'a> {
+    /// Tests the availability promises against each single fault, with typical durations. With a role name,
+    /// tests only that role's promises, and skips resource faults in unrelated roles.
     SingleFaults(Option<&'a str>),
     /// Tests the availability promises against sequences of up to two faults, if a promise covers that many.
     FaultSequences,
@@ -35,7 +35,7 @@ pub(super) enum PromiseDepth<'a> {
 /// The validation findings, promise results, client access and quorum votes of a cluster at one point of a
 /// plan.
 #[derive(Default)]
-pub(crate) struct StateChecks {
+pub(crate) struct StateCheckResults {
     /// The errors and warnings of validation.
     pub(crate) findings: Vec<Finding>,
     pub(crate) kept_promises: BTreeSet<String>,
@@ -46,34 +46,34 @@ pub(crate) struct StateChecks {
     /// A sentence for each client request that is refused.
     pub(crate) client_refusals: BTreeSet<String>,
     /// The quorum votes: held, total, and needed for a majority.
-    pub(crate) votes: [u32; 3],
+    pub(crate) quorum_votes: [u32; 3],
 }
 
-impl StateChecks {
-    pub(super) fn without_promises(cluster: &LiveCluster) -> StateChecks {
-        StateChecks::run(cluster, PromiseDepth::Skipped)
+impl StateCheckResults {
+    pub(super) fn run_without_promise_tests(cluster: &LiveCluster) -> StateCheckResults {
+        StateCheckResults::run(cluster, PromiseTestDepth::Skipped)
     }
 
-    pub(super) fn run(cluster: &LiveCluster, depth: PromiseDepth<'_>) -> StateChecks {
+    pub(super) fn run(cluster: &LiveCluster, depth: PromiseTestDepth<'_>) -> StateCheckResults {
         let (estate, world) = (cluster.estate(), cluster.simulation().world());
         let report = cluster.snapshot().report();
         let members = world.working_members();
-        let mut checks = StateChecks {
+        let mut checks = StateCheckResults {
             findings: report
                 .findings
                 .into_iter()
                 .filter(|finding| finding.severity > Severity::Info)
                 .collect(),
-            votes: [
+            quorum_votes: [
                 world.votes.held_by(members, quorum::holds_witness(estate, world, members)),
                 world.votes.total(),
                 world.votes.needed(),
             ],
-            ..StateChecks::default()
+            ..StateCheckResults::default()
         };
         for (id, client) in estate.clients.pairs() {
             for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
-                if clients::ask(
+                if clients::evaluate_client_request(
                     estate,
                     world,
                     id,
@@ -88,24 +88,26 @@ impl StateChecks {
                 }
             }
         }
-        if let Some(estate) = report.estate.filter(|_| !matches!(depth, PromiseDepth::Skipped)) {
-            let suspects = suspect_roles(&estate, &checks.findings);
+        if let Some(estate) = report.estate.filter(|_| !matches!(depth, PromiseTestDepth::Skipped)) {
+            let suspects = roles_with_unsimulated_problems(&estate, &checks.findings);
             checks.test_promises(*estate, depth, &suspects);
         }
         checks
     }
 
-    fn test_promises(&mut self, mut estate: Estate, depth: PromiseDepth<'_>, suspects: &[GroupId]) {
-        if let PromiseDepth::SingleFaults(Some(role)) = depth {
+    fn test_promises(&mut self, mut estate: Estate, depth: PromiseTestDepth<'_>, suspects: &[GroupId]) {
+        if let PromiseTestDepth::SingleFaults(Some(role)) = depth {
             let is_about = |promise: &&Promise| {
-                promised_roles(&estate, promise).iter().any(|id| same_name(&estate.groups[*id].name, role))
+                roles_covered_by_promise(&estate, promise)
+                    .iter()
+                    .any(|id| same_name(&estate.groups[*id].name, role))
             };
             estate.promises = estate.promises.iter().filter(is_about).cloned().collect();
         }
         if estate.promises.is_empty() {
             return;
         }
-        let (sweeps, open) = run_sweeps(&estate, depth, suspects);
+        let (sweeps, open) = test_promises_against_faults(&estate, depth, suspects);
         let tested_depth = sweeps.iter().take_while(|found| found.is_complete()).count();
         for (at, promise) in estate.promises.iter().enumerate() {
             if sweeps.iter().any(|found| found.breach_of(at).is_some()) {
@@ -120,17 +122,17 @@ impl StateChecks {
     }
 
     /// Returns, for each step, the problems that exist after it but did not exist before the plan.
-    pub(super) fn run_after_each_step(steps: &[Step]) -> Vec<StateChecks> {
+    pub(super) fn run_after_each_step(steps: &[Step]) -> Vec<StateCheckResults> {
         let Some(first) = steps.first() else { return Vec::new() };
-        let before = StateChecks::run(first.cluster_before(), PromiseDepth::SingleFaults(None));
+        let before = StateCheckResults::run(first.cluster_before(), PromiseTestDepth::SingleFaults(None));
         let mut broken = BTreeSet::new();
         steps
             .iter()
             .map(|step| {
                 let changes_role = matches!(step.last_change().setting, Setting::Resource(_));
-                let mut checks = StateChecks::run(
+                let mut checks = StateCheckResults::run(
                     step.cluster_after(),
-                    PromiseDepth::SingleFaults(step.last_change().role().filter(|_| !changes_role)),
+                    PromiseTestDepth::SingleFaults(step.last_change().role().filter(|_| !changes_role)),
                 )
                 .without_problems_of(&before);
                 // A promise that was not tested again keeps its previous result.
@@ -142,7 +144,7 @@ impl StateChecks {
     }
 
     /// Removes the findings, broken promises and client refusals that the earlier state `before` already had.
-    pub(super) fn without_problems_of(mut self, before: &StateChecks) -> StateChecks {
+    pub(super) fn without_problems_of(mut self, before: &StateCheckResults) -> StateCheckResults {
         // A message can change when it contains a name. So findings are matched by identical message first,
         // and then by object.
         let mut earlier: Vec<&Finding> = before.findings.iter().collect();
@@ -167,9 +169,9 @@ const MAX_SWEEP_WORK: usize = 4_000_000;
 
 /// Tests the estate's promises against every single fault and, if needed, every pair of faults. Also returns
 /// the indexes of the promises whose result depends on facts that the estate lacks.
-fn run_sweeps(
+fn test_promises_against_faults(
     estate: &Estate,
-    depth: PromiseDepth<'_>,
+    depth: PromiseTestDepth<'_>,
     suspects: &[GroupId],
 ) -> (Vec<Exploration>, BTreeSet<usize>) {
     let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
@@ -182,9 +184,9 @@ fn run_sweeps(
         return Default::default();
     };
     let mut settings = vec![Settings::default()];
-    if let PromiseDepth::SingleFaults(_) = depth {
+    if let PromiseTestDepth::SingleFaults(_) = depth {
         let roles: BTreeSet<GroupId> =
-            estate.promises.iter().flat_map(|promise| promised_roles(estate, promise)).collect();
+            estate.promises.iter().flat_map(|promise| roles_covered_by_promise(estate, promise)).collect();
         scenario.script.retain(|line| {
             !matches!(
                 line.action.target().0,
@@ -203,7 +205,7 @@ fn run_sweeps(
     let found: Vec<Exploration> =
         settings.iter().map(|settings| explore_promises(&scenario, settings)).collect();
     let open = match depth {
-        PromiseDepth::FaultSequences => {
+        PromiseTestDepth::FaultSequences => {
             SweepUncertainty::from_sweep(
                 &scenario,
                 &settings[0],
@@ -213,13 +215,13 @@ fn run_sweeps(
             )
             .uncertain_promises
         }
-        PromiseDepth::SingleFaults(_) | PromiseDepth::Skipped => BTreeSet::new(),
+        PromiseTestDepth::SingleFaults(_) | PromiseTestDepth::Skipped => BTreeSet::new(),
     };
     (found, open)
 }
 
 /// Returns the roles whose state decides whether an availability promise holds.
-fn promised_roles(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
+fn roles_covered_by_promise(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
     let mut roles: BTreeSet<GroupId> = estate.core_group().into_iter().collect();
     for condition in &promise.conditions {
         match condition {
@@ -232,7 +234,9 @@ fn promised_roles(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
                 estate
                     .resources
                     .pairs()
-                    .filter(|(id, one)| one.is_database() || estate.intended_config(*id).is_some())
+                    .filter(|(id, one)| {
+                        one.is_sql_instance_or_availability_group() || estate.intended_config(*id).is_some()
+                    })
                     .map(|(_, one)| one.group),
             ),
         }

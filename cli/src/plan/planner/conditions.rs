@@ -6,19 +6,19 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::words::names::same_name;
 
 use super::addresses;
-use super::step::{ObjectLifecycle, SettingChange, Step};
-use super::workloads::Workloads;
+use super::step::{EffectOnObject, SettingChange, Step};
+use super::workloads::WorkloadIndex;
 
 /// A precondition or postcondition of a plan step, which the change script checks on the real cluster.
-pub(crate) enum Condition {
-    HasValue(Setting, Value),
+pub(crate) enum StepCondition {
+    SettingHasValue(Setting, Value),
     /// The node owns no roles other than these, ignoring the core role and Available Storage.
-    OwnsOnlyRoles {
+    NodeOwnsOnlyRoles {
         node: String,
         roles: BTreeSet<String>,
     },
     NoPendingRestart(String),
-    DriveLetters {
+    DiskHasDriveLetters {
         disk: String,
         letters: Value,
     },
@@ -27,13 +27,13 @@ pub(crate) enum Condition {
 /// The conditions that the script checks before a step, before its undo, and after it.
 #[derive(Default)]
 pub(crate) struct StepConditions {
-    pub(crate) before: Vec<Condition>,
-    pub(crate) before_undo: Vec<Condition>,
-    pub(crate) after: Vec<Condition>,
+    pub(crate) preconditions: Vec<StepCondition>,
+    pub(crate) undo_preconditions: Vec<StepCondition>,
+    pub(crate) postconditions: Vec<StepCondition>,
 }
 
-pub(super) fn conditions_per_step(steps: &[Step], workloads: &Workloads) -> Vec<StepConditions> {
-    let mut history = EarlierSteps::default();
+pub(super) fn conditions_per_step(steps: &[Step], workloads: &WorkloadIndex) -> Vec<StepConditions> {
+    let mut history = EarlierStepEffects::default();
     let mut per_step: Vec<StepConditions> =
         steps.iter().map(|step| history.record_step(step, workloads)).collect();
     // Undoing a later drain does not move roles back, so the undo of a resume must tolerate any displaced
@@ -42,9 +42,9 @@ pub(super) fn conditions_per_step(steps: &[Step], workloads: &Workloads) -> Vec<
     for (_, conditions) in
         steps.iter().zip(&mut per_step).filter(|(step, _)| step.changes.iter().any(is_resume))
     {
-        for condition in &mut conditions.before_undo {
-            if let Condition::OwnsOnlyRoles { roles, .. } = condition {
-                roles.extend(history.displaced_roles.iter().cloned());
+        for condition in &mut conditions.undo_preconditions {
+            if let StepCondition::NodeOwnsOnlyRoles { roles, .. } = condition {
+                roles.extend(history.drained_roles.iter().cloned());
             }
         }
     }
@@ -53,117 +53,121 @@ pub(super) fn conditions_per_step(steps: &[Step], workloads: &Workloads) -> Vec<
 
 /// The effects of earlier steps that matter for the conditions of later ones.
 #[derive(Default)]
-struct EarlierSteps {
+struct EarlierStepEffects {
     /// The roles that were moved off a drained or stopped node. Windows picks their new owner, so they may be
     /// on any node that is up.
-    displaced_roles: BTreeSet<String>,
+    drained_roles: BTreeSet<String>,
     updated_nodes: Vec<String>,
 }
 
-impl EarlierSteps {
-    fn record_step(&mut self, step: &Step, workloads: &Workloads) -> StepConditions {
+impl EarlierStepEffects {
+    fn record_step(&mut self, step: &Step, workloads: &WorkloadIndex) -> StepConditions {
         let mut conditions = StepConditions::default();
         for change in &step.changes {
             self.add_conditions(change, &mut conditions);
         }
         let restored = workloads
-            .interruptions(step.cluster_before(), step.cluster_after())
+            .reported_outage_times(step.cluster_before(), step.cluster_after())
             .into_keys()
             .map(Setting::State);
-        conditions.after.extend(
+        conditions.postconditions.extend(
             restored
                 .filter(|state| step.cluster_after().read(state) == Value::ONLINE)
                 .filter(|state| step.changes.iter().all(|own| own.setting.identity() != state.identity()))
-                .map(|state| Condition::HasValue(state, Value::ONLINE)),
+                .map(|state| StepCondition::SettingHasValue(state, Value::ONLINE)),
         );
         conditions
     }
 
     fn add_conditions(&mut self, change: &SettingChange, conditions: &mut StepConditions) {
-        let SettingChange { setting, from, to, before, after, .. } = change;
+        let SettingChange { setting, from, to, cluster_before: before, cluster_after: after, .. } = change;
         match setting {
             Setting::Node(node) => {
                 if moves_roles_away(from, to) {
-                    conditions.before.push(self.owned_roles_condition(before, node));
-                    conditions.before.extend(quorum_conditions(before, Some(node)));
+                    conditions.preconditions.push(self.owned_roles_condition(before, node));
+                    conditions.preconditions.extend(quorum_conditions(before, Some(node)));
                     conditions
-                        .before
-                        .extend(self.updated_nodes.iter().cloned().map(Condition::NoPendingRestart));
-                    self.displaced_roles.extend(roles_owned_by(before, node));
+                        .preconditions
+                        .extend(self.updated_nodes.iter().cloned().map(StepCondition::NoPendingRestart));
+                    self.drained_roles.extend(roles_owned_by(before, node));
                 }
                 if *to == Value::PAUSED {
-                    conditions.after.push(self.owned_roles_condition(after, node));
+                    conditions.postconditions.push(self.owned_roles_condition(after, node));
                 }
                 if moves_roles_away(to, from) {
-                    conditions.before_undo.push(self.owned_roles_condition(after, node));
+                    conditions.undo_preconditions.push(self.owned_roles_condition(after, node));
                 }
                 if *to == Value::UP && self.updated_nodes.contains(node) {
-                    conditions.before.push(Condition::NoPendingRestart(node.clone()));
+                    conditions.preconditions.push(StepCondition::NoPendingRestart(node.clone()));
                 }
             }
             Setting::Update(node) => {
-                conditions.before.push(self.owned_roles_condition(before, node));
-                conditions.before.extend(quorum_conditions(before, Some(node)));
-                conditions.before_undo.push(self.owned_roles_condition(after, node));
+                conditions.preconditions.push(self.owned_roles_condition(before, node));
+                conditions.preconditions.extend(quorum_conditions(before, Some(node)));
+                conditions.undo_preconditions.push(self.owned_roles_condition(after, node));
                 self.updated_nodes.push(node.clone());
             }
-            Setting::Owner(_) if change.lifecycle == ObjectLifecycle::Kept => {
+            Setting::Owner(_) if change.lifecycle == EffectOnObject::Kept => {
                 let target = Setting::Node(to.to_string());
-                conditions.before.push(Condition::HasValue(target.clone(), before.read(&target)));
-                conditions.before.push(Condition::NoPendingRestart(to.to_string()));
+                conditions
+                    .preconditions
+                    .push(StepCondition::SettingHasValue(target.clone(), before.read(&target)));
+                conditions.preconditions.push(StepCondition::NoPendingRestart(to.to_string()));
             }
             Setting::Witness => {
-                conditions.before.extend(node_state_conditions(before, None));
+                conditions.preconditions.extend(node_state_conditions(before, None));
                 if let Value::Witness(_, witness) = to {
                     conditions
-                        .after
-                        .push(Condition::HasValue(Setting::State(witness.clone()), Value::ONLINE));
+                        .postconditions
+                        .push(StepCondition::SettingHasValue(Setting::State(witness.clone()), Value::ONLINE));
                 }
             }
             Setting::Property(_, property) if property.of == Kind::Node => {
-                conditions.before.extend(quorum_conditions(before, None));
+                conditions.preconditions.extend(quorum_conditions(before, None));
             }
             Setting::Property(name, _) if setting.key() == Some(Key::Address) => {
                 let companions = addresses::subnet_changes(before, after, name).into_iter();
-                conditions.after.extend(companions.map(|(key, to)| {
-                    Condition::HasValue(addresses::property_setting(name, key), Value::Text(to))
+                conditions.postconditions.extend(companions.map(|(key, to)| {
+                    StepCondition::SettingHasValue(addresses::property_setting(name, key), Value::Text(to))
                 }));
             }
             // SQL Server Setup refuses to run while a restart is pending.
-            Setting::Instance { node, .. } => {
-                conditions.before.extend(node_state_conditions(before, None));
-                conditions.before.push(Condition::NoPendingRestart(node.clone()));
+            Setting::InstanceSetupOnNode { node, .. } => {
+                conditions.preconditions.extend(node_state_conditions(before, None));
+                conditions.preconditions.push(StepCondition::NoPendingRestart(node.clone()));
                 let (removal, cluster) = if *to == Value::None {
-                    (&mut conditions.before, before)
+                    (&mut conditions.preconditions, before)
                 } else {
-                    (&mut conditions.before_undo, after)
+                    (&mut conditions.undo_preconditions, after)
                 };
                 removal.push(self.owned_roles_condition(cluster, node));
             }
             // A node that is down would keep the old account.
             Setting::Other { .. } if setting.key() == Some(Key::SqlServiceAccount) => {
-                conditions.before.extend(node_state_conditions(before, None));
+                conditions.preconditions.extend(node_state_conditions(before, None));
             }
             Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
                 let letters = after.description().mount_points(name);
                 if !letters.is_empty() && letters.iter().all(|root| root.len() == "L:".len()) {
                     let letters = Value::Set(letters.iter().map(|letter| letter.to_uppercase()).collect());
-                    conditions.after.push(Condition::DriveLetters { disk: name.clone(), letters });
+                    conditions
+                        .postconditions
+                        .push(StepCondition::DiskHasDriveLetters { disk: name.clone(), letters });
                 }
             }
             _ => {}
         }
     }
 
-    fn owned_roles_condition(&self, cluster: &LiveCluster, node: &str) -> Condition {
+    fn owned_roles_condition(&self, cluster: &LiveCluster, node: &str) -> StepCondition {
         let mut roles = roles_owned_by(cluster, node);
         if cluster.read(&Setting::Node(node.to_owned())) == Value::UP {
-            roles.extend(self.displaced_roles.iter().cloned());
+            roles.extend(self.drained_roles.iter().cloned());
         }
         // Nobody uses a role without resources, wherever it is.
         let empty = cluster.estate().groups.iter().filter(|role| !role.core && role.resources.is_empty());
         roles.extend(empty.map(|role| role.name.clone()).filter(|role| !same_name(role, AVAILABLE_STORAGE)));
-        Condition::OwnsOnlyRoles { node: node.to_owned(), roles }
+        StepCondition::NodeOwnsOnlyRoles { node: node.to_owned(), roles }
     }
 }
 
@@ -182,25 +186,25 @@ pub(crate) fn roles_owned_by(cluster: &LiveCluster, node: &str) -> BTreeSet<Stri
         .collect()
 }
 
-fn node_state_conditions(cluster: &LiveCluster, except: Option<&str>) -> Vec<Condition> {
+fn node_state_conditions(cluster: &LiveCluster, except: Option<&str>) -> Vec<StepCondition> {
     let names = cluster.description().names(Kind::Node).into_iter();
     names
         .filter(|node| except.is_none_or(|except| !same_name(node, except)))
         .map(Setting::Node)
         .map(|node| (cluster.read(&node), node))
         .filter(|(state, _)| *state != Value::DOWN)
-        .map(|(state, node)| Condition::HasValue(node, state))
+        .map(|(state, node)| StepCondition::SettingHasValue(node, state))
         .collect()
 }
 
 /// Returns the conditions that the other nodes and the witness are still up, so that quorum holds during a
 /// step.
-fn quorum_conditions(cluster: &LiveCluster, except: Option<&str>) -> Vec<Condition> {
+fn quorum_conditions(cluster: &LiveCluster, except: Option<&str>) -> Vec<StepCondition> {
     let mut conditions = node_state_conditions(cluster, except);
     if let Value::Witness(_, witness) = cluster.read(&Setting::Witness)
         && cluster.read(&Setting::State(witness.clone())) == Value::ONLINE
     {
-        conditions.push(Condition::HasValue(Setting::State(witness), Value::ONLINE));
+        conditions.push(StepCondition::SettingHasValue(Setting::State(witness), Value::ONLINE));
     }
     conditions
 }

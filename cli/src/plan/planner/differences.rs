@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, Description, Key, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
+    AVAILABLE_STORAGE, ClusterDescription, Key, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
 };
 use callboard_validator::words::names::same_name;
 
@@ -14,7 +14,8 @@ use super::replicas;
 use super::services::{ServiceClass, is_sql_instance};
 use super::step::owning_object;
 
-/// The manually changed keys for which omission in the desired estate means "remove", not "keep".
+/// The estate keys that only a person can change, and whose omission in the desired estate means "remove",
+/// not "keep".
 const KEYS_CLEARED_BY_OMISSION: [Key; 7] = [
     Key::GroupSets,
     Key::AffinityRules,
@@ -26,13 +27,13 @@ const KEYS_CLEARED_BY_OMISSION: [Key; 7] = [
 ];
 
 /// The differences between the current and the desired cluster.
-pub(super) struct Differences<'a> {
-    pub(super) current: &'a LiveCluster,
-    pub(super) desired: LiveCluster,
+pub(super) struct ClusterDifferences<'a> {
+    pub(super) current_cluster: &'a LiveCluster,
+    pub(super) desired_cluster: LiveCluster,
     /// The settings to change, with their desired values. The settings of removed objects are not listed.
     pub(super) pending_changes: Vec<(Setting, Value)>,
     /// The manual work that the operator must do before the first step of the plan.
-    pub(super) preparations: Vec<String>,
+    pub(super) manual_preparations: Vec<String>,
     pub(super) manual_follow_ups: Vec<String>,
 }
 
@@ -85,7 +86,7 @@ pub(super) fn resource_types(cluster: &LiveCluster) -> BTreeMap<String, String> 
     types.into_iter().filter_map(named).collect()
 }
 
-impl<'a> Differences<'a> {
+impl<'a> ClusterDifferences<'a> {
     pub(super) fn between(current: &'a LiveCluster, mut desired: LiveCluster) -> Result<Self, Refusal> {
         let mut not_included = Vec::new();
         let (old, new) = (current.read(&Setting::Witness), desired.read(&Setting::Witness));
@@ -96,34 +97,34 @@ impl<'a> Differences<'a> {
             desired.rename(Kind::Resource, new, old)?;
             not_included.push(format!("Rename the witness {old} to {new}, if you want that name."));
         }
-        let mut differences = Differences {
-            current,
-            desired,
+        let mut differences = ClusterDifferences {
+            current_cluster: current,
+            desired_cluster: desired,
             pending_changes: Vec::new(),
-            preparations: Vec::new(),
+            manual_preparations: Vec::new(),
             manual_follow_ups: not_included,
         };
-        for setting in union_of_settings(&differences.desired, current) {
-            if replicas::is_derived_from_replicas(&setting, [current, &differences.desired]) {
+        for setting in union_of_settings(&differences.desired_cluster, current) {
+            if replicas::is_derived_from_replicas(&setting, [current, &differences.desired_cluster]) {
                 continue;
             }
             if differences.needs_change(&setting) {
-                let to = stored_value(&differences.desired, &setting);
+                let to = stored_value(&differences.desired_cluster, &setting);
                 differences.pending_changes.push((setting.clone(), to));
             }
             differences.note_manual_work(&setting);
         }
-        differences.note_untracked_keys();
+        differences.note_changed_derived_keys();
         differences
             .manual_follow_ups
-            .extend(replicas::unplanned_replica_changes(current, &differences.desired));
+            .extend(replicas::unplanned_replica_changes(current, &differences.desired_cluster));
         Ok(differences)
     }
 
     /// Adds notes for the keys that the desired estate changes but no step can set, because Windows derives
     /// them.
-    fn note_untracked_keys(&mut self) {
-        let (old, new) = (self.current.description(), self.desired.description());
+    fn note_changed_derived_keys(&mut self) {
+        let (old, new) = (self.current_cluster.description(), self.desired_cluster.description());
         for key in [Key::NodeId, Key::DefaultOwner, Key::RolePersistentState, Key::ResourcePersistentState] {
             let kind = Kind::from_key(key);
             let is_state = matches!(key, Key::RolePersistentState | Key::ResourcePersistentState);
@@ -140,7 +141,7 @@ impl<'a> Differences<'a> {
             }
         }
         for name in new.names(Kind::Node) {
-            let recovery = |estate: &Description| -> Vec<String> {
+            let recovery = |estate: &ClusterDescription| -> Vec<String> {
                 estate
                     .value(&name, Key::Services)
                     .as_array()
@@ -167,7 +168,7 @@ impl<'a> Differences<'a> {
     /// Returns true if an object exists in both estates. A resource whose type changes counts as a different
     /// resource.
     pub(super) fn exists_in_both(&self, kind: Kind, name: &str) -> bool {
-        let (old, new) = (self.current.description(), self.desired.description());
+        let (old, new) = (self.current_cluster.description(), self.desired_cluster.description());
         let types = [old.type_of(name), new.type_of(name)];
         old.has(kind, name)
             && new.has(kind, name)
@@ -184,7 +185,7 @@ impl<'a> Differences<'a> {
     }
 
     fn needs_change(&self, setting: &Setting) -> bool {
-        let (current, desired) = (self.current, &self.desired);
+        let (current, desired) = (self.current_cluster, &self.desired_cluster);
         let (kind, name) = owning_object(setting);
         let (from, to) = (stored_value(current, setting), stored_value(desired, setting));
         let (differs, is_kept) = (!from.is_equivalent_to(&to), self.exists_in_both(kind, name));
@@ -238,7 +239,7 @@ impl<'a> Differences<'a> {
                 Setting::StartType { service, .. } | Setting::Service { service, .. }
                     if matches!(
                         self.service_class(service),
-                        ServiceClass::Cluster | ServiceClass::ClusteredInstance
+                        ServiceClass::ClusterService | ServiceClass::ClusteredSqlInstance
                     ) =>
                 {
                     differs
@@ -246,7 +247,7 @@ impl<'a> Differences<'a> {
                         && ![&from, &to].contains(&&Value::None)
                 }
                 Setting::ServiceAccount { service, .. }
-                    if self.service_class(service) == ServiceClass::Cluster =>
+                    if self.service_class(service) == ServiceClass::ClusterService =>
                 {
                     false
                 }
@@ -292,15 +293,20 @@ impl<'a> Differences<'a> {
                     if same_name(&name, disk)
             )
         };
-        is_witness(self.current) && !is_witness(&self.desired)
+        is_witness(self.current_cluster) && !is_witness(&self.desired_cluster)
     }
 
     /// Returns true if the possible owners must be set. A resource without a stated list automatically allows
     /// every node.
     fn possible_owners_differ(&self, resource: &str, lists_differ: bool) -> bool {
-        let allows_all_nodes = !self.current.description().has_explicit_value(resource, Key::PossibleOwners);
-        let wanted = self.desired.read(&Setting::PossibleOwners(resource.to_owned())).names();
-        if allows_all_nodes { wanted.len() < self.desired.estate().cluster.nodes.len() } else { lists_differ }
+        let allows_all_nodes =
+            !self.current_cluster.description().has_explicit_value(resource, Key::PossibleOwners);
+        let wanted = self.desired_cluster.read(&Setting::PossibleOwners(resource.to_owned())).names();
+        if allows_all_nodes {
+            wanted.len() < self.desired_cluster.estate().cluster.nodes.len()
+        } else {
+            lists_differ
+        }
     }
 
     /// Returns the nodes of a network, limited to those that exist in both estates.
@@ -312,7 +318,7 @@ impl<'a> Differences<'a> {
     }
 
     fn note_manual_work(&mut self, setting: &Setting) {
-        let (old, new) = (self.current.description(), self.desired.description());
+        let (old, new) = (self.current_cluster.description(), self.desired_cluster.description());
         let is_left_behind = |volume: &Volume| {
             self.exists_in_both(volume.kind(), volume.name())
                 && new.content(setting).is_none()
@@ -328,7 +334,7 @@ impl<'a> Differences<'a> {
                 format!("Copy the packages that you need to {path}.")
             }
             Setting::Node(node) if !old.has(Kind::Node, node) => {
-                return self.preparations.push(format!(
+                return self.manual_preparations.push(format!(
                     "Before you start, give {node} Windows, its networks and its storage as the desired \
                      estate has them, and run Test-Cluster with it."
                 ));
@@ -340,9 +346,9 @@ impl<'a> Differences<'a> {
                     Some(Value::Witness(Witness::Share(Some(_)), _))
                 ) =>
             {
-                return self.preparations.push(format!(
+                return self.manual_preparations.push(format!(
                     "Before you start, give the computer account of the cluster Change and Read on {}.",
-                    self.desired.read(setting)
+                    self.desired_cluster.read(setting)
                 ));
             }
             Setting::PossibleOwners(name) if self.desired_value(setting).is_some() => {
@@ -350,16 +356,19 @@ impl<'a> Differences<'a> {
             }
             Setting::Other { .. }
                 if self.desired_value(setting).is_none()
-                    && !self.current.read(setting).is_equivalent_to(&self.desired.read(setting)) =>
+                    && !self
+                        .current_cluster
+                        .read(setting)
+                        .is_equivalent_to(&self.desired_cluster.read(setting)) =>
             {
                 match setting.key() {
-                    Some(Key::SqlServerRelease) if is_specified(&self.desired, setting) => {
+                    Some(Key::SqlServerRelease) if is_specified(&self.desired_cluster, setting) => {
                         format!(
                             "Check that SQL Server has the release {}: the current estate does not say.",
-                            self.desired.read(setting)
+                            self.desired_cluster.read(setting)
                         )
                     }
-                    Some(Key::ResourceTypes) if is_specified(&self.desired, setting) => {
+                    Some(Key::ResourceTypes) if is_specified(&self.desired_cluster, setting) => {
                         "No step resets a resource type that the desired estate leaves out. State its \
                          values to change them."
                             .to_owned()
@@ -369,12 +378,12 @@ impl<'a> Differences<'a> {
             }
             Setting::ServiceAccount { node, service }
                 if old.has(Kind::Node, node)
-                    && self.current.service(node, service).is_err()
-                    && stored_value(&self.desired, setting) != Value::None =>
+                    && self.current_cluster.service(node, service).is_err()
+                    && stored_value(&self.desired_cluster, setting) != Value::None =>
             {
                 format!(
                     "When you install {service} on {node}, let it log on as {}.",
-                    self.desired.read(setting)
+                    self.desired_cluster.read(setting)
                 )
             }
             _ => return,
@@ -383,15 +392,18 @@ impl<'a> Differences<'a> {
     }
 
     fn note_departing_node(&mut self, node: &str) {
-        let (estate, is_down) =
-            (self.current.estate(), self.current.read(&Setting::Node(node.to_owned())) == Value::DOWN);
-        let may_own = estate
-            .resources
-            .iter()
-            .filter(|resource| self.current.node(node).is_ok_and(|id| resource.possible_owners.contains(id)));
+        let (estate, is_down) = (
+            self.current_cluster.estate(),
+            self.current_cluster.read(&Setting::Node(node.to_owned())) == Value::DOWN,
+        );
+        let may_own = estate.resources.iter().filter(|resource| {
+            self.current_cluster.node(node).is_ok_and(|id| resource.possible_owners.contains(id))
+        });
         for resource in may_own {
-            if resource.is_availability_group() && self.current.availability_group(&resource.name).is_none() {
-                self.preparations.push(format!(
+            if resource.is_availability_group()
+                && self.current_cluster.availability_group(&resource.name).is_none()
+            {
+                self.manual_preparations.push(format!(
                     "Before you start, remove the replica of {} on {node}, if it has one: ALTER \
                      AVAILABILITY GROUP ... REMOVE REPLICA.",
                     resource.name
@@ -408,16 +420,16 @@ impl<'a> Differences<'a> {
 
     fn note_new_owners(&mut self, resource: &str) {
         if self
-            .current
+            .current_cluster
             .resource(resource)
-            .is_ok_and(|id| is_sql_instance(&self.current.estate().resources[id]))
+            .is_ok_and(|id| is_sql_instance(&self.current_cluster.estate().resources[id]))
         {
-            let [old, mut new] = [self.current, &self.desired]
+            let [old, mut new] = [self.current_cluster, &self.desired_cluster]
                 .map(|one| one.read(&Setting::PossibleOwners(resource.to_owned())).names());
             new.retain(|node| {
                 self.exists_in_both(Kind::Node, node) && !old.iter().any(|one| same_name(one, node))
             });
-            self.preparations.extend(new.iter().map(|node| {
+            self.manual_preparations.extend(new.iter().map(|node| {
                 format!("Before you start, check that SQL Server Setup has added {node} to {resource}.")
             }));
         }

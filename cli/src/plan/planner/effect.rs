@@ -3,16 +3,16 @@
 
 use callboard_validator::change::{Key, ReplicaOperation, Setting, SettingEffect, Value};
 
-use super::differences::Differences;
+use super::differences::ClusterDifferences;
 use super::services::ServiceClass;
-use super::step::{ObjectLifecycle, SettingChange};
+use super::step::{EffectOnObject, SettingChange};
 
-pub(super) fn is_effect_simulated(change: &SettingChange, differences: &Differences<'_>) -> bool {
+pub(super) fn is_effect_simulated(change: &SettingChange, differences: &ClusterDifferences<'_>) -> bool {
     let is_known = |service| differences.service_class(service) != ServiceClass::NotSimulated;
     let SettingChange { setting, from, to, .. } = change;
     match setting {
         // The settings of an object that is being created or removed cannot interrupt anything.
-        _ if change.lifecycle != ObjectLifecycle::Kept => true,
+        _ if change.lifecycle != EffectOnObject::Kept => true,
         Setting::Service { service, .. } => *to == Value::RUNNING || is_known(service),
         Setting::StartType { service, .. } => {
             *from == Value::None || ![Value::None, Value::DISABLED].contains(to) || is_known(service)
@@ -22,16 +22,18 @@ pub(super) fn is_effect_simulated(change: &SettingChange, differences: &Differen
         Setting::Other { key: "", .. } => *to == Value::PRESENT,
         // If the disk's drive letters are known, `tasks/disks.rs` stops the resources that use it.
         Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
-            !from.is_equivalent_to(&Value::None) || differences.current.resource(name).is_err()
+            !from.is_equivalent_to(&Value::None) || differences.current_cluster.resource(name).is_err()
         }
-        Setting::Property(..) | Setting::Other { .. } => setting.effect() != SettingEffect::NotSimulated,
-        Setting::Replica(work) => {
+        Setting::Property(..) | Setting::Other { .. } => {
+            setting.when_effective() != SettingEffect::InterruptionNotSimulated
+        }
+        Setting::ReplicaTaskDone(work) => {
             matches!(work.operation, ReplicaOperation::SetMode { .. } | ReplicaOperation::Synchronize(_))
         }
         Setting::Node(_)
         | Setting::Role(_)
         | Setting::Resource(_)
-        | Setting::Name { .. }
+        | Setting::ObjectName { .. }
         | Setting::Owner(_)
         | Setting::State(_)
         | Setting::PreferredOwners(_)
@@ -44,8 +46,8 @@ pub(super) fn is_effect_simulated(change: &SettingChange, differences: &Differen
         | Setting::File(..)
         | Setting::Rights { .. }
         | Setting::Update(_)
-        | Setting::Instance { .. }
-        | Setting::Files { .. }
-        | Setting::FilePaths(_) => true,
+        | Setting::InstanceSetupOnNode { .. }
+        | Setting::DiskFilesMoved { .. }
+        | Setting::SqlFilePathsUpdated(_) => true,
     }
 }

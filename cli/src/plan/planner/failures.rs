@@ -8,7 +8,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 
 use super::step::{SettingChange, Step, begin_change, owning_object, run_until_stable, time_between};
-use super::workloads::Workloads;
+use super::workloads::WorkloadIndex;
 
 /// Maximum number of simulated failed starts. It exceeds any restart threshold used in practice.
 const MAX_FAILED_STARTS: u32 = 20;
@@ -19,7 +19,7 @@ pub(crate) enum FailureEvent {
     /// The cluster refuses the last command of the plan step.
     CommandFails,
     /// This resource keeps failing until its restart threshold is exceeded.
-    KeepsFailing(String),
+    ResourceKeepsFailing(String),
     /// This node loses power halfway through the step, and stays down.
     NodeLost(String),
 }
@@ -30,9 +30,9 @@ pub(crate) enum RecoveryMethod {
     /// Recover by bringing the resources online, on another node if necessary.
     BringOnline,
     /// Recover by continuing with the remaining plan steps that are still possible.
-    Continue,
+    ContinuePlan,
     /// Recover by undoing the completed plan steps, as far as possible.
-    Undo,
+    UndoSteps,
     /// Recover by a planned failover of the availability group.
     Failover,
     /// Recover by a forced failover of the availability group, which can lose data.
@@ -41,56 +41,57 @@ pub(crate) enum RecoveryMethod {
 
 /// The effect of one failure during a step, and the way to recover from it.
 pub(crate) struct FailureResult {
-    pub(crate) event: FailureEvent,
+    pub(crate) failure: FailureEvent,
     /// The workloads that the failure interrupts and that recover by themselves, with their outage times.
-    pub(crate) interrupted: BTreeMap<String, Millis>,
-    /// The workloads that stay offline, but would after the same failure without the plan too.
+    pub(crate) outage_times: BTreeMap<String, Millis>,
+    /// The workloads (resources and services that clients use) that stay offline after the failure, and would
+    /// also do so if the plan had not been started.
     pub(crate) offline_without_plan: BTreeSet<String>,
     /// The workloads that stay offline after the failure, but would not if the plan had not been started.
-    pub(crate) offline: BTreeSet<String>,
+    pub(crate) offline_due_to_plan: BTreeSet<String>,
     pub(crate) recovery: Option<RecoveryMethod>,
 }
 
 /// The simulated failures and the simulated undo of one step.
 pub(crate) struct StepFailures {
-    pub(crate) results: Vec<FailureResult>,
+    pub(crate) failure_results: Vec<FailureResult>,
     /// The outage times that undoing the step causes, or the reason why it cannot be undone.
-    pub(crate) undo: Result<BTreeMap<String, Millis>, Refusal>,
+    pub(crate) undo_outage_times: Result<BTreeMap<String, Millis>, Refusal>,
 }
 
 struct FailureSimulator<'a> {
     steps: &'a [Step],
     settings: &'a [Setting],
-    workloads: &'a Workloads,
+    workloads: &'a WorkloadIndex,
     /// The workloads that the plan intentionally leaves offline.
-    retired_workloads: BTreeSet<String>,
+    intentionally_offline_workloads: BTreeSet<String>,
 }
 
 pub(super) fn simulate_step_failures(
     steps: &[Step],
     settings: &[Setting],
-    workloads: &Workloads,
+    workloads: &WorkloadIndex,
 ) -> Vec<StepFailures> {
     let Some(end) = steps.last().map(Step::cluster_after) else { return Vec::new() };
     let simulator = FailureSimulator {
         steps,
         settings,
         workloads,
-        retired_workloads: workloads.offline_main_workloads(end),
+        intentionally_offline_workloads: workloads.offline_except_auxiliary(end),
     };
     let mut per_step: Vec<StepFailures> = steps
         .iter()
         .enumerate()
         .map(|(at, step)| StepFailures {
-            results: simulator.simulate_failures(at),
-            undo: simulator.simulate_undo(step, &mut step.cluster_after().clone()),
+            failure_results: simulator.simulate_failures(at),
+            undo_outage_times: simulator.simulate_undo(step, &mut step.cluster_after().clone()),
         })
         .collect();
     // Also undo the whole plan in reverse, because one undo can leave a state that breaks the next.
     let mut cluster = end.clone();
     for (step, failures) in steps.iter().zip(&mut per_step).rev() {
         if let Err(why) = simulator.simulate_undo(step, &mut cluster) {
-            failures.undo = Err(why);
+            failures.undo_outage_times = Err(why);
             break;
         }
     }
@@ -106,7 +107,7 @@ pub(super) fn mark_irreversible(steps: &[Step], failures: &mut [StepFailures]) {
         _ => last_resume.is_some_and(|last| at > last),
     };
     for (_, failures) in failures.iter_mut().enumerate().filter(|(at, _)| is_final(*at)) {
-        failures.undo = Err(Refusal(
+        failures.undo_outage_times = Err(Refusal(
             "the plan does not know which updates were installed (--update names one)".to_owned(),
         ));
     }
@@ -116,14 +117,18 @@ pub(super) fn mark_irreversible(steps: &[Step], failures: &mut [StepFailures]) {
 pub(super) fn simulate_node_loss(cluster: &LiveCluster, node: &str) -> LiveCluster {
     let mut cluster = cluster.clone();
     // The action is refused if the node is already off or not a member, which is fine.
-    let _ = cluster.node(node).and_then(|node| cluster.order(&Action::NodePowerOff(node)));
+    let _ = cluster.node(node).and_then(|node| cluster.start_action(&Action::NodePowerOff(node)));
     run_until_stable(&mut cluster);
     cluster
 }
 
 /// Fails each of the availability groups over to the first secondary that accepts it. Returns whether any
 /// did.
-fn fail_over_groups(cluster: &mut LiveCluster, groups: &BTreeSet<String>, allow_data_loss: bool) -> bool {
+fn fail_over_availability_groups(
+    cluster: &mut LiveCluster,
+    groups: &BTreeSet<String>,
+    allow_data_loss: bool,
+) -> bool {
     let failovers: Vec<Action> = groups
         .iter()
         .filter_map(|name| {
@@ -134,7 +139,7 @@ fn fail_over_groups(cluster: &mut LiveCluster, groups: &BTreeSet<String>, allow_
             Some(Action::Failover { availability_group: view.group.resource, to, allow_data_loss })
         })
         .collect();
-    let accepted = failovers.iter().filter(|failover| cluster.order(failover).is_ok()).count();
+    let accepted = failovers.iter().filter(|failover| cluster.start_action(failover).is_ok()).count();
     run_until_stable(cluster);
     accepted > 0
 }
@@ -178,8 +183,8 @@ impl FailureSimulator<'_> {
         }
         if let Some(name) = self
             .workloads
-            .offline_main_workloads(cluster)
-            .difference(&self.workloads.offline_main_workloads(wanted))
+            .offline_except_auxiliary(cluster)
+            .difference(&self.workloads.offline_except_auxiliary(wanted))
             .next()
         {
             return Err(Refusal(format!("{name} would stay offline")));
@@ -190,38 +195,47 @@ impl FailureSimulator<'_> {
         if wrong(cluster) > wrong(wanted) {
             return Err(Refusal("SSIS would start with a wrong configuration".to_owned()));
         }
-        Ok(self.workloads.interruptions(&from, cluster))
+        Ok(self.workloads.reported_outage_times(&from, cluster))
     }
 
     fn simulate_failures(&self, at: usize) -> Vec<FailureResult> {
         let (step, last) = (&self.steps[at], self.steps[at].last_change());
-        let mut results =
-            vec![self.evaluate_failure(at, FailureEvent::CommandFails, &last.before, &last.before)];
+        let mut results = vec![self.evaluate_failure(
+            at,
+            FailureEvent::CommandFails,
+            &last.cluster_before,
+            &last.cluster_before,
+        )];
         if let (Setting::State(name), true) = (&last.setting, last.to == Value::ONLINE)
-            && let Ok(resource) = last.after.resource(name)
+            && let Ok(resource) = last.cluster_after.resource(name)
         {
-            let mut cluster = last.after.clone();
+            let mut cluster = last.cluster_after.clone();
             for _ in 0..=cluster.estate().resources[resource].restart_threshold.min(MAX_FAILED_STARTS) {
-                if cluster.order(&Action::Fail(resource)).is_ok() {
+                if cluster.start_action(&Action::Fail(resource)).is_ok() {
                     run_until_stable(&mut cluster);
                 }
             }
             results.push(self.evaluate_failure(
                 at,
-                FailureEvent::KeepsFailing(name.clone()),
-                &last.after,
+                FailureEvent::ResourceKeepsFailing(name.clone()),
+                &last.cluster_after,
                 &cluster,
             ));
         }
-        let mut half_way = last.before.clone();
+        let mut half_way = last.cluster_before.clone();
         if begin_change(&mut half_way, &last.setting, &last.to).is_ok() {
             half_way.simulate(|simulation| {
-                simulation.wait(Millis(time_between(&last.before, &last.after).0 / 2));
+                simulation.wait(Millis(time_between(&last.cluster_before, &last.cluster_after).0 / 2));
             });
         }
         for node in nodes_affecting_step(step) {
             let cluster = simulate_node_loss(&half_way, &node);
-            results.push(self.evaluate_failure(at, FailureEvent::NodeLost(node), &last.before, &cluster));
+            results.push(self.evaluate_failure(
+                at,
+                FailureEvent::NodeLost(node),
+                &last.cluster_before,
+                &cluster,
+            ));
         }
         results
     }
@@ -233,16 +247,16 @@ impl FailureSimulator<'_> {
         before: &LiveCluster,
         cluster: &LiveCluster,
     ) -> FailureResult {
-        let still_offline = self.workloads.offline_main_workloads(cluster);
-        let mut interrupted = self.workloads.interruptions(before, cluster);
+        let still_offline = self.workloads.offline_except_auxiliary(cluster);
+        let mut interrupted = self.workloads.reported_outage_times(before, cluster);
         interrupted.retain(|name, _| !still_offline.contains(name));
-        let still_offline = &still_offline - &self.retired_workloads;
+        let still_offline = &still_offline - &self.intentionally_offline_workloads;
         let offline_anyway = match &event {
             FailureEvent::NodeLost(node) if !still_offline.is_empty() => {
                 &still_offline
                     & &self
                         .workloads
-                        .offline_main_workloads(&simulate_node_loss(self.steps[0].cluster_before(), node))
+                        .offline_except_auxiliary(&simulate_node_loss(self.steps[0].cluster_before(), node))
             }
             _ => BTreeSet::new(),
         };
@@ -252,14 +266,16 @@ impl FailureSimulator<'_> {
             FailureEvent::NodeLost(_)
                 if self
                     .workloads
-                    .offline_main_workloads(self.steps[at].cluster_after())
+                    .offline_except_auxiliary(self.steps[at].cluster_after())
                     .is_disjoint(&offline) =>
             {
-                &[RecoveryMethod::BringOnline, RecoveryMethod::Continue, RecoveryMethod::Undo]
+                &[RecoveryMethod::BringOnline, RecoveryMethod::ContinuePlan, RecoveryMethod::UndoSteps]
             }
-            FailureEvent::NodeLost(_) => &[RecoveryMethod::Continue, RecoveryMethod::Undo],
+            FailureEvent::NodeLost(_) => &[RecoveryMethod::ContinuePlan, RecoveryMethod::UndoSteps],
             // Retrying would fail again, so only the undo can help.
-            FailureEvent::CommandFails | FailureEvent::KeepsFailing(_) => &[RecoveryMethod::Undo],
+            FailureEvent::CommandFails | FailureEvent::ResourceKeepsFailing(_) => {
+                &[RecoveryMethod::UndoSteps]
+            }
         };
         let recovers =
             |recovery: &RecoveryMethod| self.recovery_succeeds(*recovery, at, cluster.clone(), &offline);
@@ -269,7 +285,13 @@ impl FailureSimulator<'_> {
         let [first, last] = [RecoveryMethod::Failover, RecoveryMethod::ForcedFailover]
             .map(|recovery| has_lost_group.then_some(recovery));
         let recovery = first.into_iter().chain(recoveries.iter().copied()).chain(last).find(recovers);
-        FailureResult { event, interrupted, offline_without_plan: offline_anyway, offline, recovery }
+        FailureResult {
+            failure: event,
+            outage_times: interrupted,
+            offline_without_plan: offline_anyway,
+            offline_due_to_plan: offline,
+            recovery,
+        }
     }
 
     /// Returns true if a recovery method brings the `offline` workloads back. Like an operator, it skips the
@@ -283,14 +305,20 @@ impl FailureSimulator<'_> {
     ) -> bool {
         let changes: Vec<&SettingChange> = match recovery {
             RecoveryMethod::Failover | RecoveryMethod::ForcedFailover => {
-                if !fail_over_groups(&mut cluster, offline, recovery == RecoveryMethod::ForcedFailover) {
+                if !fail_over_availability_groups(
+                    &mut cluster,
+                    offline,
+                    recovery == RecoveryMethod::ForcedFailover,
+                ) {
                     return false;
                 }
                 Vec::new()
             }
             RecoveryMethod::BringOnline => Vec::new(),
-            RecoveryMethod::Continue => self.steps[at..].iter().flat_map(|step| &step.changes).collect(),
-            RecoveryMethod::Undo => self.steps[..=at].iter().flat_map(|step| &step.changes).rev().collect(),
+            RecoveryMethod::ContinuePlan => self.steps[at..].iter().flat_map(|step| &step.changes).collect(),
+            RecoveryMethod::UndoSteps => {
+                self.steps[..=at].iter().flat_map(|step| &step.changes).rev().collect()
+            }
         };
         let roles: BTreeSet<String> = offline
             .iter()
@@ -302,7 +330,7 @@ impl FailureSimulator<'_> {
             })
             .collect();
         let has_recovered =
-            |cluster: &LiveCluster| self.workloads.offline_main_workloads(cluster).is_disjoint(offline);
+            |cluster: &LiveCluster| self.workloads.offline_except_auxiliary(cluster).is_disjoint(offline);
         // Skip the changes to unrelated roles, and to the lost node, which stays down.
         for change in changes
             .into_iter()
@@ -315,7 +343,7 @@ impl FailureSimulator<'_> {
             ) {
                 continue;
             }
-            let _ = if recovery == RecoveryMethod::Continue {
+            let _ = if recovery == RecoveryMethod::ContinuePlan {
                 change.redo(&mut cluster)
             } else {
                 change.undo(&mut cluster)
@@ -332,7 +360,7 @@ impl FailureSimulator<'_> {
                 Action::OnlineResource(resource),
             ] {
                 if !cluster.simulation().world().serving(cluster.estate(), resource)
-                    && cluster.order(&action).is_ok()
+                    && cluster.start_action(&action).is_ok()
                 {
                     run_until_stable(&mut cluster);
                 }

@@ -11,21 +11,21 @@ use callboard_validator::rules::{blocks_plan, is_state_rule};
 use callboard_validator::words::names::same_name;
 
 use super::addresses::{network_subnet_mask, subnet_mask};
-use super::checks::{PromiseDepth, StateChecks};
-use super::differences::{Differences, stored_value};
+use super::checks::{PromiseTestDepth, StateCheckResults};
+use super::differences::{ClusterDifferences, stored_value};
 use super::failures::{StepFailures, simulate_node_loss};
-use super::moves::AssessedMove;
+use super::moves::RoleMoveAssessment;
 use super::order::OrderedSteps;
 use super::reasons::{HardBlocker, NodeProblem, OverridableBlocker, PlanUncertainty, PlanWarning};
 use super::services::ServiceClass;
-use super::step::{ObjectLifecycle, Step, owning_object, run_until_stable};
+use super::step::{EffectOnObject, Step, owning_object, run_until_stable};
 use super::tasks::disks::takes_over_letter;
-use super::workloads::Workloads;
+use super::workloads::WorkloadIndex;
 
 /// The codes of the rules that detect a duplicate address, drive letter or DNS name.
-const COLLISION_RULES: [&str; 3] = ["CLU032", "CLU033", "CLU034"];
+const DUPLICATE_DETECTION_RULES: [&str; 3] = ["CLU032", "CLU033", "CLU034"];
 /// The subnet mask of a load balancer's address, which is valid in any network.
-const HOST_MASK: &str = "255.255.255.255";
+const LOAD_BALANCER_SUBNET_MASK: &str = "255.255.255.255";
 
 /// The results of a change plan's safety checks: reasons to refuse the plan, and warnings about it. The gate
 /// is open if none of them blocks the plan.
@@ -33,13 +33,13 @@ const HOST_MASK: &str = "255.255.255.255";
 pub(crate) struct SafetyGate {
     /// The settings whose current value is missing from the estate. They block the plan, even with
     /// `--override`.
-    pub(crate) unread_settings: Vec<Setting>,
-    pub(crate) obstacles: Vec<HardBlocker>,
-    pub(crate) objections: Vec<OverridableBlocker>,
-    pub(crate) cautions: Vec<PlanWarning>,
+    pub(crate) settings_with_unknown_value: Vec<Setting>,
+    pub(crate) hard_blockers: Vec<HardBlocker>,
+    pub(crate) overridable_blockers: Vec<OverridableBlocker>,
+    pub(crate) plan_warnings: Vec<PlanWarning>,
     pub(crate) uncertainties: Vec<PlanUncertainty>,
     /// The validation findings that the plan introduces, but that do not block it.
-    pub(crate) warnings: Vec<Finding>,
+    pub(crate) non_blocking_findings: Vec<Finding>,
     /// The errors of the current estate that the plan does not fix.
     pub(crate) preexisting_errors: Vec<Finding>,
     pub(crate) kept_promise_count: usize,
@@ -50,61 +50,62 @@ fn is_unacknowledged_error(finding: &Finding) -> bool {
     finding.severity == Severity::Error && finding.acknowledged.is_none()
 }
 
-fn closes_gate(finding: &Finding) -> bool {
+fn is_plan_blocking_finding(finding: &Finding) -> bool {
     blocks_plan(finding) && finding.acknowledged.is_none() && !is_state_rule(finding.code)
 }
 
 impl SafetyGate {
     pub(super) fn evaluate(
-        differences: &Differences<'_>,
+        differences: &ClusterDifferences<'_>,
         order: &OrderedSteps,
-        (checks, failures): (&[StateChecks], &[StepFailures]),
+        (checks, failures): (&[StateCheckResults], &[StepFailures]),
         end: &LiveCluster,
-        workloads: &Workloads,
-        ends: [StateChecks; 2],
+        workloads: &WorkloadIndex,
+        ends: [StateCheckResults; 2],
     ) -> Result<SafetyGate, Refusal> {
         let mut gate = SafetyGate::default();
         gate.check_values_are_known(differences, &order.steps);
         gate.check_desired_estate(differences);
         if let Some((title, why)) = order.blocked_task.clone() {
-            gate.obstacles.push(HardBlocker::StepRefused { title, why });
+            gate.hard_blockers.push(HardBlocker::StepRefused { title, why });
             // The cause is often an error in the desired estate, so report those too.
-            let flaws = StateChecks::without_promises(&differences.desired)
+            let flaws = StateCheckResults::run_without_promise_tests(&differences.desired_cluster)
                 .without_problems_of(&ends[0])
                 .findings
                 .into_iter();
-            gate.objections.extend(flaws.filter(closes_gate).map(OverridableBlocker::Finding));
+            gate.overridable_blockers
+                .extend(flaws.filter(is_plan_blocking_finding).map(OverridableBlocker::NewValidationFinding));
             return Ok(gate);
         }
-        if gate.unread_settings.is_empty() {
+        if gate.settings_with_unknown_value.is_empty() {
             gate.check_end_state(differences, end, workloads);
-            gate.check_states_are_distinct(&order.steps);
+            gate.check_progress_is_detectable(&order.steps);
         }
         gate.check_real_cluster_limits(differences, &order.steps, end);
         gate.check_collisions(&order.steps, checks, &ends[1]);
         gate.check_findings_and_promises(differences, ends)?;
-        gate.check_possible_owners(differences.current, &order.steps, end);
-        gate.check_ssis_configurations(differences.current, &order.steps);
-        gate.check_overloads(differences.current, &order.steps, end);
+        gate.check_possible_owners(differences.current_cluster, &order.steps, end);
+        gate.check_ssis_configurations(differences.current_cluster, &order.steps);
+        gate.check_overloads(differences.current_cluster, &order.steps, end);
         gate.check_step_failures(&order.steps, failures);
-        gate.check_node_losses(differences.current, end, workloads);
+        gate.check_node_losses(differences.current_cluster, end, workloads);
         Ok(gate)
     }
 
-    pub(super) fn add_move_warnings(&mut self, moves: &[AssessedMove]) {
-        for caution in moves.iter().flat_map(AssessedMove::cautions) {
+    pub(super) fn add_move_warnings(&mut self, moves: &[RoleMoveAssessment]) {
+        for caution in moves.iter().flat_map(RoleMoveAssessment::plan_warnings) {
             let is_known = |known: &PlanWarning| match (known, &caution) {
                 (
-                    PlanWarning::Overload { node, .. } | PlanWarning::PossibleOverload { node, .. },
-                    PlanWarning::PossibleOverload { node: other, .. },
+                    PlanWarning::NodeOverload { node, .. } | PlanWarning::PossibleNodeOverload { node, .. },
+                    PlanWarning::PossibleNodeOverload { node: other, .. },
                 ) => node == other,
                 _ => *known == caution,
             };
-            if !self.cautions.iter().any(is_known) {
-                self.cautions.push(caution);
+            if !self.plan_warnings.iter().any(is_known) {
+                self.plan_warnings.push(caution);
             }
         }
-        for uncertainty in moves.iter().flat_map(AssessedMove::uncertainties) {
+        for uncertainty in moves.iter().flat_map(RoleMoveAssessment::uncertainties) {
             if !self.uncertainties.contains(&uncertainty) {
                 self.uncertainties.push(uncertainty);
             }
@@ -112,45 +113,47 @@ impl SafetyGate {
     }
 
     pub(crate) fn is_open(&self, is_overridden: bool) -> bool {
-        self.unread_settings.is_empty()
-            && self.obstacles.is_empty()
-            && (self.objections.is_empty() || is_overridden)
+        self.settings_with_unknown_value.is_empty()
+            && self.hard_blockers.is_empty()
+            && (self.overridable_blockers.is_empty() || is_overridden)
     }
 
     /// Checks for values and commands that the simulation accepts but a real cluster would reject.
     fn check_real_cluster_limits(
         &mut self,
-        differences: &Differences<'_>,
+        differences: &ClusterDifferences<'_>,
         steps: &[Step],
         end: &LiveCluster,
     ) {
         let changes = || steps.iter().flat_map(|step| &step.changes);
-        let windows = differences.current.estate().cluster.windows;
+        let windows = differences.current_cluster.estate().cluster.windows;
         if windows < WindowsVersion::Ws2008R2 && !steps.is_empty() {
-            self.obstacles.push(HardBlocker::NoClusterCmdlets(windows));
+            self.hard_blockers.push(HardBlocker::NoClusterCmdlets(windows));
         } else if windows < WindowsVersion::Ws2012
             && changes().any(|one| matches!(one.setting, Setting::Checkpoint { .. }))
         {
-            self.cautions.push(PlanWarning::NoCheckpointCmdlets(windows));
+            self.plan_warnings.push(PlanWarning::NoCheckpointCmdlets(windows));
         }
         let mut addresses = BTreeSet::new();
-        for change in changes().filter(|change| change.lifecycle != ObjectLifecycle::Removed) {
+        for change in changes().filter(|change| change.lifecycle != EffectOnObject::Removed) {
             match (&change.setting, &change.to) {
                 (_, Value::Witness(Witness::Share(Some(path)), _)) if !path.starts_with(r"\\") => {
-                    self.obstacles.push(HardBlocker::WitnessPathNotUnc(path.clone()));
+                    self.hard_blockers.push(HardBlocker::WitnessPathNotUnc(path.clone()));
                 }
                 (Setting::StartType { node, service }, to) => {
                     let is_disabled = match differences.service_class(service) {
-                        ServiceClass::Cluster => *to != Value::Word("Automatic"),
-                        ServiceClass::ClusteredInstance => *to == Value::DISABLED,
+                        ServiceClass::ClusterService => *to != Value::Word("Automatic"),
+                        ServiceClass::ClusteredSqlInstance => *to == Value::DISABLED,
                         ServiceClass::Simulated | ServiceClass::NotSimulated => false,
                     };
                     let (node, service, start_type) = (node.clone(), service.clone(), to.clone());
-                    self.objections.extend(is_disabled.then_some(OverridableBlocker::ServiceDisabled {
-                        node,
-                        service,
-                        start_type,
-                    }));
+                    self.overridable_blockers.extend(
+                        is_disabled.then_some(OverridableBlocker::ServiceDisabled {
+                            node,
+                            service,
+                            start_type,
+                        }),
+                    );
                 }
                 (Setting::Property(name, property), _)
                     if matches!(property.estate_key(), Key::Address | Key::Network | Key::SubnetMask) =>
@@ -166,7 +169,7 @@ impl SafetyGate {
                         }
                         _ => None,
                     });
-                    self.cautions
+                    self.plan_warnings
                         .extend(gone.map(|old| PlanWarning::PossiblyRenamedDisk { old, new: new.clone() }));
                 }
                 _ => {}
@@ -176,9 +179,9 @@ impl SafetyGate {
             if let Some((mask, of_network)) =
                 subnet_mask(end, resource).zip(network_subnet_mask(end, resource))
                 && mask != of_network
-                && mask != HOST_MASK
+                && mask != LOAD_BALANCER_SUBNET_MASK
             {
-                self.objections.push(OverridableBlocker::MaskDiffers {
+                self.overridable_blockers.push(OverridableBlocker::SubnetMaskDiffers {
                     resource: resource.clone(),
                     mask,
                     network_mask: of_network,
@@ -189,17 +192,17 @@ impl SafetyGate {
 
     /// Blocks the plan if two resources share an address, drive letter or name between steps. Other temporary
     /// errors are harmless.
-    fn check_collisions(&mut self, steps: &[Step], checks: &[StateChecks], end: &StateChecks) {
+    fn check_collisions(&mut self, steps: &[Step], checks: &[StateCheckResults], end: &StateCheckResults) {
         let mut known: BTreeSet<&str> = end.findings.iter().map(|finding| finding.message.as_str()).collect();
         for ((step, one), checks) in (1..).zip(steps).zip(checks) {
             if one.changes.iter().any(|change| change.to == Value::ONLINE) {
                 let collisions = checks.findings.iter().filter(|finding| {
-                    COLLISION_RULES.contains(&finding.code) && is_unacknowledged_error(finding)
+                    DUPLICATE_DETECTION_RULES.contains(&finding.code) && is_unacknowledged_error(finding)
                 });
                 let new = collisions.filter(|finding| known.insert(&finding.message));
-                self.objections.extend(
-                    new.map(|finding| OverridableBlocker::Collision { step, finding: finding.clone() }),
-                );
+                self.overridable_blockers.extend(new.map(|finding| {
+                    OverridableBlocker::DuplicateIdentifier { step, finding: finding.clone() }
+                }));
             }
         }
     }
@@ -216,22 +219,21 @@ impl SafetyGate {
                 .collect()
         };
         let mut known: BTreeSet<String> = wrong(start).into_iter().map(|(resource, _)| resource).collect();
-        known.extend(self.objections.iter().filter_map(|objection| match objection {
+        known.extend(self.overridable_blockers.iter().filter_map(|objection| match objection {
             OverridableBlocker::ProblemOnNode {
                 resource, problem: NodeProblem::WrongConfiguration, ..
             } => Some(resource.clone()),
             _ => None,
         }));
-        for (step, one) in
-            (1..).zip(steps).filter(|(_, one)| !matches!(one.last_change().setting, Setting::Name { .. }))
+        for (step, one) in (1..)
+            .zip(steps)
+            .filter(|(_, one)| !matches!(one.last_change().setting, Setting::ObjectName { .. }))
         {
             let new =
                 wrong(one.cluster_after()).into_iter().filter(|(resource, _)| known.insert(resource.clone()));
-            self.objections.extend(new.map(|(resource, node)| OverridableBlocker::WrongConfiguration {
-                step,
-                resource,
-                node,
-            }));
+            self.overridable_blockers.extend(
+                new.map(|(resource, node)| OverridableBlocker::WrongConfiguration { step, resource, node }),
+            );
         }
     }
 
@@ -253,7 +255,7 @@ impl SafetyGate {
             for (key, (load, capacity)) in loads(cluster) {
                 if is_worse(&key, load) && reported.insert(key.clone()) {
                     let lasts = after.get(&key).is_some_and(|(load, _)| is_worse(&key, *load));
-                    self.cautions.push(PlanWarning::Overload {
+                    self.plan_warnings.push(PlanWarning::NodeOverload {
                         step,
                         node: key.0,
                         unit: key.1,
@@ -267,7 +269,7 @@ impl SafetyGate {
     }
 
     /// Checks that each old value is known for the undo, and each new value for the command.
-    fn check_values_are_known(&mut self, differences: &Differences<'_>, steps: &[Step]) {
+    fn check_values_are_known(&mut self, differences: &ClusterDifferences<'_>, steps: &[Step]) {
         let is_optional = |setting: &Setting| {
             matches!(
                 setting,
@@ -277,20 +279,20 @@ impl SafetyGate {
         };
         let lacks_path = |witness: &Value| matches!(witness, Value::Witness(Witness::Share(None), _));
         let mut unread: Vec<Setting> = Vec::new();
-        let mut with_unread_dependencies = differences.current.description().names(Kind::Resource);
+        let mut with_unread_dependencies = differences.current_cluster.description().names(Kind::Resource);
         with_unread_dependencies
-            .retain(|name| !differences.current.is_known(&Setting::Dependencies(name.clone())));
+            .retain(|name| !differences.current_cluster.is_known(&Setting::Dependencies(name.clone())));
         for change in steps
             .iter()
             .flat_map(|step| &step.changes)
-            .filter(|change| change.lifecycle == ObjectLifecycle::Kept)
+            .filter(|change| change.lifecycle == EffectOnObject::Kept)
         {
             let (kind, name) = owning_object(&change.setting);
-            if !differences.current.is_known(&change.setting) || lacks_path(&change.from) {
+            if !differences.current_cluster.is_known(&change.setting) || lacks_path(&change.from) {
                 unread.push(change.setting.clone());
             }
             if lacks_path(&change.to) {
-                self.obstacles.push(HardBlocker::WitnessPathMissing);
+                self.hard_blockers.push(HardBlocker::WitnessPathMissing);
             }
             let unknown_settings = |cluster: &LiveCluster| -> Vec<Setting> {
                 cluster
@@ -301,16 +303,18 @@ impl SafetyGate {
             };
             match (&change.setting, &change.from, &change.to) {
                 (Setting::Resource(_) | Setting::Role(_), _, Value::None) => {
-                    unread.extend(unknown_settings(differences.current));
+                    unread.extend(unknown_settings(differences.current_cluster));
                     unread.extend(
                         [Setting::Checkpoint { resource: name.to_owned(), key: "*".to_owned() }]
                             .into_iter()
-                            .filter(|any| kind == Kind::Resource && !differences.current.is_known(any)),
+                            .filter(|any| {
+                                kind == Kind::Resource && !differences.current_cluster.is_known(any)
+                            }),
                     );
                 }
                 // The dependencies in a role determine which other resources stop or start with this one.
                 (Setting::State(_), _, to) => {
-                    let described = change.before.description();
+                    let described = change.cluster_before.description();
                     let concerned = |other: &String| {
                         (*to == Value::ONLINE) == same_name(other, name)
                             && same_name(described.role_of(other), described.role_of(name))
@@ -324,11 +328,11 @@ impl SafetyGate {
                     );
                 }
                 (Setting::Resource(_), Value::None, _) => {
-                    for setting in unknown_settings(&differences.desired) {
+                    for setting in unknown_settings(&differences.desired_cluster) {
                         if let Setting::Property(_, property) = setting
                             && property.is_needed()
                         {
-                            self.obstacles
+                            self.hard_blockers
                                 .push(HardBlocker::PropertyMissing { resource: name.to_owned(), property });
                         }
                     }
@@ -338,12 +342,13 @@ impl SafetyGate {
         }
         unread.extend(unknown_current_values(differences, steps));
         let mut seen = BTreeSet::new();
-        self.unread_settings = unread.into_iter().filter(|setting| seen.insert(setting.identity())).collect();
+        self.settings_with_unknown_value =
+            unread.into_iter().filter(|setting| seen.insert(setting.identity())).collect();
     }
 
     /// Blocks the plan if a resource of the desired estate cannot come online. The steps would otherwise
     /// reproduce that broken state.
-    fn check_desired_estate(&mut self, differences: &Differences<'_>) {
+    fn check_desired_estate(&mut self, differences: &ClusterDifferences<'_>) {
         let stalled = |cluster: &LiveCluster| -> BTreeSet<String> {
             let (estate, world) = (cluster.estate(), cluster.simulation().world());
             let stalled = estate.resources.pairs().filter(|(id, one)| {
@@ -359,54 +364,59 @@ impl SafetyGate {
                 .map(|(_, one)| one.name.clone())
                 .collect()
         };
-        for name in stalled(&differences.desired).difference(&stalled(differences.current)) {
-            let role = differences.desired.description().role_of(name);
-            self.objections.push(OverridableBlocker::CannotBeOnline {
+        for name in stalled(&differences.desired_cluster).difference(&stalled(differences.current_cluster)) {
+            let role = differences.desired_cluster.description().role_of(name);
+            self.overridable_blockers.push(OverridableBlocker::CannotBeOnline {
                 role: role.to_owned(),
-                node: differences.desired.owner(role).unwrap_or_default().to_owned(),
+                node: differences.desired_cluster.owner(role).unwrap_or_default().to_owned(),
                 resource: name.clone(),
             });
         }
     }
 
-    fn check_end_state(&mut self, differences: &Differences<'_>, end: &LiveCluster, workloads: &Workloads) {
+    fn check_end_state(
+        &mut self,
+        differences: &ClusterDifferences<'_>,
+        end: &LiveCluster,
+        workloads: &WorkloadIndex,
+    ) {
         for (setting, to) in differences
             .pending_changes
             .iter()
             .filter(|(setting, to)| !stored_value(end, setting).is_equivalent_to(to))
         {
-            self.obstacles.push(HardBlocker::ValueNotReached {
+            self.hard_blockers.push(HardBlocker::DesiredValueNotReached {
                 setting: setting.clone(),
                 found: stored_value(end, setting),
                 wanted: to.clone(),
             });
         }
-        let left_offline =
-            &workloads.offline_main_workloads(end) - &workloads.offline_main_workloads(&differences.desired);
+        let left_offline = &workloads.offline_except_auxiliary(end)
+            - &workloads.offline_except_auxiliary(&differences.desired_cluster);
         let should_be_online = |name: &String| {
             differences
-                .desired
+                .desired_cluster
                 .resource(name)
-                .is_ok_and(|id| differences.desired.estate().resources[id].starts_online)
+                .is_ok_and(|id| differences.desired_cluster.estate().resources[id].starts_online)
         };
         let left_offline: BTreeSet<String> = left_offline
             .into_iter()
-            .chain(workloads.offline_main_workloads(end).into_iter().filter(should_be_online))
+            .chain(workloads.offline_except_auxiliary(end).into_iter().filter(should_be_online))
             .collect();
         if !left_offline.is_empty() {
-            self.objections.push(OverridableBlocker::LeftOffline(left_offline));
+            self.overridable_blockers.push(OverridableBlocker::WorkloadsLeftOffline(left_offline));
         }
     }
 
     /// Checks that the cluster looks different after every change, because the script infers its progress
     /// from the cluster's state.
-    fn check_states_are_distinct(&mut self, steps: &[Step]) {
+    fn check_progress_is_detectable(&mut self, steps: &[Step]) {
         let (mut first, mut changed) = (BTreeMap::new(), BTreeMap::new());
         let mut seen = BTreeSet::from([changed.clone()]);
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
                 let from =
-                    if change.lifecycle == ObjectLifecycle::Created { &Value::Unknown } else { &change.from };
+                    if change.lifecycle == EffectOnObject::Created { &Value::Unknown } else { &change.from };
                 for (setting, from, to) in [(&change.setting, from, &change.to)]
                     .into_iter()
                     .chain(change.side_effects.iter().map(|(setting, from, to)| (setting, from, to)))
@@ -418,7 +428,7 @@ impl SafetyGate {
                     }
                 }
                 if !seen.insert(changed.clone()) {
-                    return self.obstacles.push(HardBlocker::AmbiguousProgress { step: number });
+                    return self.hard_blockers.push(HardBlocker::AmbiguousProgress { step: number });
                 }
             }
         }
@@ -426,21 +436,23 @@ impl SafetyGate {
 
     fn check_findings_and_promises(
         &mut self,
-        differences: &Differences<'_>,
-        [mut before, after]: [StateChecks; 2],
+        differences: &ClusterDifferences<'_>,
+        [mut before, after]: [StateCheckResults; 2],
     ) -> Result<(), Refusal> {
         if after.broken_promises.iter().any(|promise| {
             !before.kept_promises.contains(promise) && !before.broken_promises.contains(promise)
         }) {
             // A promise that is new in the desired estate may already hold for the current cluster.
-            let mut start = differences.current.clone();
-            start.copy_annotations_from(differences.desired.description())?;
-            before.kept_promises.extend(StateChecks::run(&start, PromiseDepth::FaultSequences).kept_promises);
+            let mut start = differences.current_cluster.clone();
+            start.copy_annotations_from(differences.desired_cluster.description())?;
+            before
+                .kept_promises
+                .extend(StateCheckResults::run(&start, PromiseTestDepth::FaultSequences).kept_promises);
         }
         for promise in &after.broken_promises {
             match before.kept_promises.contains(promise) {
-                true => self.objections.push(OverridableBlocker::PromiseBroken(promise.clone())),
-                false => self.cautions.push(PlanWarning::PromiseNotKept(promise.clone())),
+                true => self.overridable_blockers.push(OverridableBlocker::PromiseBroken(promise.clone())),
+                false => self.plan_warnings.push(PlanWarning::PromiseNotKept(promise.clone())),
             }
         }
         self.preexisting_errors =
@@ -449,14 +461,14 @@ impl SafetyGate {
         self.preexisting_errors.retain(|finding| !new.findings.contains(finding));
         self.kept_promise_count = new.kept_promises.difference(&new.unproven_promises).count();
         self.unproven_promises = new.unproven_promises;
-        self.cautions.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRefused));
+        self.plan_warnings.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRefused));
         // Findings about a paused node or an offline resource are skipped, because the desired estate asks
         // for that state.
         for finding in new.findings.into_iter().filter(|finding| !is_state_rule(finding.code)) {
-            if closes_gate(&finding) {
-                self.objections.push(OverridableBlocker::Finding(finding));
+            if is_plan_blocking_finding(&finding) {
+                self.overridable_blockers.push(OverridableBlocker::NewValidationFinding(finding));
             } else {
-                self.warnings.push(finding);
+                self.non_blocking_findings.push(finding);
             }
         }
         Ok(())
@@ -481,7 +493,7 @@ impl SafetyGate {
                 if let Some((resource, flaw)) = problem_after_move(end, role, node)
                     .filter(|flaw| problem_after_move(start, role, node).as_ref() != Some(flaw))
                 {
-                    self.objections.push(OverridableBlocker::ProblemOnNode {
+                    self.overridable_blockers.push(OverridableBlocker::ProblemOnNode {
                         role: role.to_owned(),
                         node: node.clone(),
                         resource,
@@ -497,26 +509,26 @@ impl SafetyGate {
             if step.cluster_after().simulation().quorum_losses()
                 > step.cluster_before().simulation().quorum_losses()
             {
-                self.objections.push(OverridableBlocker::QuorumLost { step: number });
+                self.overridable_blockers.push(OverridableBlocker::QuorumLost { step: number });
             }
             if let Some(failure) = failures
-                .results
+                .failure_results
                 .iter()
-                .find(|failure| !failure.offline.is_empty() && failure.recovery.is_none())
+                .find(|failure| !failure.offline_due_to_plan.is_empty() && failure.recovery.is_none())
             {
-                self.objections.push(OverridableBlocker::NoRecovery {
+                self.overridable_blockers.push(OverridableBlocker::UnrecoverableStepFailure {
                     step: number,
-                    event: failure.event.clone(),
-                    offline: failure.offline.clone(),
+                    event: failure.failure.clone(),
+                    offline: failure.offline_due_to_plan.clone(),
                 });
             }
         }
     }
 
-    fn check_node_losses(&mut self, start: &LiveCluster, end: &LiveCluster, workloads: &Workloads) {
+    fn check_node_losses(&mut self, start: &LiveCluster, end: &LiveCluster, workloads: &WorkloadIndex) {
         for node in end.description().names(Kind::Node) {
-            let lost = &workloads.offline_main_workloads(&simulate_node_loss(end, &node))
-                - &workloads.offline_main_workloads(end);
+            let lost = &workloads.offline_except_auxiliary(&simulate_node_loss(end, &node))
+                - &workloads.offline_except_auxiliary(end);
             // Warn only if the workload survives today both the loss of this node and the loss of its current
             // owner.
             let survived = |name: &String| {
@@ -524,12 +536,12 @@ impl SafetyGate {
                     .into_iter()
                     .flatten()
                     .all(|node| {
-                        !workloads.offline_main_workloads(&simulate_node_loss(start, node)).contains(name)
+                        !workloads.offline_except_auxiliary(&simulate_node_loss(start, node)).contains(name)
                     })
             };
             let lost: Vec<String> = lost.into_iter().filter(survived).collect();
             if !lost.is_empty() {
-                self.cautions.push(PlanWarning::NewSinglePointOfFailure { node, offline: lost });
+                self.plan_warnings.push(PlanWarning::NewSinglePointOfFailure { node, offline: lost });
             }
         }
     }
@@ -539,7 +551,7 @@ impl SafetyGate {
 /// refused move counts as harmless.
 fn problem_after_move(cluster: &LiveCluster, role: &str, node: &str) -> Option<(String, NodeProblem)> {
     let (group, mut moved) = (cluster.role(role).ok()?, cluster.clone());
-    moved.order(&Action::Move { group, to: Some(cluster.node(node).ok()?) }).ok()?;
+    moved.start_action(&Action::Move { group, to: Some(cluster.node(node).ok()?) }).ok()?;
     run_until_stable(&mut moved);
     let (estate, before, after) =
         (cluster.estate(), cluster.simulation().world(), moved.simulation().world());
@@ -556,7 +568,7 @@ fn problem_after_move(cluster: &LiveCluster, role: &str, node: &str) -> Option<(
 }
 
 /// Returns the settings to change whose current value is neither stated nor derived.
-fn unknown_current_values(differences: &Differences<'_>, steps: &[Step]) -> Vec<Setting> {
+fn unknown_current_values(differences: &ClusterDifferences<'_>, steps: &[Step]) -> Vec<Setting> {
     // The undo of an address change derives the mask and the network from the old address.
     let implied = steps.iter().flat_map(|step| &step.changes).flat_map(|change| &change.implied_changes);
     let derived: BTreeSet<String> = implied
@@ -566,7 +578,9 @@ fn unknown_current_values(differences: &Differences<'_>, steps: &[Step]) -> Vec<
     let wanted = differences.pending_changes.iter().map(|(setting, _)| setting);
 
     wanted
-        .filter(|setting| !differences.current.is_known(setting) && !derived.contains(&setting.identity()))
+        .filter(|setting| {
+            !differences.current_cluster.is_known(setting) && !derived.contains(&setting.identity())
+        })
         .cloned()
         .collect()
 }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::chain::{Chain, Ends, Start, Turn};
+use callboard_sim::chain::{BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
 use callboard_sim::impact::Risk;
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
@@ -17,13 +17,13 @@ use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::reasons::{PlanUncertainty, PlanWarning};
-use super::step::{ObjectLifecycle, Step, planned_failover};
-use crate::analysis::findings::suspect_roles;
+use super::step::{EffectOnObject, Step, planned_failover};
+use crate::analysis::findings::roles_with_unsimulated_problems;
 
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The assessment of consecutive role moves, or of the period in which one node is drained.
-pub(crate) struct AssessedMove {
+pub(crate) struct RoleMoveAssessment {
     /// The number of the first plan step that the assessment covers.
     pub(crate) first_step: usize,
     /// The cluster model before the first assessed step. The ids in the assessment refer to it.
@@ -31,7 +31,7 @@ pub(crate) struct AssessedMove {
     pub(crate) assessment: Assessment,
 }
 
-pub(super) fn assess_moves(steps: &[Step]) -> Vec<AssessedMove> {
+pub(super) fn assess_moves(steps: &[Step]) -> Vec<RoleMoveAssessment> {
     let (mut moves, mut number) = (Vec::new(), 1);
     for related_steps in steps.chunk_by(are_assessed_together) {
         moves.extend(assess_steps(number, related_steps));
@@ -43,8 +43,8 @@ pub(super) fn assess_moves(steps: &[Step]) -> Vec<AssessedMove> {
 fn are_assessed_together(one: &Step, next: &Step) -> bool {
     match (&one.last_change().setting, &next.last_change().setting) {
         (Setting::Owner(_), Setting::Owner(_)) => {
-            one.last_change().lifecycle == ObjectLifecycle::Kept
-                && next.last_change().lifecycle == ObjectLifecycle::Kept
+            one.last_change().lifecycle == EffectOnObject::Kept
+                && next.last_change().lifecycle == EffectOnObject::Kept
         }
         (Setting::Node(node), Setting::Update(other)) | (Setting::Update(node), Setting::Node(other)) => {
             same_name(node, other)
@@ -60,7 +60,7 @@ fn to_action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
         return Some(failover);
     }
     Some(match &change.setting {
-        Setting::Owner(role) if change.lifecycle == ObjectLifecycle::Kept => Action::Move {
+        Setting::Owner(role) if change.lifecycle == EffectOnObject::Kept => Action::Move {
             group: cluster.role(role).ok()?,
             to: Some(cluster.node(&change.to.to_string()).ok()?),
         },
@@ -77,7 +77,7 @@ fn to_action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
     })
 }
 
-fn assess_steps(step: usize, steps: &[Step]) -> Option<AssessedMove> {
+fn assess_steps(step: usize, steps: &[Step]) -> Option<RoleMoveAssessment> {
     let before = steps[0].cluster_before();
     let actions: Vec<Action> = steps.iter().map(|step| to_action(before, step)).collect::<Option<_>>()?;
     let report = before.snapshot().report();
@@ -85,26 +85,26 @@ fn assess_steps(step: usize, steps: &[Step]) -> Option<AssessedMove> {
     // A move can only worsen the loss of a node, which the gate already tests at the end.
     let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
     let options = AssessmentOptions {
-        suspect_roles: &suspect_roles(&estate, &report.findings),
+        roles_with_doubtful_failover: &roles_with_unsimulated_problems(&estate, &report.findings),
         skips_further_failures: skips_risks,
     };
-    let mut chain = Chain {
+    let mut chain = WhatIfSequence {
         turns: (0..=u16::MAX)
             .take(actions.len())
-            .map(|line| Turn { start: Start::Settled, lines: vec![line] })
+            .map(|line| ScriptStepBatch { start: BatchStartTime::Settled, lines: vec![line] })
             .collect(),
         scenario: Scenario {
             script: actions.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect(),
             horizon: SimTime::START + SETTLE_TIMEOUT,
             ..Scenario::without_script(estate)
         },
-        ends: Ends::AtRest,
+        ends: StopCondition::AtRest,
     };
     let (_, assessment) = Assessment::simulate(&mut chain, options).ok()?;
-    Some(AssessedMove { first_step: step, estate: chain.scenario.estate, assessment })
+    Some(RoleMoveAssessment { first_step: step, estate: chain.scenario.estate, assessment })
 }
 
-impl AssessedMove {
+impl RoleMoveAssessment {
     fn node_name(&self, id: NodeId) -> String {
         self.estate.cluster.nodes[id].name.clone()
     }
@@ -119,39 +119,42 @@ impl AssessedMove {
 
     /// Returns the warnings about these role moves that simulating a single outcome of each step does not
     /// reveal.
-    pub(super) fn cautions(&self) -> Vec<PlanWarning> {
+    pub(super) fn plan_warnings(&self) -> Vec<PlanWarning> {
         let (step, effects) = (self.first_step, &self.assessment.effects);
-        let mut all = Vec::from_iter(self.further_failure_caution(&effects.aftermath.risks));
+        let mut all = Vec::from_iter(self.reduced_redundancy_warning(&effects.aftermath.risks));
         all.extend(
-            self.assessment
-                .possible_overloads
-                .iter()
-                .map(|overload| PlanWarning::PossibleOverload { step, node: self.node_name(overload.node) }),
+            self.assessment.possible_overloads.iter().map(|overload| PlanWarning::PossibleNodeOverload {
+                step,
+                node: self.node_name(overload.node),
+            }),
         );
-        all.extend(effects.failed_starts.iter().map(|failure| PlanWarning::FailedStart {
+        all.extend(effects.failed_starts.iter().map(|failure| PlanWarning::ResourceStartFails {
             step,
             resource: self.resource_name(failure.resource),
             node: self.node_name(failure.node),
         }));
         all.extend(
-            effects.readdressed_names.iter().map(|name| PlanWarning::NewAddress(self.resource_name(*name))),
+            effects
+                .names_with_new_address
+                .iter()
+                .map(|name| PlanWarning::AddressInNewSubnet(self.resource_name(*name))),
         );
         all.extend(
             effects.pending_failbacks.iter().map(|role| PlanWarning::PendingFailback(self.role_name(*role))),
         );
-        all.extend(effects.lost_access.iter().map(|access| PlanWarning::AccessLost {
+        all.extend(effects.new_client_refusals.iter().map(|access| PlanWarning::ClientAccessLost {
             step,
             client: self.estate.clients[access.client].name.clone(),
         }));
         let clients: BTreeSet<&String> =
-            effects.broken_chains().map(|change| &change.route.client.name).collect();
+            effects.broken_call_chains().map(|change| &change.route.client.name).collect();
         all.extend(
-            clients.into_iter().map(|client| PlanWarning::AccessLost { step, client: client.clone() }),
+            clients.into_iter().map(|client| PlanWarning::ClientAccessLost { step, client: client.clone() }),
         );
         all
     }
 
-    fn further_failure_caution(&self, risks: &[Risk]) -> Option<PlanWarning> {
+    fn reduced_redundancy_warning(&self, risks: &[Risk]) -> Option<PlanWarning> {
         let lost = risks
             .iter()
             .filter_map(|risk| if let Action::NodePowerOff(node) = risk.fault { Some(node) } else { None });
@@ -161,7 +164,7 @@ impl AssessedMove {
             .flat_map(|risk| {
                 risk.offline
                     .iter()
-                    .chain(&risk.data_loss)
+                    .chain(&risk.roles_losing_data)
                     .copied()
                     .chain(risk.wrong.iter().map(|one| self.estate.resources[*one].group))
             })
@@ -172,32 +175,37 @@ impl AssessedMove {
             nodes: names(lost.collect()),
             needs_witness: risks.iter().any(|risk| risk.fault == Action::WitnessLoss),
             stops_cluster: risks.iter().any(|risk| risk.stops_cluster),
-            can_lose_data: risks.iter().any(|risk| !risk.data_loss.is_empty()),
+            can_lose_data: risks.iter().any(|risk| !risk.roles_losing_data.is_empty()),
             roles: affected_roles.into_iter().map(|role| self.role_name(role)).collect(),
         })
     }
 
-    /// Returns the reasons, other than missing facts, why the real result may be worse than the rehearsal.
+    /// Returns the reasons, other than facts missing from the estate, why real role moves may end worse than
+    /// the simulated ones.
     pub(super) fn uncertainties(&self) -> Vec<PlanUncertainty> {
         let step = self.first_step;
-        let chance = self.assessment.deciding_choice.iter().map(|chance| match chance.choice_point {
+        let chance = self.assessment.deciding_random_choice.iter().map(|chance| match chance.choice_point {
             ChoicePoint::TieBreakerVote => PlanUncertainty::RandomTieBreaker { step },
             _ => PlanUncertainty::RandomPlacement {
                 step,
-                roles: chance.roles.iter().map(|role| self.role_name(*role)).collect(),
+                roles: chance.affected_roles.iter().map(|role| self.role_name(*role)).collect(),
             },
         });
         let missing = self.assessment.effects.missing_evidence.iter().map(|missing| match *missing {
-            MissingEvidence::Configuration(service, _) => {
-                PlanUncertainty::UnknownConfiguration(self.resource_name(service))
+            MissingEvidence::UnknownSsisConfiguration(service, _) => {
+                PlanUncertainty::UnknownSsisConfiguration(self.resource_name(service))
             }
-            MissingEvidence::Resources(role) => PlanUncertainty::UnknownResources(self.role_name(role)),
-            MissingEvidence::Replicas(group) => PlanUncertainty::UnknownReplicas(self.resource_name(group)),
-            MissingEvidence::Registration(name) => {
-                PlanUncertainty::UnregisteredAddress(self.resource_name(name))
+            MissingEvidence::RoleResourcesNotImported(role) => {
+                PlanUncertainty::UnknownResources(self.role_name(role))
             }
-            MissingEvidence::Suspect(role, node) => {
-                PlanUncertainty::SuspectRole { role: self.role_name(role), node: self.node_name(node) }
+            MissingEvidence::UnknownReplicaNodes(group) => {
+                PlanUncertainty::UnknownReplicas(self.resource_name(group))
+            }
+            MissingEvidence::AddressNotRegisteredInDns(name) => {
+                PlanUncertainty::AddressNotInDns(self.resource_name(name))
+            }
+            MissingEvidence::RoleMayFailOnNode(role, node) => {
+                PlanUncertainty::RoleMayFailOnNode { role: self.role_name(role), node: self.node_name(node) }
             }
             _ => PlanUncertainty::IncompleteSimulation { step },
         });

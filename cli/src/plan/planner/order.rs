@@ -12,9 +12,9 @@ use callboard_sim::model::scenario::Action;
 use callboard_validator::change::{LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::folded;
 
-use super::step::{ObjectLifecycle, SettingChange, Step, run_until_stable};
+use super::step::{EffectOnObject, SettingChange, Step, run_until_stable};
 use super::tasks::{Milestone, Task};
-use super::workloads::Workloads;
+use super::workloads::WorkloadIndex;
 
 /// The simulated steps of a change plan, in their final order.
 pub(super) struct OrderedSteps {
@@ -22,46 +22,50 @@ pub(super) struct OrderedSteps {
     /// The title of the plan task that the simulated cluster refused, and the reason; `None` if all tasks
     /// were done.
     pub(super) blocked_task: Option<(String, Refusal)>,
-    pub(super) overwritten_edits: Vec<OverwrittenEdit>,
+    pub(super) overwritten_registry_edits: Vec<OverwrittenRegistryEdit>,
 }
 
 /// A registry edit that would be overwritten if the checkpoint were added before it.
-pub(crate) struct OverwrittenEdit {
+pub(crate) struct OverwrittenRegistryEdit {
     pub(crate) resource: String,
     pub(crate) node: String,
     /// The old registry value that the resource's checkpoint restores.
     pub(crate) restored_value: Value,
     /// Whether the registry edit survives a restart if it is made while the resource is online.
-    pub(crate) lasts_when_online: bool,
+    pub(crate) persists_if_made_online: bool,
 }
 
-pub(super) fn order_tasks(start: &LiveCluster, mut tasks: Vec<Task>, workloads: &Workloads) -> OrderedSteps {
+pub(super) fn order_tasks(
+    start: &LiveCluster,
+    mut tasks: Vec<Task>,
+    workloads: &WorkloadIndex,
+) -> OrderedSteps {
     let mut lost_edits = Vec::new();
     loop {
         let (steps, stuck) = simulate_tasks(start, &tasks, workloads);
         let known = lost_edits.len();
         for task in &mut tasks {
-            let [(Setting::Checkpoint { resource, key }, to, _)] = &task.writes[..] else { continue };
+            let [(Setting::Checkpoint { resource, key }, to, _)] = &task.setting_writes[..] else { continue };
             let edited = (Milestone::RegistryEdited, folded(resource));
             if *to == Value::PRESENT
-                && !task.requires.contains(&edited)
+                && !task.required_milestones.contains(&edited)
                 && let Some(lost) = find_overwritten_edit(&steps, resource, key)
             {
                 lost_edits.push(lost);
-                task.requires.push(edited);
+                task.required_milestones.push(edited);
             }
         }
         if lost_edits.len() == known {
-            return OrderedSteps { steps, blocked_task: stuck, overwritten_edits: lost_edits };
+            return OrderedSteps { steps, blocked_task: stuck, overwritten_registry_edits: lost_edits };
         }
     }
 }
 
-/// Restarts the resource after the last step, and returns the first edit below the checkpoint key `root` that
-/// this reverts.
-fn find_overwritten_edit(steps: &[Step], resource: &str, root: &str) -> Option<OverwrittenEdit> {
+/// Restarts the resource after the plan's last step, and returns the first registry edit below the checkpoint
+/// key `root` that the restart reverts.
+fn find_overwritten_edit(steps: &[Step], resource: &str, root: &str) -> Option<OverwrittenRegistryEdit> {
     let restart = |cluster: &mut LiveCluster| {
-        cluster.order(&Action::Restart(cluster.resource(resource).ok()?)).ok()?;
+        cluster.start_action(&Action::Restart(cluster.resource(resource).ok()?)).ok()?;
         run_until_stable(cluster);
         Some(())
     };
@@ -81,11 +85,11 @@ fn find_overwritten_edit(steps: &[Step], resource: &str, root: &str) -> Option<O
     let lasts_when_online = edit.redo(&mut cluster).is_ok()
         && restart(&mut cluster).is_some()
         && cluster.read(&edit.setting).is_equivalent_to(&edit.to);
-    Some(OverwrittenEdit {
+    Some(OverwrittenRegistryEdit {
         resource: resource.to_owned(),
         node: node.clone(),
         restored_value: restored,
-        lasts_when_online,
+        persists_if_made_online: lasts_when_online,
     })
 }
 
@@ -97,7 +101,7 @@ struct PendingTask<'a> {
 fn simulate_tasks(
     start: &LiveCluster,
     tasks: &[Task],
-    workloads: &Workloads,
+    workloads: &WorkloadIndex,
 ) -> (Vec<Step>, Option<(String, Refusal)>) {
     let mut pending: Vec<PendingTask<'_>> =
         tasks.iter().map(|task| PendingTask { task, was_postponed: false }).collect();
@@ -123,15 +127,17 @@ fn choose_next_task(
     start: &LiveCluster,
     cluster: &LiveCluster,
     pending: &mut [PendingTask<'_>],
-    workloads: &Workloads,
+    workloads: &WorkloadIndex,
 ) -> Result<(usize, Vec<SettingChange>), (String, Refusal)> {
     let unreached: BTreeSet<_> =
-        pending.iter().flat_map(|pending_task| &pending_task.task.provides).collect();
+        pending.iter().flat_map(|pending_task| &pending_task.task.provided_milestones).collect();
     let mut ready: Vec<usize> = (0..pending.len())
-        .filter(|at| !pending[*at].task.requires.iter().any(|milestone| unreached.contains(milestone)))
+        .filter(|at| {
+            !pending[*at].task.required_milestones.iter().any(|milestone| unreached.contains(milestone))
+        })
         .collect();
     ready.sort_by_key(|at| pending[*at].was_postponed);
-    let offline = workloads.main_interruptions(cluster, cluster);
+    let offline = workloads.outage_times_except_auxiliary(cluster, cluster);
     let (mut disruptive, mut refused) = (Vec::new(), None);
     for at in ready {
         let changes = match simulate_task(start, cluster, pending[at].task) {
@@ -141,8 +147,10 @@ fn choose_next_task(
                 continue;
             }
         };
-        let interrupted =
-            workloads.main_interruptions(cluster, changes.last().map_or(cluster, |last| &last.after));
+        let interrupted = workloads.outage_times_except_auxiliary(
+            cluster,
+            changes.last().map_or(cluster, |last| &last.cluster_after),
+        );
         if interrupted.keys().all(|name| offline.contains_key(name)) {
             return Ok((at, changes));
         }
@@ -175,19 +183,23 @@ fn simulate_task(
     cluster: &LiveCluster,
     task: &Task,
 ) -> Result<Vec<SettingChange>, Refusal> {
-    if task.skip_if.as_ref().is_some_and(|(setting, value)| cluster.read(setting).is_equivalent_to(value)) {
+    if task
+        .skip_if_already_set
+        .as_ref()
+        .is_some_and(|(setting, value)| cluster.read(setting).is_equivalent_to(value))
+    {
         return Ok(Vec::new());
     }
     // A write is never skipped if its old value is a guess: the owner of a new role, or a missing fact.
     let is_certain = |setting: &Setting, lifecycle| {
-        if lifecycle == ObjectLifecycle::Kept {
+        if lifecycle == EffectOnObject::Kept {
             start.is_known(setting)
         } else {
             !matches!(setting, Setting::Owner(_))
         }
     };
     let (mut cluster, mut changes) = (cluster.clone(), Vec::new());
-    for (at, (setting, to, lifecycle)) in task.writes.iter().enumerate() {
+    for (at, (setting, to, lifecycle)) in task.setting_writes.iter().enumerate() {
         if cluster.read(setting).is_equivalent_to(to) && is_certain(setting, *lifecycle) {
             continue;
         }
@@ -198,18 +210,18 @@ fn simulate_task(
             *lifecycle,
             task.implied_writes.get(&at).map_or(&[], Vec::as_slice),
         )?;
-        cluster = change.after.clone();
+        cluster = change.cluster_after.clone();
         changes.push(change);
     }
     // The undo need not restore the values that a re-created object has by default.
-    if changes.iter().any(|change| change.lifecycle == ObjectLifecycle::Removed)
+    if changes.iter().any(|change| change.lifecycle == EffectOnObject::Removed)
         && changes
             .iter()
-            .find(|change| change.lifecycle == ObjectLifecycle::Kept)
+            .find(|change| change.lifecycle == EffectOnObject::Kept)
             .is_some_and(|removal| removal.undo(&mut cluster).is_ok())
     {
         changes.retain(|change| {
-            change.lifecycle != ObjectLifecycle::Removed
+            change.lifecycle != EffectOnObject::Removed
                 || !is_certain(&change.setting, change.lifecycle)
                 || !cluster.read(&change.setting).is_equivalent_to(&change.from)
         });

@@ -7,36 +7,36 @@ use callboard_validator::words::names::same_name;
 
 use super::Plan;
 use super::addresses::nodes_of_network;
-use super::conditions::{Condition, roles_owned_by};
+use super::conditions::{StepCondition, roles_owned_by};
 use super::differences::{is_specified, resource_types, union_of_settings};
 use super::replicas;
 use super::step::owning_object;
 
-/// A setting whose value in an export is not the one that the plan expects.
+/// A setting whose value in an export of the real cluster is not the one that the plan expects.
 pub(crate) struct SettingMismatch {
     pub(crate) setting: Setting,
     pub(crate) expected: Value,
-    pub(crate) found: Value,
+    pub(crate) actual: Value,
 }
 
 /// Returns the number of completed steps, or the differences from the closest state of the plan.
 pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
     let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
-        rehearsed.step.changes.iter().map(move |change| (done, &change.before))
+        rehearsed.step.changes.iter().map(move |change| (done, &change.cluster_before))
     });
     // An export shows neither service states nor manual work on a node. The script checks those itself.
     let planned: Vec<&Setting> = plan
-        .settings
+        .changed_settings
         .iter()
         .filter(|setting| {
             !matches!(
                 setting,
                 Setting::Service { .. }
                     | Setting::Update(_)
-                    | Setting::Instance { .. }
-                    | Setting::Files { .. }
-                    | Setting::FilePaths(_)
-                    | Setting::Replica(_)
+                    | Setting::InstanceSetupOnNode { .. }
+                    | Setting::DiskFilesMoved { .. }
+                    | Setting::SqlFilePathsUpdated(_)
+                    | Setting::ReplicaTaskDone(_)
             )
         })
         .collect();
@@ -45,7 +45,9 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
         .map(|setting| match setting {
             Setting::Property(_, property)
                 if !property.has_default()
-                    && !export.description().is_unread(owning_object(setting).1, property.estate_key()) =>
+                    && !export
+                        .description()
+                        .is_marked_unknown(owning_object(setting).1, property.estate_key()) =>
             {
                 export.read(setting)
             }
@@ -54,11 +56,11 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
             _ => Value::Unknown,
         })
         .collect();
-    let compared = points.chain([(plan.steps.len(), &plan.end)]).map(|(done, point)| {
+    let compared = points.chain([(plan.steps.len(), &plan.final_cluster)]).map(|(done, point)| {
         let all = planned
             .iter()
             .zip(&found)
-            .filter(|(setting, _)| is_exported(export, setting))
+            .filter(|(setting, _)| is_covered_by_export(export, setting))
             .filter_map(|(setting, found)| find_mismatch(point, setting, found.clone()));
         (done, point, all.chain(replicas::find_replica_drift(point, export)).collect::<Vec<_>>())
     });
@@ -82,15 +84,15 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
 }
 
 /// Returns a node with a pending restart that a remaining step relies on, unless an earlier step restarts it.
-pub(crate) fn find_blocking_restart<'a>(
+pub(crate) fn find_blocking_pending_restart<'a>(
     plan: &'a Plan,
     done: usize,
     pending: &[String],
 ) -> Option<&'a String> {
     let mut restarted = BTreeSet::new();
     for one in &plan.steps[done..] {
-        for condition in &one.conditions.before {
-            if let Condition::NoPendingRestart(node) = condition
+        for condition in &one.conditions.preconditions {
+            if let StepCondition::NoPendingRestart(node) = condition
                 && !restarted.contains(node)
                 && pending.iter().any(|pending_task| same_name(pending_task, node))
             {
@@ -113,8 +115,8 @@ fn find_misplaced_roles(
     export: &LiveCluster,
 ) -> Vec<SettingMismatch> {
     let (mut seen, mut mismatches) = (BTreeSet::new(), Vec::new());
-    for condition in plan.steps[done..].iter().flat_map(|step| &step.conditions.before) {
-        let Condition::OwnsOnlyRoles { node, roles } = condition else { continue };
+    for condition in plan.steps[done..].iter().flat_map(|step| &step.conditions.preconditions) {
+        let StepCondition::NodeOwnsOnlyRoles { node, roles } = condition else { continue };
         if seen.insert(node) {
             let unexpected = roles_owned_by(export, node).into_iter();
             let unexpected = unexpected.filter(|role| !roles.iter().any(|known| same_name(known, role)));
@@ -126,9 +128,9 @@ fn find_misplaced_roles(
     mismatches
 }
 
-/// Returns true if the export is reliable for this setting. It lists only the files that SSIS uses, so a
-/// missing file may still exist.
-fn is_exported(export: &LiveCluster, setting: &Setting) -> bool {
+/// Returns true if an export of the real cluster is reliable for this setting. It lists only the files that
+/// SSIS uses, so a missing file may still exist.
+fn is_covered_by_export(export: &LiveCluster, setting: &Setting) -> bool {
     match setting {
         Setting::Folder(..) => export.read(setting) != Value::None,
         Setting::File(..) | Setting::Rights { .. } => is_specified(export, setting),
@@ -145,13 +147,14 @@ fn find_mismatch(planned_state: &LiveCluster, setting: &Setting, found: Value) -
     (!allows_any && !expected.is_equivalent_to(&found)).then(|| SettingMismatch {
         setting: setting.clone(),
         expected,
-        found,
+        actual: found,
     })
 }
 
-/// Finds the unplanned settings that have changed since the rehearsal, among those that both estates specify.
+/// Finds the settings that no step changes, but whose value on the real cluster differs from the planned
+/// state. Only settings that both estates specify are compared.
 fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
-    let planned: BTreeSet<String> = plan.settings.iter().map(Setting::identity).collect();
+    let planned: BTreeSet<String> = plan.changed_settings.iter().map(Setting::identity).collect();
     let touched: BTreeSet<String> = plan
         .steps
         .iter()
@@ -168,7 +171,7 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
             && match setting {
                 Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) => true,
                 // Objects that the plan adds have Windows defaults, which the estate does not predict.
-                _ if [&plan.start, planned_state, export]
+                _ if [&plan.initial_cluster, planned_state, export]
                     .iter()
                     .any(|cluster| !cluster.description().has(kind, name)) =>
                 {
@@ -179,7 +182,7 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
                     let is_listed = |cluster: &&LiveCluster| {
                         [Key::Nodes, Key::Networks]
                             .iter()
-                            .all(|all| !cluster.description().is_unread("", *all))
+                            .all(|all| !cluster.description().is_marked_unknown("", *all))
                     };
                     let [planned, found] =
                         [planned_state, export].map(|cluster| Value::Set(nodes_of_network(cluster, name)));
@@ -189,7 +192,7 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
                 Setting::Other { .. } if setting.key() == Some(Key::ResourceTypes) => {
                     let [planned, found] = [planned_state, export].map(resource_types);
                     let is_used = |name: &&String| {
-                        [&plan.start, export].iter().all(|one| {
+                        [&plan.initial_cluster, export].iter().all(|one| {
                             one.estate().resources.iter().any(|its| same_name(&its.type_name, name))
                         })
                     };

@@ -22,7 +22,7 @@ pub(crate) enum HardBlocker {
         resource: String,
         property: &'static Property,
     },
-    ValueNotReached {
+    DesiredValueNotReached {
         setting: Setting,
         found: Value,
         wanted: Value,
@@ -41,16 +41,16 @@ pub(crate) enum OverridableBlocker {
         node: String,
         resource: String,
     },
-    LeftOffline(BTreeSet<String>),
+    WorkloadsLeftOffline(BTreeSet<String>),
     PromiseBroken(String),
     /// The plan introduces a validation finding that is serious enough to block it.
-    Finding(Finding),
+    NewValidationFinding(Finding),
     /// Two resources share an address, name or drive letter between two steps.
-    Collision {
+    DuplicateIdentifier {
         step: usize,
         finding: Finding,
     },
-    MaskDiffers {
+    SubnetMaskDiffers {
         resource: String,
         mask: String,
         network_mask: String,
@@ -75,7 +75,7 @@ pub(crate) enum OverridableBlocker {
     QuorumLost {
         step: usize,
     },
-    NoRecovery {
+    UnrecoverableStepFailure {
         step: usize,
         event: FailureEvent,
         offline: BTreeSet<String>,
@@ -99,7 +99,7 @@ pub(crate) enum PlanWarning {
         node: String,
         offline: Vec<String>,
     },
-    Overload {
+    NodeOverload {
         step: usize,
         node: String,
         unit: &'static str,
@@ -133,21 +133,21 @@ pub(crate) enum PlanWarning {
         /// Whether an availability group could fail over only with a possible loss of data.
         can_lose_data: bool,
     },
-    /// An overload that depends on the node that Windows picks.
-    PossibleOverload {
+    /// A node may get more load than its capacity, depending on which owner node Windows picks for a role.
+    PossibleNodeOverload {
         step: usize,
         node: String,
     },
-    FailedStart {
+    ResourceStartFails {
         step: usize,
         resource: String,
         node: String,
     },
     /// A network name gets an address in another subnet.
-    NewAddress(String),
+    AddressInNewSubnet(String),
     /// A role moves again in its next failback window.
     PendingFailback(String),
-    AccessLost {
+    ClientAccessLost {
         step: usize,
         client: String,
     },
@@ -166,16 +166,16 @@ pub(crate) enum PlanUncertainty {
         roles: Vec<String>,
     },
     /// The estate does not show which configuration this SSIS service reads.
-    UnknownConfiguration(String),
+    UnknownSsisConfiguration(String),
     /// The resources of this role are missing from the estate.
     UnknownResources(String),
     /// This availability group moves to another node, and its replicas are missing from the estate.
     UnknownReplicas(String),
     /// The new address of this network name is not registered in DNS.
-    UnregisteredAddress(String),
+    AddressNotInDns(String),
     /// A validation rule says that the role may not work on the node, although it comes online in the
     /// simulation.
-    SuspectRole {
+    RoleMayFailOnNode {
         role: String,
         node: String,
     },

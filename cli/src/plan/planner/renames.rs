@@ -12,10 +12,10 @@ use callboard_validator::survey::ONLY_NETWORK;
 use callboard_validator::words::names::{folded, same_name};
 
 use super::addresses::{network_of_address, nodes_of_network, non_empty_text, property_setting};
-use super::step::{ObjectLifecycle, SettingChange, Step};
+use super::step::{EffectOnObject, SettingChange, Step};
 
-/// Maximum number of unmatched names. If both estates have more, they have little in common and no renames
-/// are detected.
+/// Maximum number of object names that only one estate has. If both estates have more, they have little in
+/// common and no renames are detected.
 const MAX_RENAME_CANDIDATES: usize = 200;
 
 type RenameMatcher = fn(&LiveCluster, &str, &LiveCluster, &str) -> bool;
@@ -31,8 +31,8 @@ pub(super) fn rename_steps(
         let current = steps.last().map_or(start, Step::cluster_after);
         let has = |names: Vec<String>, name| names.iter().any(|candidate| same_name(candidate, name));
         let is_match = |kind: &Kind| {
-            has(names_only_in(current, desired, *kind), old)
-                && has(names_only_in(desired, current, *kind), new)
+            has(names_missing_from_other(current, desired, *kind), old)
+                && has(names_missing_from_other(desired, current, *kind), new)
         };
         let kind =
             [Kind::Resource, Kind::Role, Kind::Network].into_iter().find(is_match).ok_or_else(|| {
@@ -52,7 +52,7 @@ pub(super) fn rename_steps(
     ];
     for (kind, is_match) in phases {
         for (old, new) in
-            unique_matches(steps.last().map_or(start, Step::cluster_after), desired, kind, is_match)
+            unambiguous_renames(steps.last().map_or(start, Step::cluster_after), desired, kind, is_match)
         {
             steps.push(rename_step(steps.last().map_or(start, Step::cluster_after), kind, &old, &new)?);
         }
@@ -61,26 +61,27 @@ pub(super) fn rename_steps(
 }
 
 fn rename_step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<Step, Refusal> {
-    let setting = Setting::Name { kind, old: old.to_owned(), new: new.to_owned() };
+    let setting = Setting::ObjectName { kind, old: old.to_owned(), new: new.to_owned() };
     let change =
-        SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), ObjectLifecycle::Kept, &[])?;
+        SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), EffectOnObject::Kept, &[])?;
     let title = format!("Rename the {} {old} to {new}", kind.word());
     Ok(Step { title, changes: vec![change], is_simulated: true })
 }
 
-fn names_only_in(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {
+fn names_missing_from_other(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {
     let mut names = one.description().names(kind);
     names.retain(|name| !other.description().has(kind, name));
     names
 }
 
-fn unique_matches(
+fn unambiguous_renames(
     current: &LiveCluster,
     desired: &LiveCluster,
     kind: Kind,
     is_match: RenameMatcher,
 ) -> Vec<(String, String)> {
-    let (removed, new) = (names_only_in(current, desired, kind), names_only_in(desired, current, kind));
+    let (removed, new) =
+        (names_missing_from_other(current, desired, kind), names_missing_from_other(desired, current, kind));
     if removed.len().min(new.len()) > MAX_RENAME_CANDIDATES {
         return Vec::new();
     }

@@ -57,7 +57,7 @@ fn is_suspended(replica: &Replica) -> bool {
 }
 
 /// Returns the differing keys of a replica, other than its modes, that must be changed manually.
-pub(super) fn keys_to_change(old: &Replica, new: &Replica) -> Vec<Key> {
+pub(super) fn manually_changed_replica_keys(old: &Replica, new: &Replica) -> Vec<Key> {
     let missing = |replica: &Replica| replica.missing_permissions.clone().unwrap_or_default();
     let has_other_account = new
         .account
@@ -65,16 +65,20 @@ pub(super) fn keys_to_change(old: &Replica, new: &Replica) -> Vec<Key> {
         .is_some_and(|new| old.account.as_ref().is_none_or(|old| !same_account(old, new)));
     let all = [
         (Key::SessionTimeout, old.session_timeout != new.session_timeout),
-        (Key::SynchronizationState, !new.state_is_unknown && is_suspended(old) != is_suspended(new)),
+        (
+            Key::SynchronizationState,
+            !new.synchronization_state_is_unknown && is_suspended(old) != is_suspended(new),
+        ),
         (Key::GrantedToSystem, missing(old) != missing(new)),
         (Key::ReplicaAccount, has_other_account),
     ];
     all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
 }
 
-/// Returns the differing keys of a replica that are measurements, which no command can set.
-fn differing_measurements(old: &Replica, new: &Replica) -> Vec<Key> {
-    let has_other_state = old.modes.availability == new.modes.availability
+/// Returns the estate keys that differ between two versions of a replica, and that describe its observed
+/// state, which no command can set.
+fn differing_read_only_keys(old: &Replica, new: &Replica) -> Vec<Key> {
+    let has_other_state = old.modes.availability_mode == new.modes.availability_mode
         && !is_suspended(old)
         && !is_suspended(new)
         && old.synchronization_state != new.synchronization_state;
@@ -109,7 +113,7 @@ pub(super) fn unplanned_replica_changes(current: &LiveCluster, desired: &LiveClu
             new.group.replicas.iter().map(|id| (matching_replica(new, *id, current), *id)).collect();
         for (from, to) in pairs.iter().filter_map(|(from, to)| Some(((*from)?, *to))) {
             let (from, to) = (&old.estate.replicas[from], &new.estate.replicas[to]);
-            notes.extend(differing_measurements(from, to).into_iter().map(|key| {
+            notes.extend(differing_read_only_keys(from, to).into_iter().map(|key| {
                 format!(
                     "No step changes `{}` of the replica {} of {group}: it is measured, not set.",
                     key.name(),
@@ -135,7 +139,7 @@ pub(super) fn find_replica_drift(planned_state: &LiveCluster, export: &LiveClust
         replica.map_or(Value::None, |replica| {
             let (name, modes) =
                 (&group.estate.replicas[replica].server_name, group.world.replica(replica).modes);
-            let (availability, failover) = (modes.availability.name(), modes.failover.name());
+            let (availability, failover) = (modes.availability_mode.name(), modes.failover_mode.name());
             Value::Text(format!("{name} of {} with {availability} and {failover}", group_name(group)))
         })
     };
@@ -155,7 +159,7 @@ pub(super) fn find_replica_drift(planned_state: &LiveCluster, export: &LiveClust
                 mismatches.push(SettingMismatch {
                     setting: Setting::from_key("", Key::Replicas),
                     expected,
-                    found,
+                    actual: found,
                 });
             }
         }
@@ -163,33 +167,39 @@ pub(super) fn find_replica_drift(planned_state: &LiveCluster, export: &LiveClust
     mismatches
 }
 
-fn has_automatic_partner(group: AvailabilityGroupView<'_>) -> bool {
-    group.secondaries().any(|replica| group.is_automatic_partner(replica))
+fn has_automatic_failover_partner(group: AvailabilityGroupView<'_>) -> bool {
+    group.secondaries().any(|replica| group.is_automatic_failover_partner(replica))
 }
 
 impl SafetyGate {
     pub(super) fn check_replicas(&mut self, current: &LiveCluster, desired: &LiveCluster, steps: &[Step]) {
         let is_unread = |name| current.resource(name).is_ok() && current.availability_group(name).is_none();
         if availability_groups(desired).map(group_name).any(is_unread) {
-            self.unread_settings.push(Setting::from_key("", Key::Replicas));
+            self.settings_with_unknown_value.push(Setting::from_key("", Key::Replicas));
         }
         let updates = steps.iter().any(|step| matches!(step.last_change().setting, Setting::Update(_)));
         for group in availability_groups(current) {
             let name = group_name(group);
-            if updates && catalog::task_before_update(group.group).is_some() {
-                self.cautions.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
+            if updates && catalog::task_before_sql_update(group.group).is_some() {
+                self.plan_warnings.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
             }
             let is_manual = |step: &Step| {
-                step.cluster_after().availability_group(name).is_none_or(|then| !has_automatic_partner(then))
+                step.cluster_after()
+                    .availability_group(name)
+                    .is_none_or(|then| !has_automatic_failover_partner(then))
             };
             // If the group ends without an automatic partner, the check of the final state warns instead.
             if let Some((first, last)) =
                 steps.iter().position(is_manual).zip(steps.iter().rposition(is_manual))
-                && has_automatic_partner(group)
+                && has_automatic_failover_partner(group)
                 && last + 1 < steps.len()
             {
                 let (step, until) = (first + 1, last + 2);
-                self.cautions.push(PlanWarning::NoAutomaticFailover { step, until, group: name.to_owned() });
+                self.plan_warnings.push(PlanWarning::NoAutomaticFailover {
+                    step,
+                    until,
+                    group: name.to_owned(),
+                });
             }
         }
     }

@@ -6,29 +6,30 @@ use callboard_validator::change::{Key, Kind, LiveCluster, Setting};
 use callboard_validator::words::names::same_name;
 
 use super::addresses::non_empty_text;
-use super::differences::Differences;
+use super::differences::ClusterDifferences;
 
 const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ServiceClass {
     /// The Cluster service (ClusSvc), whose state is that of the node.
-    Cluster,
+    ClusterService,
     /// The engine or agent of a failover cluster instance, whose state is that of its resource.
-    ClusteredInstance,
+    ClusteredSqlInstance,
     /// A service that the simulation models: SSIS, or the service of a Generic Service resource.
     Simulated,
     /// A Windows service that the simulation does not model, so that its dependents are unknown.
     NotSimulated,
 }
 
-impl Differences<'_> {
+impl ClusterDifferences<'_> {
     pub(super) fn service_class(&self, service: &str) -> ServiceClass {
-        let resources =
-            [self.current, &self.desired].into_iter().flat_map(|one| resources_running(one, service));
+        let resources = [self.current_cluster, &self.desired_cluster]
+            .into_iter()
+            .flat_map(|one| resources_running_service(one, service));
         match resources.map(|resource| matches!(resource.kind, ResourceKind::GenericService { .. })).min() {
-            _ if same_name(service, "ClusSvc") => ServiceClass::Cluster,
-            Some(false) => ServiceClass::ClusteredInstance,
+            _ if same_name(service, "ClusSvc") => ServiceClass::ClusterService,
+            Some(false) => ServiceClass::ClusteredSqlInstance,
             Some(true) => ServiceClass::Simulated,
             None if ssis_versions_of_service(service).next().is_some() => ServiceClass::Simulated,
             None => ServiceClass::NotSimulated,
@@ -38,10 +39,13 @@ impl Differences<'_> {
 
 /// Returns the names of the cluster resources that run a Windows service.
 pub(super) fn resources_of_service(cluster: &LiveCluster, service: &str) -> Vec<String> {
-    resources_running(cluster, service).map(|one| one.name.clone()).collect()
+    resources_running_service(cluster, service).map(|one| one.name.clone()).collect()
 }
 
-fn resources_running<'a>(cluster: &'a LiveCluster, service: &'a str) -> impl Iterator<Item = &'a Resource> {
+fn resources_running_service<'a>(
+    cluster: &'a LiveCluster,
+    service: &'a str,
+) -> impl Iterator<Item = &'a Resource> {
     let estate = cluster.estate();
     let instance =
         |one: &Resource| sql_instance_name(cluster, &one.name).unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());

@@ -9,13 +9,13 @@ use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 /// The assumed duration of one command of the change script.
-pub(crate) const COMMAND_TIME: Millis = Millis::seconds(1);
+pub(crate) const ASSUMED_COMMAND_DURATION: Millis = Millis::seconds(1);
 /// The assumed time to start or stop a service outside the cluster.
-pub(crate) const SERVICE_TIME: Millis = Millis::seconds(5);
+pub(crate) const SERVICE_START_STOP_TIME: Millis = Millis::seconds(5);
 
 /// Whether the object whose setting changes is kept, created or removed by the step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ObjectLifecycle {
+pub(crate) enum EffectOnObject {
     /// The object that owns the setting exists both before and after the plan step.
     Kept,
     /// The step has just created the object. The old value is a Windows default, so there is nothing to undo.
@@ -29,14 +29,14 @@ pub(crate) struct SettingChange {
     pub(crate) setting: Setting,
     pub(crate) from: Value,
     pub(crate) to: Value,
-    pub(crate) lifecycle: ObjectLifecycle,
+    pub(crate) lifecycle: EffectOnObject,
     /// The settings that the same command also changes, with old and new value. They have no command of their
     /// own.
     pub(crate) implied_changes: Vec<(Setting, Value, Value)>,
     /// The other planned settings that change as a side effect, with old and new value.
     pub(crate) side_effects: Vec<(Setting, Value, Value)>,
-    pub(crate) before: LiveCluster,
-    pub(crate) after: LiveCluster,
+    pub(crate) cluster_before: LiveCluster,
+    pub(crate) cluster_after: LiveCluster,
 }
 
 /// One step of a change plan: one or more setting changes that must be made together.
@@ -52,7 +52,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
     match setting {
         Setting::Node(node)
         | Setting::Update(node)
-        | Setting::Instance { node, .. }
+        | Setting::InstanceSetupOnNode { node, .. }
         | Setting::StartType { node, .. }
         | Setting::ServiceAccount { node, .. }
         | Setting::Service { node, .. }
@@ -62,16 +62,16 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         | Setting::State(resource)
         | Setting::PossibleOwners(resource)
         | Setting::Dependencies(resource)
-        | Setting::Files { from: resource, .. }
-        | Setting::FilePaths(resource)
+        | Setting::DiskFilesMoved { from: resource, .. }
+        | Setting::SqlFilePathsUpdated(resource)
         | Setting::Checkpoint { resource, .. } => (Kind::Resource, resource),
         Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
             (volume.kind(), volume.name())
         }
-        Setting::Replica(work) => (Kind::Resource, &work.availability_group),
+        Setting::ReplicaTaskDone(work) => (Kind::Resource, &work.availability_group),
         Setting::Property(name, property) => (property.of, name),
         Setting::Witness => (Kind::Quorum, ""),
-        Setting::Other { kind, name, .. } | Setting::Name { kind, new: name, .. } => (*kind, name),
+        Setting::Other { kind, name, .. } | Setting::ObjectName { kind, new: name, .. } => (*kind, name),
     }
 }
 
@@ -93,7 +93,7 @@ pub(super) fn planned_failover(cluster: &LiveCluster, setting: &Setting, to: &Va
 /// Starts a change in the simulated cluster, without waiting for it to finish.
 pub(super) fn begin_change(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
     match planned_failover(cluster, setting, to) {
-        Some(failover) => cluster.order(&failover),
+        Some(failover) => cluster.start_action(&failover),
         None => cluster.write(setting, to),
     }
 }
@@ -110,10 +110,10 @@ fn apply_and_verify(
     }
     // The wait comes before a start and after a stop, because a service is unusable during both.
     let wait = |cluster: &mut LiveCluster, time| cluster.simulate(|simulation| simulation.wait(time));
-    wait(cluster, if *to == Value::RUNNING { SERVICE_TIME } else { COMMAND_TIME });
-    write_with_implied(cluster, setting, to, implied)?;
+    wait(cluster, if *to == Value::RUNNING { SERVICE_START_STOP_TIME } else { ASSUMED_COMMAND_DURATION });
+    write_with_implied_settings(cluster, setting, to, implied)?;
     if *to == Value::STOPPED {
-        wait(cluster, SERVICE_TIME);
+        wait(cluster, SERVICE_START_STOP_TIME);
     }
     run_until_stable(cluster);
     let found = cluster.read(setting);
@@ -126,7 +126,7 @@ fn apply_and_verify(
 
 /// Writes a setting and those that it implies. Implied settings go first if the cluster accepts that, but a
 /// network is removed only after its last node.
-fn write_with_implied(
+fn write_with_implied_settings(
     cluster: &mut LiveCluster,
     setting: &Setting,
     to: &Value,
@@ -153,11 +153,11 @@ impl SettingChange {
         before: &LiveCluster,
         setting: &Setting,
         to: &Value,
-        lifecycle: ObjectLifecycle,
+        lifecycle: EffectOnObject,
         implied: &[(Setting, Value)],
     ) -> Result<SettingChange, Refusal> {
         let mut after = before.clone();
-        if lifecycle != ObjectLifecycle::Removed {
+        if lifecycle != EffectOnObject::Removed {
             apply_and_verify(&mut after, setting, to, implied)?;
         }
         Ok(SettingChange {
@@ -170,15 +170,15 @@ impl SettingChange {
                 .map(|(setting, to)| (setting.clone(), before.read(setting), to.clone()))
                 .collect(),
             side_effects: Vec::new(),
-            before: before.clone(),
-            after,
+            cluster_before: before.clone(),
+            cluster_after: after,
         })
     }
 
     pub(super) fn redo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
         let implied: Vec<_> =
             self.implied_changes.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
-        if self.lifecycle == ObjectLifecycle::Removed {
+        if self.lifecycle == EffectOnObject::Removed {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.to, &implied)
@@ -192,7 +192,7 @@ impl SettingChange {
             .rev()
             .map(|(setting, from, _)| (setting.clone(), from.clone()))
             .collect();
-        if self.lifecycle == ObjectLifecycle::Created {
+        if self.lifecycle == EffectOnObject::Created {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.from, &implied)
@@ -203,7 +203,7 @@ impl SettingChange {
     pub(crate) fn role(&self) -> Option<&str> {
         match owning_object(&self.setting) {
             (Kind::Role, role) => Some(role),
-            (Kind::Resource, name) => [&self.after, &self.before]
+            (Kind::Resource, name) => [&self.cluster_after, &self.cluster_before]
                 .into_iter()
                 .map(|cluster| cluster.description().role_of(name))
                 .find(|role| !role.is_empty()),
@@ -218,7 +218,7 @@ pub(crate) fn time_between(before: &LiveCluster, after: &LiveCluster) -> Millis 
 
 impl Step {
     pub(crate) fn cluster_before(&self) -> &LiveCluster {
-        &self.changes[0].before
+        &self.changes[0].cluster_before
     }
 
     pub(crate) fn last_change(&self) -> &SettingChange {
@@ -226,7 +226,7 @@ impl Step {
     }
 
     pub(crate) fn cluster_after(&self) -> &LiveCluster {
-        &self.last_change().after
+        &self.last_change().cluster_after
     }
 
     /// Appends to the title the resources that move to another role along with this one, because of
@@ -258,12 +258,12 @@ pub(super) fn record_side_effects(steps: &mut [Step]) -> Vec<Setting> {
         let created_or_removed: Vec<String> = step
             .changes
             .iter()
-            .filter(|change| change.lifecycle != ObjectLifecycle::Kept)
+            .filter(|change| change.lifecycle != EffectOnObject::Kept)
             .map(|change| change.setting.identity())
             .collect();
         for change in &mut step.changes {
             for (identity, setting) in &settings {
-                let (from, to) = (change.before.read(setting), change.after.read(setting));
+                let (from, to) = (change.cluster_before.read(setting), change.cluster_after.read(setting));
                 if !from.is_equivalent_to(&to)
                     && *identity != change.setting.identity()
                     && !created_or_removed.contains(identity)

@@ -1,7 +1,7 @@
 //! Derives a plan's verdict from its safety checks and the assessments of its role moves.
 
 use callboard_sim::model::unknown::UnknownFact;
-use callboard_sim::verdict::{SettingInfluence, UnreadSetting, Verdict};
+use callboard_sim::verdict::{SettingInfluence, UnknownSetting, Verdict};
 use callboard_validator::change::{Key, Kind, Setting};
 
 use super::Plan;
@@ -10,9 +10,9 @@ use super::step::owning_object;
 impl Plan {
     /// Returns the plan's verdict. `has_manual_steps` says whether the script stops for a person.
     pub(crate) fn verdict(&self, is_overridden: bool, has_manual_steps: bool) -> Verdict {
-        let gate = &self.gate;
+        let gate = &self.safety_gate;
         if !gate.is_open(is_overridden) {
-            return if gate.unread_settings.is_empty() { Verdict::No } else { Verdict::Unknown };
+            return if gate.settings_with_unknown_value.is_empty() { Verdict::No } else { Verdict::Unknown };
         }
         // Every move succeeded in the rehearsal, so a worse assessment means that the result is uncertain.
         let has_uncertain_move = self
@@ -24,31 +24,31 @@ impl Plan {
                 || !gate.uncertainties.is_empty()
                 || !gate.unproven_promises.is_empty()
                 || !self.relevant_missing_facts().is_empty()
-                || gate.objections.is_empty() && has_uncertain_move);
+                || gate.overridable_blockers.is_empty() && has_uncertain_move);
         let has_conditions = has_manual_steps
-            || !self.preparations.is_empty()
+            || !self.manual_preparations.is_empty()
             || !self.manual_follow_ups.is_empty()
             || self.outages.iter().any(|outage| outage.is_permanent)
-            || !gate.objections.is_empty()
-            || !gate.cautions.is_empty();
+            || !gate.overridable_blockers.is_empty()
+            || !gate.plan_warnings.is_empty();
         match (is_unknown, has_conditions) {
             (true, _) => Verdict::Unknown,
-            (false, true) => Verdict::YesIf,
+            (false, true) => Verdict::YesUnlessAnotherFailure,
             (false, false) => Verdict::Yes,
         }
     }
 
     /// Returns the missing facts that affect the verdict: owners and dependencies in the affected roles, and
     /// quorum votes if the plan changes them.
-    pub(crate) fn relevant_missing_facts(&self) -> Vec<UnreadSetting> {
-        let (start, estate) = (&self.start, self.start.estate());
+    pub(crate) fn relevant_missing_facts(&self) -> Vec<UnknownSetting> {
+        let (start, estate) = (&self.initial_cluster, self.initial_cluster.estate());
         let changed =
             self.steps.iter().flat_map(|step| &step.step.changes).filter_map(|change| change.role());
         let roles: Vec<_> = changed
             .chain(self.outages.iter().map(|outage| start.description().role_of(&outage.name)))
             .filter_map(|role| start.role(role).ok())
             .collect();
-        let touches_votes = self.settings.iter().any(|setting| {
+        let touches_votes = self.changed_settings.iter().any(|setting| {
             matches!(setting, Setting::Node(_) | Setting::Witness | Setting::Property(..))
                 && owning_object(setting).0 < Kind::Role
         });
@@ -63,7 +63,7 @@ impl Plan {
             .unknown
             .iter()
             .filter(is_relevant)
-            .map(|fact| UnreadSetting { fact: *fact, influence: SettingInfluence::Verdict })
+            .map(|fact| UnknownSetting { object_and_key: *fact, influence: SettingInfluence::DecidesVerdict })
             .collect()
     }
 }

@@ -6,20 +6,22 @@ use callboard_sim::live::Workload;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
 
-use super::differences::Differences;
+use super::differences::ClusterDifferences;
 use super::services::resources_of_service;
 use super::step::Step;
 use super::tasks::Task;
 
-pub(crate) struct Workloads {
+/// The names and roles of a plan's workloads: the resources and services that clients use when the plan
+/// starts.
+pub(crate) struct WorkloadIndex {
     /// The display name of each workload. Several keys can share a name, because a resource can be renamed,
     /// or become auxiliary when a service joins its role.
     names: BTreeMap<Workload, String>,
     /// The role of each workload name. A service outside the cluster has no entry.
-    roles: BTreeMap<String, String>,
+    role_by_name: BTreeMap<String, String>,
     /// SQL Server Agents and network names, which are reported only if no main service of their role is
     /// interrupted.
-    auxiliary_names: BTreeSet<String>,
+    agents_and_network_names: BTreeSet<String>,
 }
 
 /// A continuous period of a plan in which one workload (a resource or service that clients use) is offline.
@@ -45,40 +47,45 @@ impl WorkloadOutage {
     }
 }
 
-impl Workloads {
+impl WorkloadIndex {
     /// Collects the workloads that are online at the start. A service that moves into or out of the cluster
     /// counts as one workload.
     pub(super) fn from_start_state(
-        differences: &Differences<'_>,
+        differences: &ClusterDifferences<'_>,
         tasks: &[Task],
         renames: &[Step],
-    ) -> Workloads {
-        let start = differences.current;
+    ) -> WorkloadIndex {
+        let start = differences.current_cluster;
         let online: BTreeSet<&Workload> = start.simulation().availability().online().collect();
-        let mut workloads =
-            Workloads { names: BTreeMap::new(), roles: BTreeMap::new(), auxiliary_names: BTreeSet::new() };
+        let mut workloads = WorkloadIndex {
+            names: BTreeMap::new(),
+            role_by_name: BTreeMap::new(),
+            agents_and_network_names: BTreeSet::new(),
+        };
         for workload in &online {
             let (Workload::Resource(name) | Workload::Auxiliary(name)) = workload else { continue };
             let role = start.description().role_of(name);
             if role != AVAILABLE_STORAGE {
                 workloads.add_resource(name, name);
-                workloads.roles.insert(name.clone(), role.to_owned());
+                workloads.role_by_name.insert(name.clone(), role.to_owned());
                 workloads
-                    .auxiliary_names
+                    .agents_and_network_names
                     .extend(matches!(workload, Workload::Auxiliary(_)).then(|| name.clone()));
             }
         }
         for rename in renames {
-            if let Setting::Name { kind: Kind::Resource, old, new } = &rename.last_change().setting
-                && workloads.roles.contains_key(new)
+            if let Setting::ObjectName { kind: Kind::Resource, old, new } = &rename.last_change().setting
+                && workloads.role_by_name.contains_key(new)
             {
                 workloads.add_resource(old, new);
             }
         }
-        for (setting, ..) in tasks.iter().flat_map(|task| &task.writes) {
+        for (setting, ..) in tasks.iter().flat_map(|task| &task.setting_writes) {
             let Setting::Service { service, .. } = setting else { continue };
-            let (before, after) =
-                (resources_of_service(start, service), resources_of_service(&differences.desired, service));
+            let (before, after) = (
+                resources_of_service(start, service),
+                resources_of_service(&differences.desired_cluster, service),
+            );
             // If the service is clustered both before and after, its resource is the workload.
             if before.is_empty() || after.is_empty() {
                 workloads.names.retain(|_, name| !before.contains(name));
@@ -101,8 +108,8 @@ impl Workloads {
 
     /// Returns the workloads that are offline or removed, except auxiliary ones (SQL Server Agents and
     /// network names).
-    pub(crate) fn offline_main_workloads(&self, cluster: &LiveCluster) -> BTreeSet<String> {
-        &self.offline_workloads(cluster) - &self.auxiliary_names
+    pub(crate) fn offline_except_auxiliary(&self, cluster: &LiveCluster) -> BTreeSet<String> {
+        &self.offline_workloads(cluster) - &self.agents_and_network_names
     }
 
     pub(crate) fn offline_workloads(&self, cluster: &LiveCluster) -> BTreeSet<String> {
@@ -116,33 +123,35 @@ impl Workloads {
         self.names.values().filter(|name| !online.contains(name) && !serves(name)).cloned().collect()
     }
 
-    /// Returns each workload's offline time between two states. It is zero for one that has only just
-    /// stopped.
-    pub(crate) fn interruptions(
+    /// Returns how long each resource or service that clients use was offline in the simulated time from
+    /// `before` to `after`. One that went offline at the very end is listed with zero.
+    pub(crate) fn reported_outage_times(
         &self,
         before: &LiveCluster,
         after: &LiveCluster,
     ) -> BTreeMap<String, Millis> {
-        let mut times = self.all_interruptions(before, after);
-        let main = times.keys().filter(|name| !self.auxiliary_names.contains(*name));
-        let roles: BTreeSet<&String> = main.filter_map(|name| self.roles.get(name)).collect();
-        times.retain(|name, _| !self.auxiliary_names.contains(name) || !roles.contains(&self.roles[name]));
+        let mut times = self.all_outage_times(before, after);
+        let main = times.keys().filter(|name| !self.agents_and_network_names.contains(*name));
+        let roles: BTreeSet<&String> = main.filter_map(|name| self.role_by_name.get(name)).collect();
+        times.retain(|name, _| {
+            !self.agents_and_network_names.contains(name) || !roles.contains(&self.role_by_name[name])
+        });
         times
     }
 
     /// Returns each workload's offline time between two states, without SQL Server Agents and network names,
     /// which do not affect the order of steps.
-    pub(super) fn main_interruptions(
+    pub(super) fn outage_times_except_auxiliary(
         &self,
         before: &LiveCluster,
         after: &LiveCluster,
     ) -> BTreeMap<String, Millis> {
-        let mut times = self.all_interruptions(before, after);
-        times.retain(|name, _| !self.auxiliary_names.contains(name));
+        let mut times = self.all_outage_times(before, after);
+        times.retain(|name, _| !self.agents_and_network_names.contains(name));
         times
     }
 
-    fn all_interruptions(&self, before: &LiveCluster, after: &LiveCluster) -> BTreeMap<String, Millis> {
+    fn all_outage_times(&self, before: &LiveCluster, after: &LiveCluster) -> BTreeMap<String, Millis> {
         let (earlier, later) = (before.simulation(), after.simulation());
         let past: BTreeMap<_, _> = earlier.availability().downtimes(earlier.world().now).collect();
         let offline: BTreeSet<&Workload> = later.availability().offline().collect();
@@ -163,7 +172,7 @@ impl Workloads {
     pub(super) fn outages(&self, steps: &[Step]) -> Vec<WorkloadOutage> {
         let (mut all, mut ongoing) = (Vec::<WorkloadOutage>::new(), BTreeMap::<String, usize>::new());
         for (number, step) in (1..).zip(steps) {
-            for (name, time) in self.all_interruptions(step.cluster_before(), step.cluster_after()) {
+            for (name, time) in self.all_outage_times(step.cluster_before(), step.cluster_after()) {
                 let at = *ongoing.entry(name.clone()).or_insert(all.len());
                 if at == all.len() {
                     all.push(WorkloadOutage { name, time_per_step: BTreeMap::new(), is_permanent: false });
@@ -175,24 +184,24 @@ impl Workloads {
         }
         ongoing.values().for_each(|at| all[*at].is_permanent = true);
 
-        let main = all.iter().filter(|one| !self.auxiliary_names.contains(&one.name));
+        let main = all.iter().filter(|one| !self.agents_and_network_names.contains(&one.name));
         let covered: BTreeSet<(&String, usize, bool)> = main
-            .filter_map(|one| Some((self.roles.get(&one.name)?, one)))
+            .filter_map(|one| Some((self.role_by_name.get(&one.name)?, one)))
             .flat_map(|(role, one)| one.time_per_step.keys().map(move |step| (role, *step, one.is_permanent)))
             .collect();
         all.retain(|one| {
             let is_covered = |step: &usize| {
                 [true, one.is_permanent]
                     .iter()
-                    .any(|for_good| covered.contains(&(&self.roles[&one.name], *step, *for_good)))
+                    .any(|for_good| covered.contains(&(&self.role_by_name[&one.name], *step, *for_good)))
             };
-            !self.auxiliary_names.contains(&one.name) || !one.time_per_step.keys().any(is_covered)
+            !self.agents_and_network_names.contains(&one.name) || !one.time_per_step.keys().any(is_covered)
         });
         all
     }
 
     /// Returns the names of all workloads except the auxiliary ones (SQL Server Agents and network names).
-    pub(crate) fn main_workload_names(&self) -> BTreeSet<&String> {
-        self.names.values().filter(|name| !self.auxiliary_names.contains(*name)).collect()
+    pub(crate) fn names_except_auxiliary(&self) -> BTreeSet<&String> {
+        self.names.values().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
     }
 }

@@ -11,7 +11,7 @@ use callboard_validator::rule::Rule;
 /// Table with one row per source id: the id, then the keys of the pages that support it.
 const PAGES_BY_SOURCE_ID: &str = include_str!("ids.txt");
 /// Table with one row per published page: its key, title and web address.
-const PAGE_TABLE: &str = include_str!("pages.txt");
+const CITED_PAGES_TABLE: &str = include_str!("pages.txt");
 
 /// A published page, and the places in it that support a statement.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -28,12 +28,12 @@ impl<'a> Citation<'a> {
     /// Builds a citation from a reference of the form `PAGE_KEY` or `PAGE_KEY#passage`.
     fn parse(reference: &'static str) -> Option<Self> {
         let mut parts = reference.split('#');
-        let mut page = find_table_row(PAGE_TABLE, parts.next()?)?;
+        let mut page = find_table_row(CITED_PAGES_TABLE, parts.next()?)?;
         Some(Citation { title: page.next()?, address: page.next(), places: parts.collect() })
     }
 
-    fn from_address(address: &'a str) -> Self {
-        let page = PAGE_TABLE.lines().find(|line| line.rsplit(" | ").next() == Some(address));
+    fn from_url(address: &'a str) -> Self {
+        let page = CITED_PAGES_TABLE.lines().find(|line| line.rsplit(" | ").next() == Some(address));
         let title = page.and_then(|line| line.split(" | ").nth(1)).unwrap_or_default();
         Citation { title, address: Some(address), places: Vec::new() }
     }
@@ -41,19 +41,19 @@ impl<'a> Citation<'a> {
     /// Formats the citation as a Markdown link, followed by the cited passages.
     pub fn to_markdown(&self) -> String {
         match self.address {
-            Some(address) => format!("[{}]({address}){}", self.title, self.format_places()),
+            Some(address) => format!("[{}]({address}){}", self.title, self.format_cited_passages()),
             None => self.to_string(),
         }
     }
 
-    fn format_places(&self) -> String {
+    fn format_cited_passages(&self) -> String {
         if self.places.is_empty() { String::new() } else { format!(" ({})", self.places.join("; ")) }
     }
 }
 
 impl fmt::Display for Citation<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.title, self.format_places())?;
+        write!(f, "{}{}", self.title, self.format_cited_passages())?;
         let separator = if self.title.is_empty() { "" } else { ": " };
         self.address.map_or(Ok(()), |address| write!(f, "{separator}{address}"))
     }
@@ -67,7 +67,8 @@ fn find_table_row(table: &'static str, key: &str) -> Option<impl Iterator<Item =
     })
 }
 
-/// Returns the published pages behind a source id, the main one first. An assumption has none.
+/// Returns the published pages that a source id such as `seed:059` cites, the main one first. An assumption
+/// has none.
 ///
 /// Returns `None` if the id, or one of its pages, is missing from the built-in tables.
 pub fn for_source_id(id: &str) -> Option<Vec<Citation<'static>>> {
@@ -81,7 +82,7 @@ pub fn for_source_id(id: &str) -> Option<Vec<Citation<'static>>> {
 pub(crate) fn for_sources<'a>(sources: impl IntoIterator<Item = &'a str>) -> Vec<Citation<'a>> {
     let resolve = |source: &'a str| -> Vec<Citation<'a>> {
         if source.starts_with("https://") {
-            vec![Citation::from_address(source)]
+            vec![Citation::from_url(source)]
         } else {
             for_source_id(source).unwrap_or_default()
         }
@@ -120,7 +121,7 @@ pub(crate) fn strip_source_ids(sentence: &str) -> String {
 }
 
 /// Explains an evidence grade in a few words.
-pub(crate) fn describe_grade(grade: Grade) -> &'static str {
+pub(crate) fn describe_evidence_grade(grade: Grade) -> &'static str {
     match grade {
         Grade::Documented => "Microsoft states it",
         Grade::Observed => "somebody saw it on a real system or in a lab",
@@ -136,8 +137,11 @@ pub fn format_sources_section(rule: &Rule) -> String {
     if rule.sources == ["format"] {
         return format!("**Sources.** {}.\n", pages.iter().map(Citation::to_markdown).collect::<String>());
     }
-    let mut text =
-        format!("**Sources.** This rule is {}: {}.\n", rule.grade.name(), describe_grade(rule.grade));
+    let mut text = format!(
+        "**Sources.** This rule is {}: {}.\n",
+        rule.grade.name(),
+        describe_evidence_grade(rule.grade)
+    );
     if !pages.is_empty() {
         text.push('\n');
     }

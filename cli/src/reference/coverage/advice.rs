@@ -3,7 +3,7 @@
 
 use super::Advice;
 
-pub(super) const ADVICE: &[Advice] = &[
+pub(super) const SSIS_RECOMMENDATIONS: &[Advice] = &[
     Advice {
         id: "ssis:D-01",
         says: "The service is neither clustered nor cluster-aware, and can run stand-alone on each node",

@@ -48,11 +48,11 @@ pub use self::uncovered_statements as awaited;
 pub enum StatementKind {
     /// A validation rule checks the statement.
     Rule,
-    /// A simulated scenario shows the statement.
+    /// A simulated scenario demonstrates the statement from Microsoft's page.
     Sim,
     /// A lesson or `callboard compare` demonstrates the statement.
     Demo,
-    /// A step of a change plan carries the statement out.
+    /// A step of a change plan carries out the instruction from Microsoft's page.
     Plan,
     /// The statement is only metadata or wording of Microsoft's page.
     Meta,
@@ -111,7 +111,7 @@ pub enum Evidence {
     Scenario(String),
     /// A test in `tests/tests/suites/manual/seed.rs`, by its name.
     Test(&'static str),
-    /// An entry of `explain MESSAGE`, by its id.
+    /// A known error message that `callboard explain` describes, by its id.
     Message(&'static str),
     /// A built-in lesson, by its path.
     Lesson(String),
@@ -121,7 +121,7 @@ pub enum Evidence {
 
 impl Evidence {
     /// Returns true if this evidence provides the given kind of coverage for a statement.
-    fn covers(&self, kind: StatementKind) -> bool {
+    fn provides_coverage(&self, kind: StatementKind) -> bool {
         match self {
             Evidence::Rule(_) => kind == StatementKind::Rule,
             Evidence::Scenario(_) => kind == StatementKind::Sim,
@@ -134,20 +134,21 @@ impl Evidence {
 
 /// Returns every statement of Microsoft's page on clustering SSIS, in page order.
 pub fn statements() -> &'static [Statement] {
-    statements::STATEMENTS
+    statements::SSIS_PAGE_STATEMENTS
 }
 
 /// Returns every known contradiction in Microsoft's page on clustering SSIS.
 pub fn page_conflicts() -> &'static [PageConflict] {
-    tensions::PAGE_CONFLICTS
+    tensions::SSIS_PAGE_CONTRADICTIONS
 }
 
 /// Returns every recommendation about clustered SSIS from other Microsoft pages and from practice.
 pub fn advice() -> &'static [Advice] {
-    advice::ADVICE
+    advice::SSIS_RECOMMENDATIONS
 }
 
-/// Returns the documented statements that callboard does not cover. The list is empty.
+/// Returns the documented statements that callboard does not cover. The list is empty, because it covers them
+/// all.
 pub fn uncovered_statements() -> &'static [(&'static str, StatementKind, &'static str)] {
     &[]
 }
@@ -182,8 +183,9 @@ impl Source {
 
     /// Returns the validation rules that cite this source.
     pub(crate) fn citing_rules(&self) -> impl Iterator<Item = &'static Rule> {
-        let is_this_source =
-            |source: &&str| *source == self.id || fidelity::strip_source_prefix(source) == Some(self.id);
+        let is_this_source = |source: &&str| {
+            *source == self.id || fidelity::clustering_rule_id_from_source(source) == Some(self.id)
+        };
         RULES.iter().copied().filter(move |rule| rule.sources.iter().any(is_this_source))
     }
 
@@ -202,12 +204,12 @@ impl Source {
         let advice = advice().iter().find(|advice| has_id(advice.id));
         let advice =
             advice.map(|found| Source { id: found.id, says: found.says, decided: None, grade: None });
-        let clustering_rule = fidelity::strip_source_prefix(id).and_then(|id| {
+        let clustering_rule = fidelity::clustering_rule_id_from_source(id).and_then(|id| {
             let claim = fidelity::claims().find(|claim| claim.id.eq_ignore_ascii_case(id))?;
             Some(Source { id: claim.id, says: claim.statement, decided: None, grade: Some(claim.grade) })
         });
         statement.or(tension).or(advice).or(clustering_rule).or_else(|| {
-            super::observed::find_observation(id).map(|(id, says)| Source {
+            super::observed::find_cluster_observation(id).map(|(id, says)| Source {
                 id,
                 says,
                 decided: None,
@@ -221,7 +223,7 @@ impl Source {
 #[derive(Debug)]
 pub struct EvidenceIndex {
     /// The paths of the built-in scenarios and lessons, keyed by the source ids that they cite.
-    paths_by_source: BTreeMap<String, Vec<String>>,
+    scenario_paths_by_source_id: BTreeMap<String, Vec<String>>,
 }
 
 impl EvidenceIndex {
@@ -233,19 +235,21 @@ impl EvidenceIndex {
                 scenarios.entry(source).or_default().push(path.clone());
             }
         }
-        EvidenceIndex { paths_by_source: scenarios }
+        EvidenceIndex { scenario_paths_by_source_id: scenarios }
     }
 
     /// Returns every source id that a scenario cites.
     pub fn sources_of_scenarios(&self) -> impl Iterator<Item = &str> {
-        self.paths_by_source.keys().map(String::as_str)
+        self.scenario_paths_by_source_id.keys().map(String::as_str)
     }
 
-    /// Returns all evidence that cites the source with this id.
+    /// Returns the validation rules, scenarios, lessons, tests and messages that cite a source id such as
+    /// `seed:059`.
     pub fn of(&self, id: &str) -> Vec<Evidence> {
         let rules =
             RULES.iter().filter(|rule| rule.sources.contains(&id)).map(|rule| Evidence::Rule(rule.code));
-        let scenarios = self.paths_by_source.get(id).into_iter().flatten().cloned().map(evidence_from_path);
+        let scenarios =
+            self.scenario_paths_by_source_id.get(id).into_iter().flatten().cloned().map(evidence_from_path);
         let is_named = |test: &&str| {
             id.strip_prefix("seed:").is_some_and(|number| {
                 test.split('_')
@@ -260,9 +264,10 @@ impl EvidenceIndex {
         rules.chain(scenarios).chain(tests).chain(messages).collect()
     }
 
-    /// Returns the evidence that gives a statement one kind of coverage.
+    /// Returns the validation rules, scenarios, lessons or tests that cover a statement of Microsoft's page
+    /// in the way that `kind` names.
     pub fn of_kind(&self, statement: &Statement, kind: StatementKind) -> Vec<Evidence> {
-        self.of(statement.id).into_iter().filter(|evidence| evidence.covers(kind)).collect()
+        self.of(statement.id).into_iter().filter(|evidence| evidence.provides_coverage(kind)).collect()
     }
 }
 

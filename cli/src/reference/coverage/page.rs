@@ -78,6 +78,6 @@ fn format_table_row(index: &EvidenceIndex, id: &str, cells: &[&str]) -> String {
             Evidence::Test(_) => files.push("tests/tests/suites/manual/seed.rs".to_owned()),
         }
     }
-    links.extend(evidence_links::format_links(files.into_iter()));
+    links.extend(evidence_links::format_links_by_file_kind(files.into_iter()));
     format!("| <a id=\"{}\"></a>{} | {} |\n", id.replace(':', "-"), cells.join(" | "), links.join(", "))
 }

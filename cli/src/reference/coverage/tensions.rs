@@ -2,7 +2,7 @@
 
 use super::PageConflict;
 
-pub(super) const PAGE_CONFLICTS: &[PageConflict] = &[
+pub(super) const SSIS_PAGE_CONTRADICTIONS: &[PageConflict] = &[
     PageConflict {
         id: "tension:T1",
         says: "Step B7 needs SQL Server online before SSIS, but Windows rejects a dependency between roles (error 87)",

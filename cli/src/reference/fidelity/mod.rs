@@ -18,9 +18,14 @@ pub use page::page;
 #[doc(hidden)]
 pub use RuleCoverage as Fate;
 
+/// Former name of [`ClusteringRule`].
+#[deprecated(note = "renamed: `ClusteringRule`")]
+#[doc(hidden)]
+pub use self::ClusteringRule as Claim;
+
 /// A rule of Windows clustering or availability groups, and how callboard covers it.
 #[derive(Debug)]
-pub struct Claim {
+pub struct ClusteringRule {
     /// The id of the clustering rule without its source prefix, such as `W-FO-02`.
     pub id: &'static str,
     /// The strength of the evidence for the rule.
@@ -49,7 +54,8 @@ pub enum RuleCoverage {
 
 macro_rules! rows {
     ($($id:literal $grade:ident $coverage:ident $because:tt $statement:literal;)*) => {
-        pub(super) const CLAIMS: &[$crate::reference::fidelity::Claim] = &[$($crate::reference::fidelity::Claim {
+        pub(super) const CLUSTERING_RULES: &[$crate::reference::fidelity::ClusteringRule] =
+        &[$($crate::reference::fidelity::ClusteringRule {
             id: $id,
             grade: callboard_validator::finding::Grade::$grade,
             statement: $statement,
@@ -63,17 +69,17 @@ use rows;
 const SCENARIOS_BY_RULE_ID: &str = include_str!("conformance.txt");
 
 /// The clustering rules, grouped under the headings of `docs/fidelity.md`.
-const RULES_BY_TOPIC: [(&str, &[Claim]); 6] = [
-    ("Nodes, heartbeats and membership", membership::CLAIMS),
-    ("Quorum", quorum::CLAIMS),
-    ("Resources, health checks and restarts", resources::CLAIMS),
-    ("Roles, failover and placement", groups::CLAIMS),
-    ("Dependencies, checkpoints and resource types", types::CLAIMS),
-    ("Availability groups", availability_groups::CLAIMS),
+const RULES_BY_TOPIC: [(&str, &[ClusteringRule]); 6] = [
+    ("Nodes, heartbeats and membership", membership::CLUSTERING_RULES),
+    ("Quorum", quorum::CLUSTERING_RULES),
+    ("Resources, health checks and restarts", resources::CLUSTERING_RULES),
+    ("Roles, failover and placement", groups::CLUSTERING_RULES),
+    ("Dependencies, checkpoints and resource types", types::CLUSTERING_RULES),
+    ("Availability groups", availability_groups::CLUSTERING_RULES),
 ];
 
 /// Returns every clustering rule, grouped by topic.
-pub fn claims() -> impl Iterator<Item = &'static Claim> {
+pub fn claims() -> impl Iterator<Item = &'static ClusteringRule> {
     RULES_BY_TOPIC.into_iter().flat_map(|(_, claims)| claims)
 }
 
@@ -93,7 +99,7 @@ impl RuleCoverage {
         matches!(self, RuleCoverage::Simulated(_) | RuleCoverage::Checked(_))
     }
 
-    fn listed_evidence(self) -> &'static [&'static str] {
+    fn listed_scenarios_and_tests(self) -> &'static [&'static str] {
         match self {
             RuleCoverage::Simulated(evidence) | RuleCoverage::Checked(evidence) => evidence,
             RuleCoverage::Carried(_) | RuleCoverage::OutOfScope(_) => &[],
@@ -103,13 +109,13 @@ impl RuleCoverage {
 
 /// Returns the id of a clustering rule from a source id such as `wsfc:W-FO-02` or `ag:AG-10`, ignoring the
 /// case of the prefix. Returns `None` for other sources.
-pub(crate) fn strip_source_prefix(source: &str) -> Option<&str> {
+pub(crate) fn clustering_rule_id_from_source(source: &str) -> Option<&str> {
     let (prefix, id) = source.split_once(':')?;
     let is_of_group = id.get(..3).is_some_and(|start| start.eq_ignore_ascii_case("AG-"));
     prefix.eq_ignore_ascii_case(if is_of_group { "ag" } else { "wsfc" }).then_some(id)
 }
 
-impl Claim {
+impl ClusteringRule {
     /// Returns the rule's id with its source prefix, as findings and traces cite it: `wsfc:W-FO-02` or
     /// `ag:AG-10`.
     pub fn source_id(&self) -> String {
@@ -123,12 +129,12 @@ impl Claim {
             .lines()
             .filter(is_for_this_rule)
             .filter_map(|line| line.split_whitespace().nth(1));
-        self.fate.listed_evidence().iter().copied().chain(conformance)
+        self.fate.listed_scenarios_and_tests().iter().copied().chain(conformance)
     }
 
     /// Returns the codes of the validation rules that cite this clustering rule.
     pub fn codes(&self) -> impl Iterator<Item = &'static str> {
-        let is_this_rule = |source: &&str| strip_source_prefix(source) == Some(self.id);
+        let is_this_rule = |source: &&str| clustering_rule_id_from_source(source) == Some(self.id);
         RULES.iter().filter(move |rule| rule.sources.iter().any(is_this_rule)).map(|rule| rule.code)
     }
 }

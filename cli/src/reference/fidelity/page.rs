@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Claim, RULES_BY_TOPIC, RuleCoverage, claims};
+use super::{ClusteringRule, RULES_BY_TOPIC, RuleCoverage, claims};
 use crate::reference::citations::{self, Citation};
 use crate::reference::evidence_links;
 
@@ -43,7 +43,7 @@ pub fn page() -> String {
     page
 }
 
-fn format_table_row(claim: &Claim) -> String {
+fn format_table_row(claim: &ClusteringRule) -> String {
     let coverage = match claim.fate {
         RuleCoverage::Simulated(_) => format_evidence_links(claim),
         RuleCoverage::Checked(_) => format!("checked, not simulated: {}", format_evidence_links(claim)),
@@ -60,11 +60,11 @@ fn format_table_row(claim: &Claim) -> String {
     )
 }
 
-fn format_evidence_links(claim: &Claim) -> String {
+fn format_evidence_links(claim: &ClusteringRule) -> String {
     let files = claim.evidence().map(|evidence| match evidence.split_once("::") {
         Some((file, _)) => file.to_owned(),
         None => format!("scenarios/{evidence}.toml"),
     });
     let codes = claim.codes().map(|code| format!("`{code}`"));
-    codes.chain(evidence_links::format_links(files)).collect::<Vec<_>>().join(", ")
+    codes.chain(evidence_links::format_links_by_file_kind(files)).collect::<Vec<_>>().join(", ")
 }

@@ -9,7 +9,7 @@ use super::words::{Word, hash_word};
 use super::{Code, Entry};
 
 /// Maximum numbers that are taken from one query. Further numbers are ignored.
-const MAX_NUMBERS: usize = 200;
+const MAX_NUMBERS_PER_QUERY: usize = 200;
 
 /// Maximum words, besides its numbers, of a query that is taken as a question about an error code.
 const MAX_WORDS_OF_CODE_QUERY: usize = 4;
@@ -17,13 +17,13 @@ const MAX_WORDS_OF_CODE_QUERY: usize = 4;
 const MAX_WORDS_WITHOUT_EVENT_SOURCE: usize = 20;
 
 /// Smallest error number that identifies a message without context. Many products share the smaller numbers.
-const MIN_DISTINCTIVE_ERROR: u32 = 5_000;
+const MIN_UNAMBIGUOUS_ERROR_NUMBER: u32 = 5_000;
 /// Smallest event id that identifies a message without its event source. Many products share the smaller ids.
-const MIN_DISTINCTIVE_EVENT: u32 = 7_000;
+const MIN_UNAMBIGUOUS_EVENT_ID: u32 = 7_000;
 /// Smallest number that counts as a code without a label such as `error`, unless it is the whole query.
-const MIN_UNLABELED_NUMBER: u32 = 100;
+const MIN_BARE_CODE_NUMBER: u32 = 100;
 /// Smallest decimal number that is read as an HRESULT or NTSTATUS.
-const MIN_DECIMAL_STATUS: u32 = 1 << 24;
+const MIN_DECIMAL_STATUS_CODE: u32 = 1 << 24;
 /// The upper half of an HRESULT that wraps a Win32 error.
 pub(super) const WIN32_HRESULT_PREFIX: u32 = 0x8007_0000;
 
@@ -32,62 +32,62 @@ const CLUSTER_LOG_COMPONENTS: [&str; 5] = ["RES", "RHS", "RCM", "sqsrvres", "had
 
 /// The kind of code that a number in a query is, according to the words around it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum NumberLabel {
+enum CodeKindLabel {
     /// An event id, as in `event 1069` or `EventID: 274`.
-    Event,
+    EventId,
     /// A SQL Server error, as in `Msg 976` or `Error: 18456, Severity: 14`.
-    Sql,
+    SqlServerError,
     /// A Win32 error, as in `system error 5`.
-    System,
+    Win32Error,
     /// An error of an unspecified product, as in `error 1060`, `[2]` or `status 5925`.
-    Error,
+    UnspecifiedError,
     Unlabeled,
 }
 
 /// The strength of the evidence that a query refers to a known code, from weakest to strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Confidence {
+pub(super) enum CodeMatchConfidence {
     /// The query contains the code's number, but probably means something else by it.
-    Guess,
+    ProbablyUnrelated,
     /// The query calls the number an error, but it is known as an event id.
-    Mislabeled,
+    EventIdCalledError,
     /// The query contains the code's number, but does not say which product it comes from.
     NumberOnly,
     /// The query contains the id of a cluster event without its source. People most often mean these events.
     ClusterEventNumber,
     /// The query contains the code's number with a matching label, such as `error` or `event`.
-    Labeled,
+    NumberWithMatchingLabel,
     SymbolicName,
     /// The query contains all 32 bits of an HRESULT or NTSTATUS.
     FullStatusCode,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct QueryNumber {
+struct NumberInQuery {
     word_index: usize,
     value: u32,
-    label: NumberLabel,
+    code_kind_label: CodeKindLabel,
     /// Whether the number is written in hexadecimal or as a large decimal, which event ids never are.
     is_status_code: bool,
-    is_near_kerberos: bool,
+    is_near_kerberos_term: bool,
 }
 
 /// The numbers and words of a query that could be error codes, event ids or symbolic names.
-pub(super) struct CodeQuery {
-    numbers: Vec<QueryNumber>,
+pub(super) struct ErrorCodeQuery {
+    numbers: Vec<NumberInQuery>,
     word_hashes: BTreeSet<u64>,
     /// The count of words in the query that are not numbers.
-    non_numeric_words: usize,
+    non_numeric_word_count: usize,
     mentions_cluster: bool,
     /// Whether the query contains the tag of a `cluster.log` component, such as `[RES]`.
     is_cluster_log: bool,
     /// Whether a known message text was found in the query, which makes its numbers more likely to be known
     /// codes.
-    has_known_text: bool,
+    has_known_message_text: bool,
 }
 
-impl CodeQuery {
-    pub(super) fn new(words: &[Word<'_>]) -> CodeQuery {
+impl ErrorCodeQuery {
+    pub(super) fn new(words: &[Word<'_>]) -> ErrorCodeQuery {
         let (mut numbers, mut list_label, mut other_words) = (Vec::new(), None, 0);
         for (position, word) in words.iter().enumerate() {
             let Some((value, is_status)) = parse_number(word) else {
@@ -96,35 +96,36 @@ impl CodeQuery {
                 continue;
             };
             // A label holds for a list such as `events 1135, 1177 and 1069`, but not for a date behind it.
-            list_label = find_number_label(words, position)
-                .or(list_label.filter(|_| word.separator.len() <= 3 && value < 2_000));
-            let label = list_label.unwrap_or(NumberLabel::Unlabeled);
-            if numbers.len() < MAX_NUMBERS
-                && (label != NumberLabel::Unlabeled
+            list_label = find_code_kind_label(words, position)
+                .or(list_label.filter(|_| word.preceding_separator.len() <= 3 && value < 2_000));
+            let label = list_label.unwrap_or(CodeKindLabel::Unlabeled);
+            if numbers.len() < MAX_NUMBERS_PER_QUERY
+                && (label != CodeKindLabel::Unlabeled
                     || is_status
-                    || value >= MIN_UNLABELED_NUMBER
+                    || value >= MIN_BARE_CODE_NUMBER
                     || words.len() <= 3)
             {
-                numbers.push(QueryNumber {
+                numbers.push(NumberInQuery {
                     word_index: position,
                     value,
-                    label,
+                    code_kind_label: label,
                     is_status_code: is_status,
-                    is_near_kerberos: is_near_kerberos(words, position),
+                    is_near_kerberos_term: is_near_kerberos_term(words, position),
                 });
             }
         }
         let mentions_cluster = words.iter().any(|word| word.text.to_ascii_lowercase().contains("clus"));
-        let is_cluster_trace =
-            words.iter().any(|word| word.separator.ends_with('[') && word.is_one_of(&CLUSTER_LOG_COMPONENTS));
+        let is_cluster_trace = words
+            .iter()
+            .any(|word| word.preceding_separator.ends_with('[') && word.is_one_of(&CLUSTER_LOG_COMPONENTS));
         let keys = words.iter().map(|word| word.hash).collect();
-        CodeQuery {
+        ErrorCodeQuery {
             numbers,
             word_hashes: keys,
-            non_numeric_words: other_words,
+            non_numeric_word_count: other_words,
             mentions_cluster,
             is_cluster_log: is_cluster_trace,
-            has_known_text: false,
+            has_known_message_text: false,
         }
     }
 
@@ -133,112 +134,124 @@ impl CodeQuery {
         entry.codes.iter().any(|code| self.numbers.iter().any(|number| Some(number.value) == code.number()))
     }
 
-    /// Drops the query's numbers that are part of a matched message text, or a code of a matched entry.
+    /// Drops the query's numbers that already belong to a known message found in it, as part of its text or
+    /// as its code.
     pub(super) fn drop_matched_numbers(&mut self, is_claimed: &[bool], found: &[&Entry]) {
         let is_code =
             |value| found.iter().flat_map(|entry| entry.codes).any(|code| code.number() == Some(value));
         self.numbers.retain(|number| !is_claimed[number.word_index] && !is_code(number.value));
-        self.has_known_text = !found.is_empty();
+        self.has_known_message_text = !found.is_empty();
     }
 
     /// Returns true if the query is one number with at most two other words, and has no known message text.
     pub(super) fn is_single_code(&self) -> bool {
-        self.numbers.len() == 1 && self.non_numeric_words <= 2 && !self.has_known_text
+        self.numbers.len() == 1 && self.non_numeric_word_count <= 2 && !self.has_known_message_text
     }
 
     /// Returns the strongest evidence that the query refers to a code of the entry. Codes that the entry
     /// shares with a more general entry do not count.
-    pub(super) fn best_confidence(&self, entry: &Entry) -> Option<Confidence> {
+    pub(super) fn best_confidence(&self, entry: &Entry) -> Option<CodeMatchConfidence> {
         let code_confidence = |code: &Code| {
             let confidence = match *code {
                 Code::Name(name) => {
-                    self.word_hashes.contains(&hash_word(name)).then_some(Confidence::SymbolicName)
+                    self.word_hashes.contains(&hash_word(name)).then_some(CodeMatchConfidence::SymbolicName)
                 }
                 code => self.numbers.iter().filter_map(|number| self.match_code(*number, code)).max(),
             };
-            confidence.filter(|_| !entry.general_entries().any(|general| general.codes.contains(code)))
+            confidence.filter(|_| !entry.more_general_messages().any(|general| general.codes.contains(code)))
         };
         entry.codes.iter().filter_map(code_confidence).max()
     }
 
-    fn match_code(&self, number: QueryNumber, code: Code) -> Option<Confidence> {
-        let QueryNumber { value, label, is_status_code: is_status, .. } = number;
-        let is_short = self.non_numeric_words <= MAX_WORDS_OF_CODE_QUERY;
+    fn match_code(&self, number: NumberInQuery, code: Code) -> Option<CodeMatchConfidence> {
+        let NumberInQuery { value, code_kind_label: label, is_status_code: is_status, .. } = number;
+        let is_short = self.non_numeric_word_count <= MAX_WORDS_OF_CODE_QUERY;
         match code {
             Code::Hresult(known) | Code::NtStatus(known) if value == known => {
-                Some(Confidence::FullStatusCode)
+                Some(CodeMatchConfidence::FullStatusCode)
             }
-            Code::Win32(known) if value == known | WIN32_HRESULT_PREFIX => Some(Confidence::FullStatusCode),
+            Code::Win32(known) if value == known | WIN32_HRESULT_PREFIX => {
+                Some(CodeMatchConfidence::FullStatusCode)
+            }
             _ if code.number() != Some(value) => None,
             Code::Event(source, _) if !is_status => self.match_event_id(number, source),
             Code::Sql(_)
-                if label == NumberLabel::Sql
-                    || label == NumberLabel::Event && value >= MIN_DISTINCTIVE_EVENT =>
+                if label == CodeKindLabel::SqlServerError
+                    || label == CodeKindLabel::EventId && value >= MIN_UNAMBIGUOUS_EVENT_ID =>
             {
-                Some(Confidence::Labeled)
+                Some(CodeMatchConfidence::NumberWithMatchingLabel)
             }
-            Code::Win32(_) if label == NumberLabel::System => Some(Confidence::Labeled),
-            Code::Win32(_) | Code::Sql(_) if label == NumberLabel::Error => {
+            Code::Win32(_) if label == CodeKindLabel::Win32Error => {
+                Some(CodeMatchConfidence::NumberWithMatchingLabel)
+            }
+            Code::Win32(_) | Code::Sql(_) if label == CodeKindLabel::UnspecifiedError => {
                 let is_plausible = is_short
-                    || self.has_known_text
+                    || self.has_known_message_text
                     || self.mentions_cluster
                     || self.is_cluster_log && matches!(code, Code::Win32(_))
-                    || value >= MIN_DISTINCTIVE_ERROR;
-                Some(if is_plausible { Confidence::Labeled } else { Confidence::Guess })
+                    || value >= MIN_UNAMBIGUOUS_ERROR_NUMBER;
+                Some(if is_plausible {
+                    CodeMatchConfidence::NumberWithMatchingLabel
+                } else {
+                    CodeMatchConfidence::ProbablyUnrelated
+                })
             }
-            Code::Win32(_) if label == NumberLabel::Unlabeled && is_status => {
-                is_short.then_some(Confidence::NumberOnly)
+            Code::Win32(_) if label == CodeKindLabel::Unlabeled && is_status => {
+                is_short.then_some(CodeMatchConfidence::NumberOnly)
             }
-            Code::Win32(_) | Code::Sql(_) if label == NumberLabel::Unlabeled => {
-                self.is_unlabeled_code(value).then_some(Confidence::NumberOnly)
+            Code::Win32(_) | Code::Sql(_) if label == CodeKindLabel::Unlabeled => {
+                self.is_bare_number_a_code(value).then_some(CodeMatchConfidence::NumberOnly)
             }
-            Code::Kerberos(_) if number.is_near_kerberos && label != NumberLabel::Event => {
-                (is_short || is_status || label == NumberLabel::Error).then_some(Confidence::Labeled)
+            Code::Kerberos(_) if number.is_near_kerberos_term && label != CodeKindLabel::EventId => {
+                (is_short || is_status || label == CodeKindLabel::UnspecifiedError)
+                    .then_some(CodeMatchConfidence::NumberWithMatchingLabel)
             }
-            Code::Bugcheck(_) if is_status => Some(Confidence::Labeled),
+            Code::Bugcheck(_) if is_status => Some(CodeMatchConfidence::NumberWithMatchingLabel),
             _ => None,
         }
     }
 
-    fn match_event_id(&self, number: QueryNumber, source: &str) -> Option<Confidence> {
+    fn match_event_id(&self, number: NumberInQuery, source: &str) -> Option<CodeMatchConfidence> {
         let is_cluster = source == "FailoverClustering";
         let has_word = |word: &str| self.word_hashes.contains(&hash_word(word));
         let names_source =
             if is_cluster { self.mentions_cluster } else { source.split([' ', '-']).any(has_word) };
-        match number.label {
-            NumberLabel::Event => {
+        match number.code_kind_label {
+            CodeKindLabel::EventId => {
                 // Each release of SSIS appends its number to the name of its source.
-                let is_unique = number.value >= MIN_DISTINCTIVE_EVENT || source.ends_with('*');
-                let may_have_other_source = self.non_numeric_words > MAX_WORDS_WITHOUT_EVENT_SOURCE
+                let is_unique = number.value >= MIN_UNAMBIGUOUS_EVENT_ID || source.ends_with('*');
+                let may_have_other_source = self.non_numeric_word_count > MAX_WORDS_WITHOUT_EVENT_SOURCE
                     || ["source", "providername", "quelle"].into_iter().any(has_word);
                 Some(match (names_source, is_unique || !may_have_other_source) {
-                    (true, _) => Confidence::Labeled,
-                    (false, true) if is_cluster => Confidence::ClusterEventNumber,
-                    (false, true) => Confidence::NumberOnly,
-                    (false, false) => Confidence::Guess,
+                    (true, _) => CodeMatchConfidence::NumberWithMatchingLabel,
+                    (false, true) if is_cluster => CodeMatchConfidence::ClusterEventNumber,
+                    (false, true) => CodeMatchConfidence::NumberOnly,
+                    (false, false) => CodeMatchConfidence::ProbablyUnrelated,
                 })
             }
-            NumberLabel::Error if is_cluster && !self.has_known_text => {
-                Some(if names_source || self.non_numeric_words <= 2 {
-                    Confidence::Mislabeled
+            CodeKindLabel::UnspecifiedError if is_cluster && !self.has_known_message_text => {
+                Some(if names_source || self.non_numeric_word_count <= 2 {
+                    CodeMatchConfidence::EventIdCalledError
                 } else {
-                    Confidence::Guess
+                    CodeMatchConfidence::ProbablyUnrelated
                 })
             }
-            NumberLabel::Unlabeled if is_cluster => {
-                self.is_unlabeled_code(number.value).then_some(Confidence::ClusterEventNumber)
+            CodeKindLabel::Unlabeled if is_cluster => {
+                self.is_bare_number_a_code(number.value).then_some(CodeMatchConfidence::ClusterEventNumber)
             }
-            NumberLabel::Unlabeled => self.is_unlabeled_code(number.value).then_some(Confidence::NumberOnly),
+            CodeKindLabel::Unlabeled => {
+                self.is_bare_number_a_code(number.value).then_some(CodeMatchConfidence::NumberOnly)
+            }
             _ => None,
         }
     }
 
     /// Returns true if a number without a label such as `error` should be read as a code.
-    fn is_unlabeled_code(&self, value: u32) -> bool {
+    fn is_bare_number_a_code(&self, value: u32) -> bool {
         let names_product = self.mentions_cluster || self.word_hashes.contains(&hash_word("sql"));
-        match self.non_numeric_words {
-            0 => value >= MIN_UNLABELED_NUMBER || self.numbers.len() == 1,
-            1 => value >= MIN_UNLABELED_NUMBER,
+        match self.non_numeric_word_count {
+            0 => value >= MIN_BARE_CODE_NUMBER || self.numbers.len() == 1,
+            1 => value >= MIN_BARE_CODE_NUMBER,
             2..=MAX_WORDS_OF_CODE_QUERY => value >= 10_000 || value >= 1_000 && names_product,
             _ => false,
         }
@@ -257,11 +270,14 @@ fn parse_number(word: &Word<'_>) -> Option<(u32, bool)> {
     }
     let digits = ["eventid", "event", "error"].iter().find_map(|label| text.strip_prefix(label));
     let value = digits.unwrap_or(&text).parse::<u32>().ok()?;
-    let is_status = value >= MIN_DECIMAL_STATUS;
-    Some((if is_status && word.separator.ends_with('-') { value.wrapping_neg() } else { value }, is_status))
+    let is_status = value >= MIN_DECIMAL_STATUS_CODE;
+    Some((
+        if is_status && word.preceding_separator.ends_with('-') { value.wrapping_neg() } else { value },
+        is_status,
+    ))
 }
 
-fn find_number_label(words: &[Word<'_>], position: usize) -> Option<NumberLabel> {
+fn find_code_kind_label(words: &[Word<'_>], position: usize) -> Option<CodeKindLabel> {
     let word = &words[position];
     let is_filler = |word: &&Word<'_>| word.is_one_of(&["id", "ids", "number", "no", "is", "was"]);
     let mut before = words[..position].iter().rev().take(4).filter(|word| !is_filler(word));
@@ -270,19 +286,22 @@ fn find_number_label(words: &[Word<'_>], position: usize) -> Option<NumberLabel>
     let is_after = |names: &[&str]| qualifiers.iter().any(|word| word.is_one_of(names));
     let has_severity = words.get(position + 1).is_some_and(|next| next.is_one_of(&["severity", "level"]));
     match name.to_ascii_lowercase().trim_end_matches(|c: char| c.is_ascii_digit() && !word.is_number()) {
-        "event" | "events" | "eventid" | "ereignis" | "failoverclustering" => Some(NumberLabel::Event),
-        "msg" => Some(NumberLabel::Sql),
-        "error" if has_severity || is_after(&["sql"]) => Some(NumberLabel::Sql),
-        "error" | "code" if is_after(&["system", "os", "windows"]) => Some(NumberLabel::System),
-        "win32" | "winerror" => Some(NumberLabel::System),
-        "error" | "errors" | "code" | "errorcode" | "status" | "hresult" => Some(NumberLabel::Error),
-        _ => word.separator.ends_with('[').then_some(NumberLabel::Error),
+        "event" | "events" | "eventid" | "ereignis" | "failoverclustering" => Some(CodeKindLabel::EventId),
+        "msg" => Some(CodeKindLabel::SqlServerError),
+        "error" if has_severity || is_after(&["sql"]) => Some(CodeKindLabel::SqlServerError),
+        "error" | "code" if is_after(&["system", "os", "windows"]) => Some(CodeKindLabel::Win32Error),
+        "win32" | "winerror" => Some(CodeKindLabel::Win32Error),
+        "error" | "errors" | "code" | "errorcode" | "status" | "hresult" => {
+            Some(CodeKindLabel::UnspecifiedError)
+        }
+        _ => word.preceding_separator.ends_with('[').then_some(CodeKindLabel::UnspecifiedError),
     }
 }
 
-fn is_near_kerberos(words: &[Word<'_>], position: usize) -> bool {
-    const DISTANCE: usize = 3;
-    let near = &words[position.saturating_sub(DISTANCE)..(position + DISTANCE + 1).min(words.len())];
+fn is_near_kerberos_term(words: &[Word<'_>], position: usize) -> bool {
+    const MAX_WORD_DISTANCE: usize = 3;
+    let near = &words
+        [position.saturating_sub(MAX_WORD_DISTANCE)..(position + MAX_WORD_DISTANCE + 1).min(words.len())];
     let begins_with = |word: &Word<'_>, start: &str| {
         word.text.get(..start.len()).is_some_and(|own| own.eq_ignore_ascii_case(start))
     };

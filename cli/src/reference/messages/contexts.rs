@@ -4,20 +4,22 @@ use super::Entry;
 use super::index::has_same_words;
 use super::words::{Word, split_words};
 
-/// Maximum extra words around a general message that still counts as pasted without context. A message with
-/// only one specific meaning allows none, because that meaning is for a single product.
-const MAX_EXTRA_WORDS: usize = 2;
+/// Maximum words around an ambiguous message, such as "Access is denied", for the query to count as giving no
+/// context. A message with only one specific meaning allows none, because that meaning is for a single
+/// product.
+const MAX_WORDS_AROUND_MESSAGE: usize = 2;
 
 /// Words that drivers and logs put around any message, and that say nothing about its context.
 const BOILERPLATE_WORDS: &str = "\
     error exception from hresult e_accessdenied code msg level state severity line logon client microsoft sql server \
     net sqlclient system data provider has occurred message the following";
 
-/// Replaces each general message in `found` by the more specific entries that the query points to.
+/// Replaces each ambiguous message in `found`, such as "Access is denied", by the specific meanings that the
+/// other words of the query point to.
 ///
 /// `matched_words` holds the indexes of the query's words that the first entry matched. Returns true if the
 /// query is that message without any context, in which case all its specific entries are inserted after it.
-pub(super) fn refine_by_context(
+pub(super) fn narrow_messages_by_context(
     found: &mut Vec<&'static Entry>,
     query: &[Word<'_>],
     matched_words: &[usize],
@@ -28,14 +30,16 @@ pub(super) fn refine_by_context(
     };
     let is_found = |entry: &Entry| found.iter().any(|other| other.id == entry.id);
     let meanings = |general: &&'static Entry| {
-        let by_text: Vec<&Entry> = general.specific_entries().filter(|entry| is_found(entry)).collect();
-        let by_context =
-            || general.specific_entries().filter(|entry| entry.context.iter().any(has_phrase)).collect();
+        let by_text: Vec<&Entry> = general.more_specific_messages().filter(|entry| is_found(entry)).collect();
+        let by_context = || {
+            general.more_specific_messages().filter(|entry| entry.context.iter().any(has_phrase)).collect()
+        };
         let chosen = if by_text.is_empty() { by_context() } else { by_text };
         if chosen.is_empty() { vec![*general] } else { chosen }
     };
     *found = found.iter().flat_map(meanings).collect();
-    let Some(general) = found.first().copied().filter(|first| first.specific_entries().next().is_some())
+    let Some(general) =
+        found.first().copied().filter(|first| first.more_specific_messages().next().is_some())
     else {
         return false;
     };
@@ -45,10 +49,10 @@ pub(super) fn refine_by_context(
             && !matched_words.contains(position)
             && boilerplate.iter().all(|other| other.hash != word.hash)
     };
-    let allowed = if general.specific_entries().count() > 1 { MAX_EXTRA_WORDS } else { 0 };
+    let allowed = if general.more_specific_messages().count() > 1 { MAX_WORDS_AROUND_MESSAGE } else { 0 };
     let has_no_context = query.iter().enumerate().filter(is_context).nth(allowed).is_none();
     if has_no_context {
-        found.splice(1..1, general.specific_entries());
+        found.splice(1..1, general.more_specific_messages());
     }
     has_no_context
 }

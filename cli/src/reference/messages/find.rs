@@ -3,11 +3,12 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::codes::{CodeQuery, Confidence};
+use super::codes::{CodeMatchConfidence, ErrorCodeQuery};
 use super::words::{Word, split_words};
 use super::{Entry, contexts, entries, keywords, texts};
 
-/// Maximum entries that a search returns, unless it lists the possible contexts of one general message.
+/// Maximum entries that a search returns, unless it lists all meanings of one ambiguous message, such as
+/// "Access is denied".
 pub const MAX_MATCHES: usize = 5;
 
 /// Former name of [`MAX_MATCHES`].
@@ -15,27 +16,27 @@ pub const MAX_MATCHES: usize = 5;
 #[doc(hidden)]
 pub use self::MAX_MATCHES as MOST;
 
-const MAX_GUESSES: usize = 3;
+const MAX_SIMILAR_MESSAGES: usize = 3;
 
 /// Maximum words of a query in which typing errors are corrected.
-const MAX_CORRECTED_WORDS: usize = 64;
+const MAX_WORDS_TO_SPELLCHECK: usize = 64;
 
 /// The result of searching the known messages for a query.
 #[derive(Debug, Default)]
-pub(crate) struct SearchResult {
+pub(crate) struct MessageSearchResult {
     /// The known messages that explain the query, the best match first.
     pub(crate) matches: Vec<&'static Entry>,
     /// Known messages that resemble the query and may be unrelated; empty if there are matches.
-    pub(crate) guesses: Vec<&'static Entry>,
-    /// Whether the query is a general message without context, so that the matches list all its specific
-    /// meanings.
-    pub(crate) lacks_context: bool,
+    pub(crate) similar_messages: Vec<&'static Entry>,
+    /// Whether the query is only an ambiguous message, such as "Access is denied", so that the matches list
+    /// all its specific meanings.
+    pub(crate) is_ambiguous_message: bool,
 }
 
 /// The reason why a known message matches a query, ordered from weakest to strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum MatchRank {
-    Code(Confidence),
+    Code(CodeMatchConfidence),
     /// The query contains a known message text. Holds the score of the match.
     Text(usize),
 }
@@ -47,14 +48,14 @@ pub fn find(query: &str) -> Vec<&'static Entry> {
 
 /// Searches the known messages until something matches: by id, by text and code, with typing errors
 /// corrected, and then by keywords.
-pub(crate) fn search_messages(query: &str) -> SearchResult {
+pub(crate) fn search_messages(query: &str) -> MessageSearchResult {
     let words = split_words(query);
     let named = find_by_id(query.trim());
     if !named.is_empty() {
-        return SearchResult::from_matches(named, &words, &(0..words.len()).collect::<Vec<_>>());
+        return MessageSearchResult::from_matches(named, &words, &(0..words.len()).collect::<Vec<_>>());
     }
     let mut exact = find_by_text_and_code(&words);
-    if exact.matches.iter().any(|entry| !entry.wraps) || words.len() > MAX_CORRECTED_WORDS {
+    if exact.matches.iter().any(|entry| !entry.wraps) || words.len() > MAX_WORDS_TO_SPELLCHECK {
         return exact;
     }
     let corrected = keywords::correct_spelling(&words);
@@ -67,26 +68,27 @@ pub(crate) fn search_messages(query: &str) -> SearchResult {
     let by_keywords = if exact.matches.is_empty() { keywords::search(&typed) } else { Vec::new() };
     if by_keywords.is_empty() {
         if exact.matches.is_empty() {
-            exact.guesses.extend(keywords::guess_by_title(&typed));
-            dedup_and_truncate(&mut exact.guesses, MAX_GUESSES);
+            exact.similar_messages.extend(keywords::find_titles_in_query(&typed));
+            dedup_and_truncate(&mut exact.similar_messages, MAX_SIMILAR_MESSAGES);
         }
         exact
     } else {
-        SearchResult::from_matches(by_keywords, &typed, &(0..typed.len()).collect::<Vec<_>>())
+        MessageSearchResult::from_matches(by_keywords, &typed, &(0..typed.len()).collect::<Vec<_>>())
     }
 }
 
-impl SearchResult {
-    /// Builds a search result: refines general messages by the query's context, and limits the number of
-    /// matches. `matched_words` holds the indexes of the query's words that the first entry matched.
+impl MessageSearchResult {
+    /// Builds a search result: replaces ambiguous messages by the meanings that the query points to, and
+    /// limits the number of matches. `matched_words` holds the indexes of the query's words that the first
+    /// entry matched.
     fn from_matches(
         mut matches: Vec<&'static Entry>,
         query: &[Word<'_>],
         matched_words: &[usize],
-    ) -> SearchResult {
-        let lacks_context = contexts::refine_by_context(&mut matches, query, matched_words);
+    ) -> MessageSearchResult {
+        let lacks_context = contexts::narrow_messages_by_context(&mut matches, query, matched_words);
         dedup_and_truncate(&mut matches, if lacks_context { usize::MAX } else { MAX_MATCHES });
-        SearchResult { matches, guesses: Vec::new(), lacks_context }
+        MessageSearchResult { matches, similar_messages: Vec::new(), is_ambiguous_message: lacks_context }
     }
 }
 
@@ -108,17 +110,17 @@ fn find_by_id(query: &str) -> Vec<&'static Entry> {
     entries().filter(|entry| is_query(entry.id)).chain(entries().filter(is_source)).collect()
 }
 
-fn find_by_text_and_code(query: &[Word<'_>]) -> SearchResult {
-    let mut codes = CodeQuery::new(query);
+fn find_by_text_and_code(query: &[Word<'_>]) -> MessageSearchResult {
+    let mut codes = ErrorCodeQuery::new(query);
     let texts = texts::search(query, &|entry| codes.has_code_number(entry));
-    let by_text: Vec<&Entry> = texts.matches.iter().map(|hit| hit.entry).collect();
-    codes.drop_matched_numbers(&texts.is_word_matched, &by_text);
+    let by_text: Vec<&Entry> = texts.matches.iter().map(|hit| hit.known_message).collect();
+    codes.drop_matched_numbers(&texts.is_query_word_matched, &by_text);
     let mut ranked: Vec<(&Entry, MatchRank)> =
-        texts.matches.iter().map(|hit| (hit.entry, MatchRank::Text(hit.score))).collect();
-    let mut guesses = texts.guesses;
+        texts.matches.iter().map(|hit| (hit.known_message, MatchRank::Text(hit.score))).collect();
+    let mut guesses = texts.partial_matches;
     for entry in entries() {
         match codes.best_confidence(entry) {
-            Some(Confidence::Guess) => guesses.push(entry),
+            Some(CodeMatchConfidence::ProbablyUnrelated) => guesses.push(entry),
             Some(confidence) => ranked.push((entry, MatchRank::Code(confidence))),
             None => {}
         }
@@ -128,10 +130,15 @@ fn find_by_text_and_code(query: &[Word<'_>]) -> SearchResult {
     let is_wrapper = |entry: &Entry| entry.wraps && !codes.is_single_code();
     ranked.sort_by_key(|(entry, rank)| (is_wrapper(entry), Reverse(*rank)));
     let Some((best, _)) = ranked.first() else {
-        dedup_and_truncate(&mut guesses, MAX_GUESSES);
-        return SearchResult { guesses, ..SearchResult::default() };
+        dedup_and_truncate(&mut guesses, MAX_SIMILAR_MESSAGES);
+        return MessageSearchResult { similar_messages: guesses, ..MessageSearchResult::default() };
     };
-    let best_hits = texts.matches.iter().filter(|hit| hit.entry.id == best.id);
-    let matched_words: Vec<usize> = best_hits.flat_map(|hit| hit.query_positions.iter().copied()).collect();
-    SearchResult::from_matches(ranked.into_iter().map(|(entry, _)| entry).collect(), query, &matched_words)
+    let best_hits = texts.matches.iter().filter(|hit| hit.known_message.id == best.id);
+    let matched_words: Vec<usize> =
+        best_hits.flat_map(|hit| hit.matched_query_word_indexes.iter().copied()).collect();
+    MessageSearchResult::from_matches(
+        ranked.into_iter().map(|(entry, _)| entry).collect(),
+        query,
+        &matched_words,
+    )
 }

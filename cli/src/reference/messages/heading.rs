@@ -3,9 +3,9 @@
 use super::words::split_words;
 use super::{Code, Entry};
 
-/// Smallest code that can head an explanation. Smaller numbers in a message are usually states, severities or
-/// times.
-const MIN_HEADING_NUMBER: u32 = 100;
+/// Smallest error code that is used as the heading of a message's explanation. Smaller numbers in a message
+/// are usually states, severities or times.
+const MIN_ERROR_CODE_IN_HEADING: u32 = 100;
 
 /// Returns the heading for a known message: its id, or another of its codes if the query contains only that
 /// one.
@@ -17,20 +17,25 @@ pub(crate) fn choose_heading(entry: &Entry, query: &str) -> String {
         let value = code.value();
         query.iter().any(|word| word.text == value)
     };
-    let own = entry.codes.iter().copied().find(|code| format_as_id(*code).as_deref() == Some(entry.id));
+    let own = entry
+        .codes
+        .iter()
+        .copied()
+        .find(|code| format_code_as_message_id(*code).as_deref() == Some(entry.id));
     let other = own.filter(|own| !is_pasted(own)).and_then(|own| {
         let inherited = entry
-            .general_entries()
+            .more_general_messages()
             .flat_map(|general| general.codes)
             .filter(|code| code.kind() == own.kind());
         let all = entry.codes.iter().chain(inherited).copied();
-        all.filter(|code| code.number() >= Some(MIN_HEADING_NUMBER) && is_pasted(code)).find_map(format_as_id)
+        all.filter(|code| code.number() >= Some(MIN_ERROR_CODE_IN_HEADING) && is_pasted(code))
+            .find_map(format_code_as_message_id)
     });
     other.unwrap_or_else(|| entry.id.to_owned())
 }
 
 /// Formats an event id or error number like the id of an entry, such as `event 1069`.
-fn format_as_id(code: Code) -> Option<String> {
+fn format_code_as_message_id(code: Code) -> Option<String> {
     match code {
         Code::Event(_, value) => Some(format!("event {value}")),
         Code::Win32(value) => Some(format!("error {value}")),

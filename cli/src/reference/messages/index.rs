@@ -9,45 +9,45 @@ use super::{Entry, entries};
 
 /// Minimum words in the opening of a message text, the part that identifies it. The opening runs to the end
 /// of that sentence.
-const MIN_OPENING_WORDS: usize = 8;
-const MAX_OPENING_WORDS: usize = 24;
+const MIN_MESSAGE_OPENING_WORDS: usize = 8;
+const MAX_MESSAGE_OPENING_WORDS: usize = 24;
 
 /// Maximum known messages that may share a sequence of three words for it to count as rare.
-const MAX_ENTRIES_PER_RARE_TRIGRAM: usize = 3;
+const MAX_MESSAGES_PER_RARE_TRIGRAM: usize = 3;
 
 /// The search weight of the rarest words. A word's weight drops by one each time its frequency quadruples.
 pub(super) const MAX_WORD_WEIGHT: usize = 6;
 
-pub(super) static TEXT_INDEX: LazyLock<TrigramIndex> = LazyLock::new(TrigramIndex::new);
+pub(super) static MESSAGE_TEXT_INDEX: LazyLock<TrigramIndex> = LazyLock::new(TrigramIndex::new);
 
 /// A word of a known message text, with its search weight.
 pub(super) struct IndexedWord {
     pub(super) word: Word<'static>,
-    pub(super) weight: usize,
+    pub(super) rarity_weight: usize,
     /// Whether this word begins a sequence of three words that few known messages share.
     pub(super) begins_rare_trigram: bool,
 }
 
 /// One known message text, split into words, with the entry that it belongs to.
-pub(super) struct IndexedText {
-    pub(super) entry: &'static Entry,
+pub(super) struct IndexedMessageText {
+    pub(super) known_message: &'static Entry,
     pub(super) words: Vec<IndexedWord>,
     /// The number of leading words that identify the message. The rest of the text is usually advice.
-    pub(super) opening_len: usize,
+    pub(super) identifying_word_count: usize,
 }
 
 /// One occurrence of a word sequence in the known message texts.
 #[derive(Clone, Copy)]
-pub(super) struct Posting {
+pub(super) struct SequenceOccurrence {
     sequence_hash: u64,
     pub(super) text_index: usize,
     pub(super) word_index: usize,
 }
 
 pub(super) struct TrigramIndex {
-    pub(super) texts: Vec<IndexedText>,
+    pub(super) texts: Vec<IndexedMessageText>,
     /// All occurrences of word sequences in the texts, sorted by the hash of the sequence.
-    postings: Vec<Posting>,
+    sequence_occurrences: Vec<SequenceOccurrence>,
 }
 
 impl TrigramIndex {
@@ -55,7 +55,7 @@ impl TrigramIndex {
         let own_texts = |entry: &'static Entry| {
             let is_shared = |text: &[Word<'_>]| {
                 entry
-                    .general_entries()
+                    .more_general_messages()
                     .flat_map(|general| general.texts)
                     .any(|other| has_same_words(text, &split_words(other)))
             };
@@ -69,8 +69,8 @@ impl TrigramIndex {
         for (text, (_, words)) in all.iter().enumerate() {
             words.iter().for_each(|word| *counts.entry(word.hash).or_default() += 1);
             // A text without three words in a row is indexed by its pairs.
-            let length = if hashed_sequences(words, 3).next().is_some() { 3 } else { 2 };
-            postings.extend(hashed_sequences(words, length).map(|(position, key)| Posting {
+            let length = if word_sequence_hashes(words, 3).next().is_some() { 3 } else { 2 };
+            postings.extend(word_sequence_hashes(words, length).map(|(position, key)| SequenceOccurrence {
                 sequence_hash: key,
                 text_index: text,
                 word_index: position,
@@ -79,30 +79,34 @@ impl TrigramIndex {
         postings.sort_by_key(|posting| posting.sequence_hash);
         let known = |word: Word<'static>| {
             let weight = MAX_WORD_WEIGHT.saturating_sub(counts[&word.hash].ilog2() as usize / 2).max(1);
-            IndexedWord { word, weight, begins_rare_trigram: false }
+            IndexedWord { word, rarity_weight: weight, begins_rare_trigram: false }
         };
-        let text = |(entry, words): (&'static Entry, Vec<Word<'static>>)| IndexedText {
-            entry,
-            opening_len: count_opening_words(&words),
+        let text = |(entry, words): (&'static Entry, Vec<Word<'static>>)| IndexedMessageText {
+            known_message: entry,
+            identifying_word_count: count_identifying_words(&words),
             words: words.into_iter().map(known).collect(),
         };
-        let mut texts: Vec<IndexedText> = all.into_iter().map(text).collect();
+        let mut texts: Vec<IndexedMessageText> = all.into_iter().map(text).collect();
         for same in postings.chunk_by(|a, b| a.sequence_hash == b.sequence_hash) {
-            let entries =
-                same.chunk_by(|a, b| texts[a.text_index].entry.id == texts[b.text_index].entry.id).count();
+            let entries = same
+                .chunk_by(|a, b| texts[a.text_index].known_message.id == texts[b.text_index].known_message.id)
+                .count();
             for posting in same {
                 texts[posting.text_index].words[posting.word_index].begins_rare_trigram =
-                    entries <= MAX_ENTRIES_PER_RARE_TRIGRAM;
+                    entries <= MAX_MESSAGES_PER_RARE_TRIGRAM;
             }
         }
-        TrigramIndex { texts, postings }
+        TrigramIndex { texts, sequence_occurrences: postings }
     }
 
     /// Returns the occurrences of a word sequence in the known message texts.
-    pub(super) fn find_postings(&self, sequence: &[Word<'_>]) -> impl Iterator<Item = &Posting> {
-        let key = hash_sequence(sequence);
-        let first = self.postings.partition_point(|posting| posting.sequence_hash < key);
-        self.postings[first..].iter().take_while(move |posting| posting.sequence_hash == key)
+    pub(super) fn find_occurrences(
+        &self,
+        sequence: &[Word<'_>],
+    ) -> impl Iterator<Item = &SequenceOccurrence> {
+        let key = hash_word_sequence(sequence);
+        let first = self.sequence_occurrences.partition_point(|posting| posting.sequence_hash < key);
+        self.sequence_occurrences[first..].iter().take_while(move |posting| posting.sequence_hash == key)
     }
 }
 
@@ -110,18 +114,19 @@ pub(super) fn has_same_words(a: &[Word<'_>], b: &[Word<'_>]) -> bool {
     a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.hash == b.hash)
 }
 
-fn hash_sequence(words: &[Word<'_>]) -> u64 {
+fn hash_word_sequence(words: &[Word<'_>]) -> u64 {
     words.iter().fold(0, |key: u64, word| key.rotate_left(21) ^ word.hash)
 }
 
 /// Returns the start index and hash of each run of `length` words that no placeholder interrupts.
-fn hashed_sequences<'a>(words: &'a [Word<'a>], length: usize) -> impl Iterator<Item = (usize, u64)> {
+fn word_sequence_hashes<'a>(words: &'a [Word<'a>], length: usize) -> impl Iterator<Item = (usize, u64)> {
     let windows = words.windows(length).enumerate();
     let whole = windows.filter(|(_, window)| !window[1..].iter().any(|word| word.follows_placeholder));
-    whole.map(|(position, window)| (position, hash_sequence(window)))
+    whole.map(|(position, window)| (position, hash_word_sequence(window)))
 }
 
-fn count_opening_words(words: &[Word<'_>]) -> usize {
-    let next_sentence = (MIN_OPENING_WORDS..words.len()).find(|at| words[*at].separator.contains(". "));
-    next_sentence.unwrap_or(words.len()).min(MAX_OPENING_WORDS)
+fn count_identifying_words(words: &[Word<'_>]) -> usize {
+    let next_sentence =
+        (MIN_MESSAGE_OPENING_WORDS..words.len()).find(|at| words[*at].preceding_separator.contains(". "));
+    next_sentence.unwrap_or(words.len()).min(MAX_MESSAGE_OPENING_WORDS)
 }

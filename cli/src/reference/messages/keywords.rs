@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use callboard_validator::syntax::nearest::nearest;
 
-use super::index::TEXT_INDEX;
+use super::index::MESSAGE_TEXT_INDEX;
 use super::words::{Word, split_words};
 use super::{Code, Entry, entries};
 
@@ -15,18 +15,18 @@ const MAX_KEYWORDS: usize = 6;
 /// Maximum results of a keyword search. With more, the keywords count as too common and nothing is returned.
 const MAX_RESULTS: usize = 12;
 /// Minimum length of a word whose spelling is corrected. Shorter words resemble too many others.
-const MIN_CORRECTED_LENGTH: usize = 4;
+const MIN_SPELLCHECK_WORD_LENGTH: usize = 4;
 
 /// Maximum extra words, such as names, that a query may have between the words of a message title.
-const MAX_INSERTED_WORDS: usize = 2;
+const MAX_WORDS_INSERTED_IN_TITLE: usize = 2;
 
 /// Articles and auxiliary verbs, which are ignored when a query is compared with a message title.
 const STOP_WORDS: [&str; 11] = ["a", "an", "the", "is", "are", "was", "were", "has", "have", "been", "got"];
 
 /// The dictionary for spelling correction: all words of known message texts and symbolic names, in lower
 /// case.
-static VOCABULARY: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
-    let in_texts = TEXT_INDEX.texts.iter().flat_map(|text| &text.words).map(|known| known.word.text);
+static SPELLING_DICTIONARY: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+    let in_texts = MESSAGE_TEXT_INDEX.texts.iter().flat_map(|text| &text.words).map(|known| known.word.text);
     let names = entries().flat_map(|entry| entry.codes).filter_map(|code| match code {
         Code::Name(name) => Some(*name),
         _ => None,
@@ -47,47 +47,55 @@ pub(super) fn search(query: &[Word<'_>]) -> Vec<&'static Entry> {
     let keys = |text: &str| split_words(text).iter().map(|word| word.hash).collect::<Vec<_>>();
     let mut found: Vec<&Entry> = entries().filter(|entry| has_query(&keys(entry.title))).collect();
     if found.is_empty() && query.len() > 1 {
-        let openings = TEXT_INDEX.texts.iter().filter(|text| {
-            has_query(&text.words[..text.opening_len].iter().map(|known| known.word.hash).collect::<Vec<_>>())
+        let openings = MESSAGE_TEXT_INDEX.texts.iter().filter(|text| {
+            has_query(
+                &text.words[..text.identifying_word_count]
+                    .iter()
+                    .map(|known| known.word.hash)
+                    .collect::<Vec<_>>(),
+            )
         });
-        found.extend(openings.map(|text| text.entry));
+        found.extend(openings.map(|text| text.known_message));
     }
     if found.is_empty() {
-        let wanted = hash_significant_words(query);
+        let wanted = hash_non_stop_words(query);
         found.extend(
-            entries()
-                .filter(|entry| is_in_title(&wanted, &hash_significant_words(&split_words(entry.title)))),
+            entries().filter(|entry| {
+                are_adjacent_in_title(&wanted, &hash_non_stop_words(&split_words(entry.title)))
+            }),
         );
     }
     let mut titles = BTreeSet::new();
     found.retain(|entry| titles.insert(entry.title));
-    found.sort_by_key(|entry| (!entry.refines.is_empty(), entry.specific_entries().next().is_none()));
+    found.sort_by_key(|entry| (!entry.refines.is_empty(), entry.more_specific_messages().next().is_none()));
     if found.len() > MAX_RESULTS { Vec::new() } else { found }
 }
 
 /// Returns the hashes of the given words, without articles and auxiliary verbs.
-fn hash_significant_words(words: &[Word<'_>]) -> Vec<u64> {
+fn hash_non_stop_words(words: &[Word<'_>]) -> Vec<u64> {
     words.iter().filter(|word| !word.is_one_of(&STOP_WORDS)).map(|word| word.hash).collect()
 }
 
 /// Returns true if two or more wanted words stand side by side in a title, in any order.
-fn is_in_title(wanted: &[u64], title: &[u64]) -> bool {
+fn are_adjacent_in_title(wanted: &[u64], title: &[u64]) -> bool {
     wanted.len() > 1
-        && title.windows(wanted.len()).any(|part| contains_all(part, wanted) && contains_all(wanted, part))
+        && title
+            .windows(wanted.len())
+            .any(|part| contains_all_words(part, wanted) && contains_all_words(wanted, part))
 }
 
-fn contains_all(keys: &[u64], wanted: &[u64]) -> bool {
+fn contains_all_words(keys: &[u64], wanted: &[u64]) -> bool {
     wanted.iter().all(|key| keys.contains(key))
 }
 
 /// Finds the known messages whose whole title occurs in the query, with few other words in between. The
 /// longest title comes first.
-pub(super) fn guess_by_title(query: &[Word<'_>]) -> Vec<&'static Entry> {
-    let query = hash_significant_words(query);
+pub(super) fn find_titles_in_query(query: &[Word<'_>]) -> Vec<&'static Entry> {
+    let query = hash_non_stop_words(query);
     let length_if_found = |entry: &'static Entry| {
-        let title = hash_significant_words(&split_words(entry.title));
-        let window = (title.len() + MAX_INSERTED_WORDS).min(query.len()).max(1);
-        let is_found = title.len() > 1 && query.windows(window).any(|part| contains_all(part, &title));
+        let title = hash_non_stop_words(&split_words(entry.title));
+        let window = (title.len() + MAX_WORDS_INSERTED_IN_TITLE).min(query.len()).max(1);
+        let is_found = title.len() > 1 && query.windows(window).any(|part| contains_all_words(part, &title));
         is_found.then_some((title.len(), entry))
     };
     let mut found: Vec<(usize, &Entry)> = entries().filter_map(length_if_found).collect();
@@ -100,14 +108,14 @@ pub(super) fn guess_by_title(query: &[Word<'_>]) -> Vec<&'static Entry> {
 pub(super) fn correct_spelling<'a>(query: &[Word<'a>]) -> Option<Vec<Word<'a>>> {
     let correct = |word: &Word<'a>| {
         let typed = word.text.to_ascii_lowercase();
-        if typed.len() < MIN_CORRECTED_LENGTH
+        if typed.len() < MIN_SPELLCHECK_WORD_LENGTH
             || typed.contains(|c: char| c.is_ascii_digit())
-            || VOCABULARY.contains(&typed)
+            || SPELLING_DICTIONARY.contains(&typed)
         {
             return *word;
         }
         let same_initial =
-            VOCABULARY.range(typed[..1].to_owned()..).take_while(|known| known[..1] == typed[..1]);
+            SPELLING_DICTIONARY.range(typed[..1].to_owned()..).take_while(|known| known[..1] == typed[..1]);
         let candidates =
             same_initial.filter(|known| known.len().abs_diff(typed.len()) <= 1).map(String::as_str);
         nearest(&typed, candidates).map_or(*word, |known| word.with_text(known))

@@ -45,21 +45,22 @@ pub struct Entry {
     pub check: &'static str,
     /// A `callboard` command that simulates the fault behind the message; may be empty.
     pub rehearse: &'static str,
-    /// The ids of the more general entries that this entry replaces when a query contains one of its context
-    /// phrases.
+    /// The ids of the ambiguous messages, such as "Access is denied", of which this entry is one meaning. It
+    /// replaces them when a query contains a phrase from [`Entry::context`].
     pub refines: &'static [&'static str],
-    /// Phrases in a query that select this entry over the more general entries that it refines.
+    /// Phrases in a query which show that an ambiguous message, such as "Access is denied", has the meaning
+    /// that this entry explains.
     pub context: &'static [&'static str],
 }
 
 impl Entry {
     /// Returns the more general known messages that this entry is a special case of.
-    fn general_entries(&self) -> impl Iterator<Item = &'static Entry> {
+    fn more_general_messages(&self) -> impl Iterator<Item = &'static Entry> {
         self.refines.iter().filter_map(|id| entries().find(|entry| entry.id == *id))
     }
 
     /// Returns the known messages that are special cases of this entry.
-    fn specific_entries(&self) -> impl Iterator<Item = &'static Entry> {
+    fn more_specific_messages(&self) -> impl Iterator<Item = &'static Entry> {
         entries().filter(|entry| entry.refines.contains(&self.id))
     }
 }
@@ -148,7 +149,8 @@ pub fn entries() -> impl Iterator<Item = &'static Entry> {
     SECTIONS.into_iter().flat_map(|(_, entries)| entries)
 }
 
-/// Finds the general known message for a Win32 error, an HRESULT or an NTSTATUS.
+/// Finds the known message for a Win32 error, an HRESULT or an NTSTATUS, ignoring its product-specific
+/// meanings.
 pub(crate) fn find_by_status_code(value: u32) -> Option<&'static Entry> {
     let is_meant = |code: &Code| match *code {
         Code::Win32(known) => value == known || value == known | codes::WIN32_HRESULT_PREFIX,

@@ -9,51 +9,51 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::Entry;
-use super::index::{IndexedText, TEXT_INDEX};
+use super::index::{IndexedMessageText, MESSAGE_TEXT_INDEX};
 use super::words::Word;
 
 /// Maximum words of a query that may fill one placeholder of a message text.
-const MAX_PLACEHOLDER_WORDS: usize = 48;
+const MAX_WORDS_PER_PLACEHOLDER: usize = 48;
 /// Maximum words that another release of Windows may have inserted at one point of a message text.
-const MAX_INSERTED_WORDS: usize = 3;
+const MAX_WORDS_INSERTED_IN_MESSAGE: usize = 3;
 /// Maximum consecutive words of a message text that may be missing from the query before matching stops.
-const MAX_MISSED_WORDS: usize = 6;
+const MAX_CONSECUTIVE_MISSING_WORDS: usize = 6;
 
 /// Minimum rare three-word sequences that a query must share with a message text to match it without its
 /// first sentence.
 const MIN_RARE_TRIGRAMS_FOR_MATCH: usize = 10;
-const MIN_RARE_TRIGRAMS_FOR_GUESS: usize = 3;
+const MIN_RARE_TRIGRAMS_FOR_SUGGESTION: usize = 3;
 
 /// Score bonus for a message text whose error code is in the query too. It decides between events with the
 /// same text.
-const CODE_MATCH_BONUS: usize = 8;
+const ERROR_CODE_SCORE_BONUS: usize = 8;
 
 /// The known message texts that were found in a query.
 pub(super) struct TextMatches {
     /// The matching entries with their scores. An entry appears once for each of its texts that matches.
     pub(super) matches: Vec<TextMatch>,
     /// Entries whose text only partly matches the query, the best first.
-    pub(super) guesses: Vec<&'static Entry>,
+    pub(super) partial_matches: Vec<&'static Entry>,
     /// For each word of the query, whether it is part of a matched message text.
-    pub(super) is_word_matched: Vec<bool>,
+    pub(super) is_query_word_matched: Vec<bool>,
 }
 
 pub(super) struct TextMatch {
-    pub(super) entry: &'static Entry,
+    pub(super) known_message: &'static Entry,
     pub(super) score: usize,
     /// The indexes of the query's words that the message text matched.
-    pub(super) query_positions: Vec<usize>,
+    pub(super) matched_query_word_indexes: Vec<usize>,
 }
 
 /// The positions of one word that a known message text and the query have in common.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct WordMatch {
-    text_position: usize,
-    query_position: usize,
+    index_in_message: usize,
+    index_in_query: usize,
 }
 
-struct Alignment {
-    text: &'static IndexedText,
+struct QueryAlignment {
+    message_text: &'static IndexedMessageText,
     /// The words that the text and the query have in common, in ascending order. Never empty.
     word_matches: Vec<WordMatch>,
 }
@@ -61,51 +61,52 @@ struct Alignment {
 /// Finds the known message texts in a query. `has_code` returns whether the query contains an error code of
 /// an entry.
 pub(super) fn search(query: &[Word<'_>], has_code: &dyn Fn(&Entry) -> bool) -> TextMatches {
-    let alignments = find_anchors(query)
+    let alignments = find_alignment_starts(query)
         .into_iter()
-        .map(|(text, anchor)| Alignment::new(&TEXT_INDEX.texts[text], query, anchor));
+        .map(|(text, anchor)| QueryAlignment::new(&MESSAGE_TEXT_INDEX.texts[text], query, anchor));
     let (mut accepted, mut rejected): (Vec<_>, Vec<_>) =
         alignments.partition(|alignment| alignment.is_match(query));
-    let score = |alignment: &Alignment| {
-        alignment.score() + if has_code(alignment.text.entry) { CODE_MATCH_BONUS } else { 0 }
+    let score = |alignment: &QueryAlignment| {
+        alignment.score()
+            + if has_code(alignment.message_text.known_message) { ERROR_CODE_SCORE_BONUS } else { 0 }
     };
     // Some events differ only in a last sentence. Without it, the query is the shorter event.
-    let is_whole = |alignment: &Alignment| {
-        alignment.word_matches.len() == alignment.text.words.len()
-            && alignment.word_matches.len() > alignment.text.opening_len
+    let is_whole = |alignment: &QueryAlignment| {
+        alignment.word_matches.len() == alignment.message_text.words.len()
+            && alignment.word_matches.len() > alignment.message_text.identifying_word_count
     };
     accepted.sort_by_cached_key(|alignment| Reverse((score(alignment), is_whole(alignment))));
     let (mut found, mut is_claimed) = (Vec::new(), vec![false; query.len()]);
     for alignment in accepted {
-        if 2 * alignment.matched_weight(|pair| !is_claimed[pair.query_position])
-            > alignment.matched_weight(|_| true)
+        if 2 * alignment.weight_of_matched_words(|pair| !is_claimed[pair.index_in_query])
+            > alignment.weight_of_matched_words(|_| true)
         {
             let positions: Vec<usize> =
-                alignment.word_matches.iter().map(|pair| pair.query_position).collect();
+                alignment.word_matches.iter().map(|pair| pair.index_in_query).collect();
             positions.iter().for_each(|position| is_claimed[*position] = true);
             found.push(TextMatch {
-                entry: alignment.text.entry,
+                known_message: alignment.message_text.known_message,
                 score: score(&alignment),
-                query_positions: positions,
+                matched_query_word_indexes: positions,
             });
         }
     }
-    rejected.retain(|alignment| alignment.count_rare_trigrams() >= MIN_RARE_TRIGRAMS_FOR_GUESS);
+    rejected.retain(|alignment| alignment.count_rare_trigrams() >= MIN_RARE_TRIGRAMS_FOR_SUGGESTION);
     rejected.sort_by_cached_key(|alignment| Reverse(alignment.count_rare_trigrams()));
     TextMatches {
         matches: found,
-        guesses: rejected.iter().map(|alignment| alignment.text.entry).collect(),
-        is_word_matched: is_claimed,
+        partial_matches: rejected.iter().map(|alignment| alignment.message_text.known_message).collect(),
+        is_query_word_matched: is_claimed,
     }
 }
 
 /// Finds, for each known message text, the start of its longest word sequence in common with the query. A
 /// sequence in the text's opening is preferred, because several pasted messages may end with the same advice.
-fn find_anchors(query: &[Word<'_>]) -> BTreeMap<usize, WordMatch> {
+fn find_alignment_starts(query: &[Word<'_>]) -> BTreeMap<usize, WordMatch> {
     let mut best: BTreeMap<usize, ((bool, usize), WordMatch)> = BTreeMap::new();
     for (at, sequence) in [3, 2].into_iter().flat_map(|length| query.windows(length).enumerate()) {
-        for posting in TEXT_INDEX.find_postings(sequence) {
-            let (text, start) = (&TEXT_INDEX.texts[posting.text_index], posting.word_index);
+        for posting in MESSAGE_TEXT_INDEX.find_occurrences(sequence) {
+            let (text, start) = (&MESSAGE_TEXT_INDEX.texts[posting.text_index], posting.word_index);
             let word = &text.words[start].word;
             if at > 0
                 && start > 0
@@ -114,14 +115,18 @@ fn find_anchors(query: &[Word<'_>]) -> BTreeMap<usize, WordMatch> {
             {
                 continue;
             }
-            let end = if start < text.opening_len { text.opening_len } else { text.words.len() };
+            let end = if start < text.identifying_word_count {
+                text.identifying_word_count
+            } else {
+                text.words.len()
+            };
             let common =
                 text.words[start..end].iter().zip(&query[at..]).take_while(|(a, b)| a.word.hash == b.hash);
-            let rank = (start < text.opening_len, common.count());
+            let rank = (start < text.identifying_word_count, common.count());
             if best.get(&posting.text_index).is_none_or(|(other, _)| rank > *other) {
                 best.insert(
                     posting.text_index,
-                    (rank, WordMatch { text_position: start, query_position: at }),
+                    (rank, WordMatch { index_in_message: start, index_in_query: at }),
                 );
             }
         }
@@ -129,26 +134,26 @@ fn find_anchors(query: &[Word<'_>]) -> BTreeMap<usize, WordMatch> {
     best.into_iter().map(|(text, (_, anchor))| (text, anchor)).collect()
 }
 
-impl Alignment {
-    fn new(text: &'static IndexedText, query: &[Word<'_>], anchor: WordMatch) -> Alignment {
-        let mut alignment = Alignment { text, word_matches: vec![anchor] };
-        alignment.extend_from_anchor(query, anchor, -1);
+impl QueryAlignment {
+    fn new(text: &'static IndexedMessageText, query: &[Word<'_>], anchor: WordMatch) -> QueryAlignment {
+        let mut alignment = QueryAlignment { message_text: text, word_matches: vec![anchor] };
+        alignment.extend_in_direction(query, anchor, -1);
         alignment.word_matches.reverse();
-        alignment.extend_from_anchor(query, anchor, 1);
+        alignment.extend_in_direction(query, anchor, 1);
         alignment
     }
 
-    /// Extends the alignment with the words that text and query share on one side of the anchor: `step` is -1
-    /// or 1.
-    fn extend_from_anchor(&mut self, query: &[Word<'_>], mut last: WordMatch, step: isize) {
-        let words = &self.text.words;
+    /// Extends the alignment with the words that text and query share before (`step` is -1) or after (`step`
+    /// is 1) the shared word `anchor`.
+    fn extend_in_direction(&mut self, query: &[Word<'_>], mut last: WordMatch, step: isize) {
+        let words = &self.message_text.words;
         let next = |at: usize, length: usize| at.checked_add_signed(step).filter(|next| *next < length);
         let has_placeholder = |a: usize, b: usize| words[a.max(b)].word.follows_placeholder;
-        let (mut at, mut window) = (last.text_position, MAX_INSERTED_WORDS);
-        while let Some(wanted) =
-            next(at, words.len()).filter(|_| at.abs_diff(last.text_position) < MAX_MISSED_WORDS)
+        let (mut at, mut window) = (last.index_in_message, MAX_WORDS_INSERTED_IN_MESSAGE);
+        while let Some(wanted) = next(at, words.len())
+            .filter(|_| at.abs_diff(last.index_in_message) < MAX_CONSECUTIVE_MISSING_WORDS)
         {
-            window = if has_placeholder(at, wanted) { MAX_PLACEHOLDER_WORDS } else { window } + 1;
+            window = if has_placeholder(at, wanted) { MAX_WORDS_PER_PLACEHOLDER } else { window } + 1;
             at = wanted;
             // After a gap, one equal word could be chance: the word behind it must be equal too.
             let neighbor = next(at, words.len()).filter(|neighbor| !has_placeholder(at, *neighbor));
@@ -159,89 +164,92 @@ impl Alignment {
                 })
             };
             let mut candidates =
-                std::iter::successors(next(last.query_position, query.len()), |at| next(*at, query.len()))
+                std::iter::successors(next(last.index_in_query, query.len()), |at| next(*at, query.len()))
                     .take(window);
             let found = candidates.find(|position| {
                 query[*position].hash == words[at].word.hash
-                    && (position.abs_diff(last.query_position) <= at.abs_diff(last.text_position)
+                    && (position.abs_diff(last.index_in_query) <= at.abs_diff(last.index_in_message)
                         || is_confirmed(*position))
             });
             if let Some(position) = found {
-                last = WordMatch { text_position: at, query_position: position };
+                last = WordMatch { index_in_message: at, index_in_query: position };
                 self.word_matches.push(last);
-                window = MAX_INSERTED_WORDS;
+                window = MAX_WORDS_INSERTED_IN_MESSAGE;
             }
         }
     }
 
-    fn matched_weight(&self, include: impl Fn(&WordMatch) -> bool) -> usize {
+    fn weight_of_matched_words(&self, include: impl Fn(&WordMatch) -> bool) -> usize {
         self.word_matches
             .iter()
             .filter(|pair| include(pair))
-            .map(|pair| self.text.words[pair.text_position].weight)
+            .map(|pair| self.message_text.words[pair.index_in_message].rarity_weight)
             .sum()
     }
 
-    /// Returns the indexes of the words in the message text's opening that the query lacks.
-    fn missing_opening_words(&self) -> impl Iterator<Item = usize> {
-        (0..self.text.opening_len)
-            .filter(|at| self.word_matches.binary_search_by_key(at, |pair| pair.text_position).is_err())
+    /// Returns the indexes of the words in the message text's opening (the leading words that identify it)
+    /// that the query lacks.
+    fn missing_leading_words(&self) -> impl Iterator<Item = usize> {
+        (0..self.message_text.identifying_word_count)
+            .filter(|at| self.word_matches.binary_search_by_key(at, |pair| pair.index_in_message).is_err())
     }
 
-    fn missing_weight(&self) -> usize {
-        self.missing_opening_words().map(|at| self.text.words[at].weight).sum()
+    fn weight_of_missing_words(&self) -> usize {
+        self.missing_leading_words().map(|at| self.message_text.words[at].rarity_weight).sum()
     }
 
     fn score(&self) -> usize {
-        (2 * self.matched_weight(|_| true)).saturating_sub(self.missing_weight())
+        (2 * self.weight_of_matched_words(|_| true)).saturating_sub(self.weight_of_missing_words())
     }
 
     fn count_rare_trigrams(&self) -> usize {
         let is_rare = |three: &&[WordMatch]| {
-            three[2].text_position == three[0].text_position + 2
-                && three[2].query_position == three[0].query_position + 2
-                && self.text.words[three[0].text_position].begins_rare_trigram
+            three[2].index_in_message == three[0].index_in_message + 2
+                && three[2].index_in_query == three[0].index_in_query + 2
+                && self.message_text.words[three[0].index_in_message].begins_rare_trigram
         };
         self.word_matches.windows(3).filter(is_rare).count()
     }
 
     fn is_match(&self, query: &[Word<'_>]) -> bool {
-        self.matches_opening()
-            || self.is_fragment(query)
+        self.matches_start_of_message()
+            || self.is_message_fragment(query)
             || self.count_rare_trigrams() >= MIN_RARE_TRIGRAMS_FOR_MATCH
     }
 
-    /// Returns true if the query contains the opening words of the message text. A long opening may lack a
-    /// fifth of its weight, but neither a number nor its end, which is where similar messages differ.
-    fn matches_opening(&self) -> bool {
-        const MAX_EXACT_WORDS: usize = 7;
-        let opening = self.text.opening_len;
+    /// Returns true if the query contains the opening words of the message text. Of a long opening, the query
+    /// may lack a fifth of the words (weighted by rarity), but neither a number nor the end, which is where
+    /// similar messages differ.
+    fn matches_start_of_message(&self) -> bool {
+        const MAX_WORDS_NEEDING_EXACT_MATCH: usize = 7;
+        let opening = self.message_text.identifying_word_count;
         if 2 * self.word_matches.len() < opening {
             return false;
         }
-        let missing: Vec<usize> = self.missing_opening_words().collect();
+        let missing: Vec<usize> = self.missing_leading_words().collect();
         missing.is_empty()
-            || opening > MAX_EXACT_WORDS
-                && 4 * self.missing_weight() <= self.matched_weight(|pair| pair.text_position < opening)
+            || opening > MAX_WORDS_NEEDING_EXACT_MATCH
+                && 4 * self.weight_of_missing_words()
+                    <= self.weight_of_matched_words(|pair| pair.index_in_message < opening)
                 && !missing.ends_with(&[opening - 2, opening - 1])
-                && !missing.iter().any(|at| self.text.words[*at].word.is_number())
+                && !missing.iter().any(|at| self.message_text.words[*at].word.is_number())
     }
 
     /// Returns true if the query is a piece of the message text, or ends with a truncated beginning of it.
-    fn is_fragment(&self, query: &[Word<'_>]) -> bool {
-        const MIN_WORDS: usize = 4;
-        const MIN_WORDS_AFTER_OTHER_TEXT: usize = 6;
+    fn is_message_fragment(&self, query: &[Word<'_>]) -> bool {
+        const MIN_FRAGMENT_WORDS: usize = 4;
+        const MIN_TRUNCATED_MESSAGE_WORDS: usize = 6;
         let (first, last, count) =
             (self.word_matches[0], self.word_matches[self.word_matches.len() - 1], self.word_matches.len());
-        let is_unbroken = last.text_position - first.text_position + 1 == count;
-        let fills_query =
-            count >= MIN_WORDS && 4 * (last.query_position - first.query_position + 1) >= 3 * query.len();
-        let is_cut_short = count >= MIN_WORDS_AFTER_OTHER_TEXT
-            && first.text_position == 0
-            && last.query_position + 2 >= query.len();
+        let is_unbroken = last.index_in_message - first.index_in_message + 1 == count;
+        let fills_query = count >= MIN_FRAGMENT_WORDS
+            && 4 * (last.index_in_query - first.index_in_query + 1) >= 3 * query.len();
+        let is_cut_short = count >= MIN_TRUNCATED_MESSAGE_WORDS
+            && first.index_in_message == 0
+            && last.index_in_query + 2 >= query.len();
         let ends_in_next_word = query
-            .get(last.query_position + 1)
-            .zip(self.text.words.get(last.text_position + 1))
+            .get(last.index_in_query + 1)
+            .zip(self.message_text.words.get(last.index_in_message + 1))
             .is_some_and(|(cut, next)| {
                 next.word.text.get(..cut.text.len()).is_some_and(|start| start.eq_ignore_ascii_case(cut.text))
             });

@@ -10,7 +10,7 @@ pub(super) struct Word<'a> {
     /// The case-insensitive hash by which words are compared.
     pub(super) hash: u64,
     /// The punctuation and white space between the previous word and this one.
-    pub(super) separator: &'a str,
+    pub(super) preceding_separator: &'a str,
     /// Whether a placeholder such as `%1` stands between the previous word and this one.
     pub(super) follows_placeholder: bool,
 }
@@ -65,7 +65,12 @@ pub(super) fn split_words(text: &str) -> Vec<Word<'_>> {
             follows_placeholder = true;
         } else {
             let follows_placeholder = std::mem::take(&mut follows_placeholder);
-            words.push(Word { text: word, hash: hash_word(word), separator, follows_placeholder });
+            words.push(Word {
+                text: word,
+                hash: hash_word(word),
+                preceding_separator: separator,
+                follows_placeholder,
+            });
         }
     }
     words

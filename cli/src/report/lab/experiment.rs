@@ -18,7 +18,7 @@ pub(super) const EXPERIMENT_FILES: [&str; 4] = [
 
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Experiment {
+pub(super) struct LabExperiment {
     pub(super) id: String,
     pub(super) title: String,
     story: String,
@@ -69,8 +69,8 @@ impl SettingCombination<'_> {
     }
 }
 
-impl Experiment {
-    pub(super) fn parse(source: &str) -> Result<Experiment, String> {
+impl LabExperiment {
+    pub(super) fn parse(source: &str) -> Result<LabExperiment, String> {
         toml::from_str(source).map_err(|error| error.to_string())
     }
 
@@ -92,7 +92,7 @@ impl Experiment {
         render().map_err(|error| format!("the estate of `{}`: {error}", self.id))
     }
 
-    pub(super) fn is_preset(&self, combination: &SettingCombination<'_>) -> bool {
+    pub(super) fn is_offered_on_start_page(&self, combination: &SettingCombination<'_>) -> bool {
         self.presets.iter().any(|preset| {
             let chosen =
                 self.settings.iter().map(|setting| preset.get(&setting.id).unwrap_or(&setting.options[0].id));

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use self::experiment::Experiment;
+use self::experiment::LabExperiment;
 use self::outcome::LabOutcome;
 use super::html::PageTemplate;
 use crate::analysis::lessons::narration::AuthExchange;
@@ -29,13 +29,13 @@ const LAB_PAGE: PageTemplate = PageTemplate {
 #[derive(Serialize)]
 struct LabPageData<'a> {
     terms: &'a [(String, String)],
-    messages: Vec<PresetMessage>,
+    messages: Vec<StartPageErrorMessage>,
     data: LabScriptData,
 }
 
 /// An error message on the lab's start page, with a link to the settings that produce it.
 #[derive(Serialize)]
-struct PresetMessage {
+struct StartPageErrorMessage {
     text: String,
     /// The title of the experiment that produces the message.
     source: String,
@@ -56,18 +56,18 @@ struct LabScriptData {
 #[derive(Serialize)]
 struct SimulatedExperiment {
     #[serde(flatten)]
-    experiment: Experiment,
-    /// The names of the client and its two services.
+    experiment: LabExperiment,
+    /// The names of the client and of the two services in the double hop.
     parties: Vec<String>,
     /// The `callboard` command that gives the same result for a saved estate.
     command: &'static str,
     /// The simulation result for each combination of settings, keyed by
     /// [`experiment::SettingCombination::key`].
-    states: BTreeMap<String, CombinationResult>,
+    states: BTreeMap<String, SettingCombinationResult>,
 }
 
 #[derive(Serialize)]
-struct CombinationResult {
+struct SettingCombinationResult {
     outcome: usize,
     exchanges: Vec<usize>,
     /// The lines of the estate file, as indexes into the shared list of lines.
@@ -101,29 +101,35 @@ impl<T: PartialEq> Interner<T> {
 pub(crate) fn render_page(terms: &[(String, String)]) -> Result<String, String> {
     let mut lab = LabPageData { terms, messages: Vec::new(), data: LabScriptData::default() };
     for source in experiment::EXPERIMENT_FILES {
-        lab.add_experiment(Experiment::parse(source)?)?;
+        lab.add_experiment(LabExperiment::parse(source)?)?;
     }
     Ok(LAB_PAGE.render(&lab))
 }
 
 impl LabPageData<'_> {
-    fn add_experiment(&mut self, experiment: Experiment) -> Result<(), String> {
+    fn add_experiment(&mut self, experiment: LabExperiment) -> Result<(), String> {
         let LabScriptData { outcomes, exchanges, lines, .. } = &mut self.data;
         let (mut states, mut parties, mut command) = (BTreeMap::new(), Vec::new(), "");
         for (combination, estate) in experiment.render_estates()? {
             let link = format!("{}/{}", experiment.id, combination.key());
             let run =
                 outcome::simulate_estate(&estate).ok_or_else(|| format!("`{link}` cannot be simulated"))?;
-            if let Some(text) = run.outcome.message.clone().filter(|_| experiment.is_preset(&combination)) {
-                self.messages.push(PresetMessage { text, source: experiment.title.clone(), link });
+            if let Some(text) =
+                run.outcome.message.clone().filter(|_| experiment.is_offered_on_start_page(&combination))
+            {
+                self.messages.push(StartPageErrorMessage { text, source: experiment.title.clone(), link });
             }
-            let state = CombinationResult {
+            let state = SettingCombinationResult {
                 outcome: outcomes.intern(run.outcome),
-                exchanges: run.exchanges.into_iter().map(|exchange| exchanges.intern(exchange)).collect(),
+                exchanges: run
+                    .auth_exchanges
+                    .into_iter()
+                    .map(|exchange| exchanges.intern(exchange))
+                    .collect(),
                 estate: estate.lines().map(|line| lines.intern(line.to_owned())).collect(),
             };
             states.insert(combination.key(), state);
-            (parties, command) = (run.parties, run.command);
+            (parties, command) = (run.client_and_service_names, run.equivalent_command);
         }
         self.data.experiments.push(SimulatedExperiment { experiment, parties, command, states });
         Ok(())

@@ -18,18 +18,18 @@ use crate::json::hops::HopsV1;
 use crate::library::Library;
 use crate::text::phrases::to_sentence;
 
-const LAB_FILE_NAME: &str = "lab.toml";
-const SSIS: &str = "SSIS";
-const SQL_SERVER: &str = "SQL Server";
+const LAB_ESTATE_FILE_NAME: &str = "lab.toml";
+const SSIS_SERVICE_LABEL: &str = "SSIS";
+const SQL_SERVER_NAME: &str = "SQL Server";
 
 /// The simulation of one lab estate: its outcome and its authentication exchanges.
 pub(super) struct LabRun {
     pub(super) outcome: LabOutcome,
-    pub(super) exchanges: Vec<AuthExchange>,
-    /// The names of the client and its two services.
-    pub(super) parties: Vec<String>,
-    /// The `callboard` command that gives the same result.
-    pub(super) command: &'static str,
+    pub(super) auth_exchanges: Vec<AuthExchange>,
+    /// The names of the client and of the two services in the double hop.
+    pub(super) client_and_service_names: Vec<String>,
+    /// The `callboard` command that reproduces the lab's result from the estate file.
+    pub(super) equivalent_command: &'static str,
 }
 
 /// The result that the lab's page shows after the last authentication exchange.
@@ -45,7 +45,7 @@ pub(super) struct LabOutcome {
     summary: String,
     causes: Vec<String>,
     pub(super) message: Option<String>,
-    /// The computers of the client and its two services.
+    /// The computers of the client and of the two services in the double hop.
     computers: Vec<String>,
     /// The safest change that makes a refused connection work.
     fix: Option<LabFix>,
@@ -60,14 +60,19 @@ struct LabFix {
 
 /// Simulates the only call chain of an estate, or else its only client's access to the packages in msdb.
 pub(super) fn simulate_estate(text: &str) -> Option<LabRun> {
-    let files =
-        |name: &str| if name == LAB_FILE_NAME { Ok(text.as_bytes().to_vec()) } else { Library.read(name) };
-    let report = check::estate(&files, LAB_FILE_NAME);
-    let estate = report.estate_for_calls()?;
-    if estate.call_graph.calls.is_empty() { simulate_ssis(estate) } else { simulate_chain(estate) }
+    let files = |name: &str| {
+        if name == LAB_ESTATE_FILE_NAME { Ok(text.as_bytes().to_vec()) } else { Library.read(name) }
+    };
+    let report = check::estate(&files, LAB_ESTATE_FILE_NAME);
+    let estate = report.model_for_call_analysis()?;
+    if estate.call_graph.calls.is_empty() {
+        simulate_ssis_double_hop(estate)
+    } else {
+        simulate_call_chain(estate)
+    }
 }
 
-fn simulate_chain(estate: &Estate) -> Option<LabRun> {
+fn simulate_call_chain(estate: &Estate) -> Option<LabRun> {
     let answer = call_chain::evaluate_chains(
         estate,
         ChainQuery { stated_owners_only: true, ..ChainQuery::default() },
@@ -87,10 +92,15 @@ fn simulate_chain(estate: &Estate) -> Option<LabRun> {
         fix: fix.map(|fix| LabFix { change: fix.change, powershell: fix.powershell, cautions: fix.cautions }),
     };
     let exchanges = narrate_chain(&answer.route, &answer.outcome);
-    Some(LabRun { outcome, exchanges, parties: chain.path, command: "callboard hop lab.toml --as-stated" })
+    Some(LabRun {
+        outcome,
+        auth_exchanges: exchanges,
+        client_and_service_names: chain.path,
+        equivalent_command: "callboard hop lab.toml --as-stated",
+    })
 }
 
-fn simulate_ssis(estate: &Estate) -> Option<LabRun> {
+fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabRun> {
     let targets = StoreTarget::all(estate)
         .into_iter()
         .filter(|target| matches!(target, StoreTarget::Msdb(_)))
@@ -112,7 +122,7 @@ fn simulate_ssis(estate: &Estate) -> Option<LabRun> {
         }
     };
     let node = |node| estate.cluster.nodes[node].name.clone();
-    let sql_server = estate.resources.iter().find(|resource| resource.name == SQL_SERVER)?;
+    let sql_server = estate.resources.iter().find(|resource| resource.name == SQL_SERVER_NAME)?;
     let fix = hop.remedies.first();
     let outcome = LabOutcome {
         verdict: hop.verdict,
@@ -138,24 +148,28 @@ fn simulate_ssis(estate: &Estate) -> Option<LabRun> {
     };
     Some(LabRun {
         outcome,
-        exchanges: narrate_ssis(estate, row, path),
-        parties: vec![user.clone(), SSIS.to_owned(), SQL_SERVER.to_owned()],
-        command: "callboard hop lab.toml --as-stated --client Anna --target msdb",
+        auth_exchanges: describe_ssis_authentication(estate, row, path),
+        client_and_service_names: vec![
+            user.clone(),
+            SSIS_SERVICE_LABEL.to_owned(),
+            SQL_SERVER_NAME.to_owned(),
+        ],
+        equivalent_command: "callboard hop lab.toml --as-stated --client Anna --target msdb",
     })
 }
 
 /// Describes the authentication exchanges from a client through SSIS to SQL Server. The simulation has one
 /// list of steps for both hops, and no steps for a first hop within one computer.
-fn narrate_ssis(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<AuthExchange> {
+fn describe_ssis_authentication(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<AuthExchange> {
     let client = &estate.clients[row.client];
     let first = HopNarrator {
-        hop: 1,
+        hop_number: 1,
         caller: &client.name,
-        callee: SSIS,
-        user: &client.name,
-        account: &path.hop.client.user,
+        callee: SSIS_SERVICE_LABEL,
+        client_name: &client.name,
+        user_account: &path.hop.client.user,
     };
-    let second = HopNarrator { hop: 2, caller: SSIS, callee: SQL_SERVER, ..first };
+    let second = HopNarrator { hop_number: 2, caller: SSIS_SERVICE_LABEL, callee: SQL_SERVER_NAME, ..first };
     let is_local = client.node == row.followed.answer.node;
     let is_first = |step: &HopStep| {
         !is_local && (step.kind <= StepKind::ClientNtlm || step.kind == StepKind::ClientForward)

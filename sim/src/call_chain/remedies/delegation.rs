@@ -10,9 +10,9 @@ use crate::delegation::spn;
 use crate::model::call::{Authentication, CallAccount, ProcessIdentity, computer_account};
 
 /// The name of the SQL login that a fix proposes to create.
-const SQL_LOGIN: &str = "app_login";
+const PROPOSED_SQL_LOGIN: &str = "app_login";
 /// The name of the Windows account that a fix proposes to create.
-const WINDOWS_LOGIN: &str = "svc-app-login";
+const PROPOSED_WINDOWS_LOGIN: &str = "svc-app-login";
 
 impl FailingHop<'_> {
     /// Proposes classic and resource-based constrained delegation from `account` to the target.
@@ -23,7 +23,7 @@ impl FailingHop<'_> {
         if let Some(browser) = to.browser_spn(&self.route.legs[self.hop].call) {
             let register =
                 account_change(&computer_account(&to.service.host), AccountChange::AddSpn(browser.clone()));
-            listed.extend((!self.is_registered(&browser)).then_some(register));
+            listed.extend((!self.is_spn_registered(&browser)).then_some(register));
             listed.push(account_change(account, AccountChange::AllowDelegationTo(browser)));
         }
         listed.extend(self.clear_unconstrained_delegation(account));
@@ -31,7 +31,10 @@ impl FailingHop<'_> {
             |target: String| account_change(&target, AccountChange::AcceptDelegationFrom(account.to_owned()));
         vec![
             candidate_remedy(FixApproach::CorrectSettings, listed),
-            candidate_remedy(FixApproach::ResourceBased, self.known_decrypting_account().map(accept)),
+            candidate_remedy(
+                FixApproach::ResourceBasedDelegation,
+                self.known_decrypting_account().map(accept),
+            ),
         ]
     }
 
@@ -40,13 +43,13 @@ impl FailingHop<'_> {
     fn clear_unconstrained_delegation(self, account: &str) -> Option<RouteChange> {
         let one = self.route.directory.account(account)?;
         (one.is_trusted_for_delegation() && !one.flags.has(UserAccountControl::SERVER_TRUST_ACCOUNT))
-            .then(|| account_change(account, AccountChange::ClearUnconstrained))
+            .then(|| account_change(account, AccountChange::DisableUnconstrainedDelegation))
     }
 
     pub(super) fn remedies_for_withheld_tgt(self, reason: Option<TgtWithheldReason>) -> Vec<CandidateRemedy> {
         let next = self
             .outcome
-            .causes
+            .failure_causes
             .get(1)
             .map(|cause| FailingHop { hop: cause.hop, ..self }.remedies_for_fault(&cause.fault));
         let consent = match reason {
@@ -68,7 +71,7 @@ impl FailingHop<'_> {
         let mut all = self.remedies_for_missing_permission(computer);
         // Constrained delegation with "Kerberos only" does not help while the service keeps its own account.
         all.retain(|remedy| remedy.approach != FixApproach::CorrectSettings);
-        let any_protocol = account_change(computer, AccountChange::AllowAnyProtocol);
+        let any_protocol = account_change(computer, AccountChange::AllowProtocolTransition);
         let listed = self.route.directory.account(computer).is_some_and(|account| {
             account.allowed_to_delegate_to.iter().any(|listed| spn::same(listed, &self.requested_spn()))
         });
@@ -80,19 +83,19 @@ impl FailingHop<'_> {
         if let Some(from) = self.caller().filter(|from| from.service.role.is_none()) {
             // The SPNs must move with the service, or the previous hop breaks.
             let old = from.network_account().unwrap_or_default();
-            let spns = from.default_spns().into_iter().filter(|spn| self.is_registered_for(spn, &old));
+            let spns = from.default_spns().into_iter().filter(|spn| self.is_spn_registered_for(spn, &old));
             let changes = [run_as_computer(from)].into_iter().chain(move_spns(spns, &old, computer));
-            all.push(candidate_remedy(FixApproach::ChangeAccount, changes));
+            all.push(candidate_remedy(FixApproach::ChangeServiceAccount, changes));
         }
         all
     }
 
     pub(super) fn remedies_for_unforwardable_ticket(self) -> Vec<CandidateRemedy> {
-        let forwardable = self.client_change(ClientChange::RequestForwardable);
+        let forwardable = self.client_change(ClientChange::RequestForwardableTickets);
         let is_trusted = |key: String| {
             self.route.directory.account(&key).is_some_and(|one| one.is_trusted_for_delegation())
         };
-        let would_forward = match self.route.client.credentials.forwarding {
+        let would_forward = match self.route.client.credentials.tgt_forwarding {
             TgtForwarding::Always => true,
             TgtForwarding::IfTrusted => self.target().decrypting_account().is_some_and(is_trusted),
             TgtForwarding::Never => false,
@@ -100,7 +103,7 @@ impl FailingHop<'_> {
         if !would_forward {
             return vec![candidate_remedy(FixApproach::CorrectSettings, [forwardable])];
         }
-        let follows_trust = self.route.client.credentials.forwarding == TgtForwarding::IfTrusted;
+        let follows_trust = self.route.client.credentials.tgt_forwarding == TgtForwarding::IfTrusted;
         let end_trust = self
             .target()
             .decrypting_account()
@@ -121,45 +124,49 @@ impl FailingHop<'_> {
         let before = FailingHop { hop: self.hop - 1, ..self };
         if self.route.legs[self.hop]
             .call
-            .acts_as
+            .calling_account
             .as_ref()
-            .is_some_and(|acts_as| *acts_as != CallAccount::Caller)
+            .is_some_and(|acts_as| *acts_as != CallAccount::OriginalCaller)
         {
             return Vec::new();
         }
-        let act_as = |at: FailingHop<'_>, acts_as| at.call_change(CallChange::ActAs(acts_as));
-        let sql_login = || CallAccount::SqlLogin(SQL_LOGIN.to_owned());
+        let act_as = |at: FailingHop<'_>, acts_as| at.call_change(CallChange::ConnectAsAccount(acts_as));
+        let sql_login = || CallAccount::SqlLogin(PROPOSED_SQL_LOGIN.to_owned());
         let stored = match (from.type_info().has_sql_logins, to.type_info().has_sql_logins) {
             (_, true) => act_as(self, sql_login()),
             // SQL Server stores no credentials for files, but opens them itself for a SQL login
             // (`chains:C-30`).
-            (true, false) if to.type_info().is_called_by_system => act_as(before, sql_login()),
+            (true, false) if to.type_info().computer_account_requests_tickets => act_as(before, sql_login()),
             _ => act_as(
                 self,
-                CallAccount::WindowsLogin(ProcessIdentity::Domain {
-                    name: WINDOWS_LOGIN.to_owned(),
+                CallAccount::WindowsLogin(ProcessIdentity::DomainAccount {
+                    name: PROPOSED_WINDOWS_LOGIN.to_owned(),
                     domain: None,
                 }),
             ),
         };
-        let credssp = before.call_change(CallChange::Authenticate(Authentication::CredSsp));
-        let requester = match to.type_info().is_called_by_system {
+        let credssp = before.call_change(CallChange::SetAuthentication(Authentication::CredSsp));
+        let requester = match to.type_info().computer_account_requests_tickets {
             true => Some(computer_account(from.computer)),
             false => from.network_account(),
         };
-        let any_protocol = requester.map(|account| account_change(&account, AccountChange::AllowAnyProtocol));
+        let any_protocol =
+            requester.map(|account| account_change(&account, AccountChange::AllowProtocolTransition));
         let trust = before
             .known_decrypting_account()
             .map(|key| account_change(&key, AccountChange::TrustForDelegation));
         vec![
             candidate_remedy(FixApproach::ProtocolTransition, any_protocol.filter(|_| came_by_ntlm)),
             candidate_remedy(
-                FixApproach::ServiceAccount,
-                from.type_info().can_call_as_itself.then(|| act_as(self, CallAccount::Service)),
+                FixApproach::ConnectAsServiceAccount,
+                from.type_info().can_call_as_itself.then(|| act_as(self, CallAccount::OwnServiceAccount)),
             ),
-            candidate_remedy(FixApproach::StoredLogin, from.type_info().can_store_login.then_some(stored)),
+            candidate_remedy(
+                FixApproach::ConnectWithStoredLogin,
+                from.type_info().can_store_login.then_some(stored),
+            ),
             candidate_remedy(FixApproach::CredSsp, from.type_info().credssp_spn_class.map(|_| credssp)),
-            candidate_remedy(FixApproach::Unconstrained, trust.filter(|_| !came_by_ntlm)),
+            candidate_remedy(FixApproach::UnconstrainedDelegation, trust.filter(|_| !came_by_ntlm)),
         ]
     }
 }

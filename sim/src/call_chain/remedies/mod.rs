@@ -1,11 +1,12 @@
-//! Proposes changes for the first cause of a failure. They are only candidates: `repair` simulates each one.
+//! Proposes changes for the first cause of a call chain's failure. They are only candidates: the `repair`
+//! module simulates each one.
 
 mod delegation;
 mod spns;
 
 use super::change::{AccountChange, CallChange, ClientChange, RouteChange, ServiceChange};
 use super::endpoint::Endpoint;
-use super::fault::{ChainFault, FailureCause, Uncertainty};
+use super::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use super::outcome::CallChainOutcome;
 use super::route::CallRoute;
 use crate::delegation::encryption::{CipherMismatch, EncTypes};
@@ -21,27 +22,27 @@ pub enum FixApproach {
     /// Moves an SPN to the account that decrypts the tickets.
     MoveSpn,
     /// Allows resource-based constrained delegation.
-    ResourceBased,
+    ResourceBasedDelegation,
     /// Runs the service under another account, which then needs all its permissions.
-    ChangeAccount,
+    ChangeServiceAccount,
     /// Gives the service a host name of its own.
-    OwnHostName,
+    DedicatedHostName,
     /// Allows constrained delegation with protocol transition.
     ProtocolTransition,
     /// Connects with the service's own account, so the target does not see the user.
-    ServiceAccount,
+    ConnectAsServiceAccount,
     /// Connects with a stored login, so the target does not see the user.
-    StoredLogin,
+    ConnectWithStoredLogin,
     /// Makes the client send its TGT to a service that already accepts it.
     ForwardTgt,
     /// Allows the weak RC4 cipher for Kerberos tickets.
     AllowRc4,
     /// Removes a protection from an account, such as its membership in Protected Users.
-    RemoveProtection,
+    RemoveAccountProtection,
     /// Sends the password with CredSSP.
     CredSsp,
     /// Allows unconstrained delegation.
-    Unconstrained,
+    UnconstrainedDelegation,
 }
 
 impl FixApproach {
@@ -64,7 +65,7 @@ pub(super) fn propose_remedies(
     placement: &RolePlacement,
     outcome: &CallChainOutcome,
 ) -> Vec<CandidateRemedy> {
-    let Some(FailureCause { hop, fault }) = outcome.causes.first() else { return Vec::new() };
+    let Some(FailureCause { hop, fault }) = outcome.failure_causes.first() else { return Vec::new() };
     let at = |hop| FailingHop { route, placement, outcome, hop };
     let mut all = at(*hop).remedies_for_fault(fault);
     if let Some(end) = outcome.stopped_at_hop.filter(|end| *end > 0) {
@@ -97,33 +98,36 @@ struct FailingHop<'a> {
 
 impl<'a> FailingHop<'a> {
     fn remedies_for_fault(self, fault: &ChainFault) -> Vec<CandidateRemedy> {
-        use AccountChange::{ClearSensitive, Enable, JoinAuthorizationAccessGroup, LeaveProtectedUsers};
+        use AccountChange::{ClearSensitiveFlag, Enable, JoinAuthorizationAccessGroup, LeaveProtectedUsers};
         let one = |approach, change| vec![candidate_remedy(approach, [change])];
         match fault {
             ChainFault::NoKerberos(reason) => self.remedies_for_no_kerberos(reason),
-            ChainFault::WrongKey { owner, key } => self.remedies_for_wrong_key(owner, key),
-            ChainFault::NoEncryptionType { account, mismatch } => remedies_for_encryption(account, *mismatch),
+            ChainFault::WrongDecryptionKey { owner, key } => self.remedies_for_wrong_key(owner, key),
+            ChainFault::NoCommonEncryptionType { account, mismatch } => {
+                remedies_for_encryption(account, *mismatch)
+            }
             ChainFault::NotAllowedToDelegate { account, .. } => self.remedies_for_missing_permission(account),
             ChainFault::TgtWithheld { reason, .. } => self.remedies_for_withheld_tgt(*reason),
-            ChainFault::KerberosOnly { account, .. } => {
-                one(FixApproach::ProtocolTransition, account_change(account, AccountChange::AllowAnyProtocol))
-            }
-            ChainFault::SystemAsksAsComputer { computer, .. } => self.remedies_for_file_share(computer),
-            ChainFault::NotForwardable => self.remedies_for_unforwardable_ticket(),
-            ChainFault::NoImpersonation => one(
+            ChainFault::NoProtocolTransition { account, .. } => one(
+                FixApproach::ProtocolTransition,
+                account_change(account, AccountChange::AllowProtocolTransition),
+            ),
+            ChainFault::SmbUsesComputerAccount { computer, .. } => self.remedies_for_file_share(computer),
+            ChainFault::TicketNotForwardable => self.remedies_for_unforwardable_ticket(),
+            ChainFault::ClientForbidsImpersonation => one(
                 FixApproach::CorrectSettings,
                 self.client_change(ClientChange::AllowImpersonationLevel(ImpersonationLevel::Impersonate)),
             ),
-            ChainFault::Sensitive { account } => {
-                one(FixApproach::RemoveProtection, account_change(account, ClearSensitive))
+            ChainFault::SensitiveAccount { account } => {
+                one(FixApproach::RemoveAccountProtection, account_change(account, ClearSensitiveFlag))
             }
-            ChainFault::Protected { account } => {
-                one(FixApproach::RemoveProtection, account_change(account, LeaveProtectedUsers))
+            ChainFault::InProtectedUsers { account } => {
+                one(FixApproach::RemoveAccountProtection, account_change(account, LeaveProtectedUsers))
             }
-            ChainFault::Disabled { account } => {
-                one(FixApproach::RemoveProtection, account_change(account, Enable))
+            ChainFault::AccountDisabled { account } => {
+                one(FixApproach::RemoveAccountProtection, account_change(account, Enable))
             }
-            ChainFault::GroupsUnreadable { account, .. } => {
+            ChainFault::UserGroupsUnreadable { account, .. } => {
                 one(FixApproach::CorrectSettings, account_change(account, JoinAuthorizationAccessGroup))
             }
             ChainFault::AccountWithoutSpn { account } => {
@@ -134,32 +138,33 @@ impl<'a> FailingHop<'a> {
             }
             ChainFault::NoPasswordForCredSsp => one(
                 FixApproach::CorrectSettings,
-                self.call_change(CallChange::Authenticate(Authentication::Negotiate)),
+                self.call_change(CallChange::SetAuthentication(Authentication::Negotiate)),
             ),
-            ChainFault::CalledByNodeName => one(
+            ChainFault::ShareCalledByNodeName => one(
                 FixApproach::CorrectSettings,
                 self.call_change(CallChange::UseHost(self.target().full_name())),
             ),
-            ChainFault::NotImpersonating => {
-                one(FixApproach::CorrectSettings, self.call_change(CallChange::ActAs(CallAccount::Caller)))
-            }
-            ChainFault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => {
+            ChainFault::ServiceDoesNotImpersonate => one(
+                FixApproach::CorrectSettings,
+                self.call_change(CallChange::ConnectAsAccount(CallAccount::OriginalCaller)),
+            ),
+            ChainFault::Uncertain(UnknownOutcomeReason::KernelModeWithDomainAccount) => {
                 let change = |from: Endpoint<'_>| service_change(from, ServiceChange::UseAppPoolCredentials);
                 vec![candidate_remedy(FixApproach::CorrectSettings, self.caller().map(change))]
             }
-            ChainFault::Uncertain(Uncertainty::DisputedShareDelegation) => {
+            ChainFault::Uncertain(UnknownOutcomeReason::ConflictingFileShareDocs) => {
                 self.remedies_for_file_share(&computer_account(&self.outcome.hops[self.hop].from_computer))
             }
             ChainFault::NtlmBarred(_)
             | ChainFault::DelegationUnsupported
             | ChainFault::Uncertain(_)
-            | ChainFault::Other(_) => Vec::new(),
+            | ChainFault::OtherKdcRefusal(_) => Vec::new(),
         }
     }
 
     fn known_decrypting_account(self) -> Option<String> {
         let to = self.target();
-        to.decrypting_account().filter(|_| !matches!(to.identity, ProcessIdentity::NotStated(_)))
+        to.decrypting_account().filter(|_| !matches!(to.identity, ProcessIdentity::UnknownSqlAccount(_)))
     }
 
     fn requested_spn(self) -> String {
@@ -175,7 +180,7 @@ impl<'a> FailingHop<'a> {
     }
 
     fn call_change(self, change: CallChange) -> RouteChange {
-        RouteChange::Call(self.route.legs[self.hop].call.position, change)
+        RouteChange::Call(self.route.legs[self.hop].call.index_in_file, change)
     }
 
     fn client_change(self, change: ClientChange) -> RouteChange {

@@ -10,7 +10,7 @@ use crate::call_chain::endpoint::Endpoint;
 use crate::call_chain::fault::NoKerberosReason;
 use crate::delegation::spn;
 use crate::model::call::{Authentication, Call, CallAccount, ProcessIdentity, short_host_name};
-use crate::model::service_type::{SpnHost, SpnSuffix, TicketKey};
+use crate::model::service_type::{SpnHost, SpnSuffix, TicketDecryptionAccount};
 use crate::second_hop::names::full_name;
 
 impl FailingHop<'_> {
@@ -29,15 +29,17 @@ impl FailingHop<'_> {
             NoKerberosReason::CalledByIpAddress => {
                 vec![self.call_change(CallChange::UseHost(to.full_name()))]
             }
-            NoKerberosReason::CallerOffersNtlm => {
-                vec![self.call_change(CallChange::Authenticate(Authentication::Negotiate))]
+            NoKerberosReason::CallerOffersOnlyNtlm => {
+                vec![self.call_change(CallChange::SetAuthentication(Authentication::Negotiate))]
             }
-            NoKerberosReason::ServiceAcceptsNtlm => vec![service_change(to, ServiceChange::AcceptNegotiate)],
+            NoKerberosReason::ServiceAcceptsOnlyNtlm => {
+                vec![service_change(to, ServiceChange::AcceptNegotiate)]
+            }
             NoKerberosReason::ServiceHasNoKey => vec![run_as_computer(to)],
         };
         let is_about_spn = matches!(reason, NoKerberosReason::SpnNotRegistered);
         let a_record = self
-            .propose_a_record()
+            .propose_dns_a_record()
             .filter(|remedy| is_about_spn && remedy.approach == FixApproach::CorrectSettings);
         a_record.into_iter().chain([candidate_remedy(FixApproach::CorrectSettings, changes)]).collect()
     }
@@ -48,28 +50,31 @@ impl FailingHop<'_> {
     fn intended_spn_owner(self) -> Option<String> {
         let to = self.target();
         let calls_on = self.route.legs.get(self.hop + 1).is_some_and(|next| {
-            next.call.acts_as.as_ref().is_none_or(|acts_as| *acts_as == CallAccount::Caller)
+            next.call.calling_account.as_ref().is_none_or(|acts_as| *acts_as == CallAccount::OriginalCaller)
         });
         match to.identity {
-            ProcessIdentity::Domain { name, .. } if calls_on && to.decrypts_in_kernel() => Some(name.clone()),
+            ProcessIdentity::DomainAccount { name, .. } if calls_on && to.decrypts_in_kernel() => {
+                Some(name.clone())
+            }
             _ => to.decrypting_account(),
         }
     }
 
-    /// Proposes replacing a CNAME with an A record, so that the caller requests the SPN of the alias
-    /// (`chains:C-11`). That counts as a plain correction if the alias already has its SPN.
-    fn propose_a_record(self) -> Option<CandidateRemedy> {
+    /// Proposes replacing a DNS CNAME with an A record, so that the caller requests the SPN of the alias
+    /// (`chains:C-11`). The fix is classed as [`FixApproach::CorrectSettings`] if the alias already has its
+    /// SPN.
+    fn propose_dns_a_record(self) -> Option<CandidateRemedy> {
         let (to, call) = (self.target(), &self.route.legs[self.hop].call);
-        let spn = to.requested_spn(&Call { cname_of: None, ..call.clone() })?;
-        if call.cname_of.is_none() || spn::same(&spn, &self.requested_spn()) {
+        let spn = to.requested_spn(&Call { cname_target: None, ..call.clone() })?;
+        if call.cname_target.is_none() || spn::same(&spn, &self.requested_spn()) {
             return None;
         }
-        let change = self.call_change(CallChange::UseARecord);
-        Some(if self.is_registered_for(&spn, &self.intended_spn_owner()?) {
+        let change = self.call_change(CallChange::UseDnsARecord);
+        Some(if self.is_spn_registered_for(&spn, &self.intended_spn_owner()?) {
             candidate_remedy(FixApproach::CorrectSettings, [change])
         } else {
             candidate_remedy(
-                FixApproach::OwnHostName,
+                FixApproach::DedicatedHostName,
                 [change].into_iter().chain(self.register_target_spn(&spn)),
             )
         })
@@ -77,15 +82,15 @@ impl FailingHop<'_> {
 
     pub(super) fn remedies_for_wrong_key(self, owner: &str, key: &str) -> Vec<CandidateRemedy> {
         let (to, spn) = (self.target(), self.requested_spn());
-        let is_owner = |identity: &&ProcessIdentity| matches!(identity, ProcessIdentity::Domain { name, .. } if name.eq_ignore_ascii_case(owner));
-        match to.service.identities.iter().find(is_owner) {
+        let is_owner = |identity: &&ProcessIdentity| matches!(identity, ProcessIdentity::DomainAccount { name, .. } if name.eq_ignore_ascii_case(owner));
+        match to.service.identity_per_node.iter().find(is_owner) {
             Some(_) if to.decrypts_in_kernel() => {
                 return vec![candidate_remedy(
                     FixApproach::CorrectSettings,
                     [service_change(to, ServiceChange::UseAppPoolCredentials)],
                 )];
             }
-            Some(identity) if to.service.identities.len() > 1 => {
+            Some(identity) if to.service.identity_per_node.len() > 1 => {
                 return vec![candidate_remedy(
                     FixApproach::CorrectSettings,
                     self.run_replicas_as_one_account(identity, owner, key),
@@ -95,22 +100,26 @@ impl FailingHop<'_> {
         }
         let account = self.intended_spn_owner();
         let key = account.as_deref().unwrap_or(key);
-        let removals = spn_variants(&spn, to)
+        let removals = short_and_full_spns(&spn, to)
             .into_iter()
-            .filter(|spn| self.is_registered_for(spn, owner))
+            .filter(|spn| self.is_spn_registered_for(spn, owner))
             .map(|spn| account_change(owner, AccountChange::RemoveSpn(spn)));
         let mut moved: Vec<RouteChange> = removals.collect();
-        let is_covered_by_host = spn::host_form(&spn).is_some_and(|host| self.is_registered_for(&host, key));
+        let is_covered_by_host =
+            spn::host_form(&spn).is_some_and(|host| self.is_spn_registered_for(&host, key));
         if !is_covered_by_host {
-            let is_free = |spn: &String| self.is_registered_for(spn, owner) || !self.is_registered(spn);
-            let spns = spn_variants(&spn, to).into_iter().filter(is_free);
+            let is_free =
+                |spn: &String| self.is_spn_registered_for(spn, owner) || !self.is_spn_registered(spn);
+            let spns = short_and_full_spns(&spn, to).into_iter().filter(is_free);
             moved.extend(spns.map(|spn| account_change(key, AccountChange::AddSpn(spn))));
         }
         let mut all = vec![candidate_remedy(FixApproach::MoveSpn, moved)];
         let is_http = matches!(to.type_info().spn_suffix, SpnSuffix::PortOnRequest(_));
-        all.extend(match self.propose_a_record() {
+        all.extend(match self.propose_dns_a_record() {
             Some(a_record) => Some(a_record),
-            None if is_http && to.type_info().ticket_key == TicketKey::Computer => {
+            None if is_http
+                && to.type_info().ticket_decryption_account == TicketDecryptionAccount::Computer =>
+            {
                 Some(self.propose_port_in_spn())
             }
             None => is_http.then(|| self.propose_host_alias()),
@@ -157,7 +166,7 @@ impl FailingHop<'_> {
         let host = full_name(&format!("alias{}", self.hop + 1), to.dns_name);
         let registered = self.register_target_spn(&format!("{}/{host}", to.service.service_class));
         candidate_remedy(
-            FixApproach::OwnHostName,
+            FixApproach::DedicatedHostName,
             [self.call_change(CallChange::UseHost(host))].into_iter().chain(registered),
         )
     }
@@ -168,7 +177,8 @@ impl FailingHop<'_> {
         let Some(key) = self.known_decrypting_account().and(self.intended_spn_owner()) else {
             return Vec::new();
         };
-        let free = spn_variants(spn, self.target()).into_iter().filter(|spn| !self.is_registered(spn));
+        let free =
+            short_and_full_spns(spn, self.target()).into_iter().filter(|spn| !self.is_spn_registered(spn));
         free.map(|spn| account_change(&key, AccountChange::AddSpn(spn))).collect()
     }
 
@@ -179,18 +189,18 @@ impl FailingHop<'_> {
         let own = FailingHop { hop: self.hop - 1, ..self }.requested_spn();
         let is_free = |spn: &String| self.route.spn_owners(spn).1.is_empty();
         let spns = if is_free(&own) {
-            spn_variants(&own, from).into_iter().filter(is_free).collect()
+            short_and_full_spns(&own, from).into_iter().filter(is_free).collect()
         } else {
             vec![format!("{}/{}", from.service.service_class, account.trim_end_matches('$'))]
         };
         spns.into_iter().map(|spn| account_change(account, AccountChange::AddSpn(spn))).collect()
     }
 
-    pub(super) fn is_registered(self, spn: &str) -> bool {
-        self.route.directory.accounts.iter().any(|account| self.is_registered_for(spn, &account.name))
+    pub(super) fn is_spn_registered(self, spn: &str) -> bool {
+        self.route.directory.accounts.iter().any(|account| self.is_spn_registered_for(spn, &account.name))
     }
 
-    pub(super) fn is_registered_for(self, spn: &str, account: &str) -> bool {
+    pub(super) fn is_spn_registered_for(self, spn: &str, account: &str) -> bool {
         self.route
             .directory
             .account(account)
@@ -207,10 +217,10 @@ pub(super) fn move_spns(spns: impl Iterator<Item = String>, from: &str, to: &str
 }
 
 /// Returns an SPN and, if callers can request either form, its variant with the short or the full host name.
-fn spn_variants(spn: &str, target: Endpoint<'_>) -> Vec<String> {
+fn short_and_full_spns(spn: &str, target: Endpoint<'_>) -> Vec<String> {
     let mut all = vec![spn.to_owned()];
     if let Some((class, rest)) =
-        spn.split_once('/').filter(|_| target.type_info().spn_host != SpnHost::FullName)
+        spn.split_once('/').filter(|_| target.type_info().spn_host != SpnHost::FullyQualified)
     {
         let (host, suffix) = rest.split_at(rest.find(':').unwrap_or(rest.len()));
         let (short, full) = (short_host_name(host), full_name(short_host_name(host), target.dns_name));

@@ -4,8 +4,8 @@ use crate::model::availability_group::AvailabilityGroup;
 use crate::model::estate::Estate;
 use crate::model::version::SqlVersion;
 
-/// A task that an administrator must do for the SSIS catalog database (SSISDB), because a failover or update
-/// does not.
+/// A task that an administrator must do for the SSIS catalog database (SSISDB), because a failover or a SQL
+/// Server update does not do it automatically.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SsisdbTask {
     /// SSIS packages that ran during the failover are lost, and must be started again (`ag:AG-110`).
@@ -37,6 +37,6 @@ pub fn tasks_after_failover(estate: &Estate, group: &AvailabilityGroup) -> Vec<S
 
 /// Returns the manual task for the SSIS catalog (SSISDB) before a SQL Server update; `None` if the
 /// availability group does not contain it.
-pub fn task_before_update(group: &AvailabilityGroup) -> Option<SsisdbTask> {
+pub fn task_before_sql_update(group: &AvailabilityGroup) -> Option<SsisdbTask> {
     group.has_ssisdb().then_some(SsisdbTask::RemoveBeforeUpdate)
 }

@@ -9,7 +9,10 @@ use crate::world::replicas::FailoverRequest;
 
 impl AvailabilityGroupView<'_> {
     fn failover_request_for(self, replica: ReplicaId) -> Option<FailoverRequest> {
-        self.world.availability_group(self.group.resource).request.filter(|request| request.to == replica)
+        self.world
+            .availability_group(self.group.resource)
+            .failover_request
+            .filter(|request| request.target_replica == replica)
     }
 
     /// Returns the kind of failover that brings a replica online; `None` if it is already the primary.
@@ -24,7 +27,7 @@ impl AvailabilityGroupView<'_> {
 
     /// Checks whether SQL Server lets the cluster bring the availability group online on a node, and returns
     /// the replica there.
-    pub(crate) fn check_online_on(self, node: NodeId) -> Result<ReplicaId, Reason> {
+    pub(crate) fn check_may_come_online(self, node: NodeId) -> Result<ReplicaId, Reason> {
         let replica = self.replica_on_node(node).ok_or(Reason::NoReplica)?;
         if !self.is_instance_running(replica) {
             return Err(Reason::InstanceDoesNotRun);
@@ -33,15 +36,15 @@ impl AvailabilityGroupView<'_> {
             return Err(Reason::SystemLacksPermissions);
         }
         let kind = self.failover_kind(replica);
-        self.check_takeover(replica, kind)?;
-        match kind == Some(FailoverKind::Automatic) && !self.is_automatic_partner(replica) {
+        self.check_can_become_primary(replica, kind)?;
+        match kind == Some(FailoverKind::Automatic) && !self.is_automatic_failover_partner(replica) {
             true => Err(Reason::FailoverModeIsManual),
             false => Ok(replica),
         }
     }
 
     /// Checks the quorum and synchronization conditions that only a forced failover skips.
-    fn check_takeover(self, replica: ReplicaId, kind: Option<FailoverKind>) -> Result<(), Reason> {
+    fn check_can_become_primary(self, replica: ReplicaId, kind: Option<FailoverKind>) -> Result<(), Reason> {
         match kind {
             Some(FailoverKind::Forced) => Ok(()),
             _ if self.world.availability_group(self.group.resource).needs_forced_failover => {
@@ -69,7 +72,7 @@ impl AvailabilityGroupView<'_> {
         if replica == self.primary() && self.has_active_primary() {
             return Err(Reason::AlreadyPrimary);
         }
-        self.check_takeover(
+        self.check_can_become_primary(
             replica,
             Some(if is_forced { FailoverKind::Forced } else { FailoverKind::Planned }),
         )?;

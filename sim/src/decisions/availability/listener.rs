@@ -67,7 +67,7 @@ impl DnsRegistration {
         if !self.online_addresses.is_empty()
             && !earlier.registered_addresses.iter().any(|address| self.online_addresses.contains(address))
         {
-            ClientDelay::KeepsOldAddress { up_to: earlier.listener.host_record_ttl }
+            ClientDelay::CachesOldAddress { max_cache_time: earlier.listener.host_record_ttl }
         } else if !multi_subnet_failover && self.registered_addresses != self.online_addresses {
             ClientDelay::TriesOfflineAddress
         } else {
@@ -85,9 +85,9 @@ pub enum ClientDelay {
     /// offline one comes first. This happens at any time, not only after a failover (`ag:AG-84`).
     TriesOfflineAddress,
     /// The client has cached only listener addresses that are now offline (`ag:AG-85`).
-    KeepsOldAddress {
+    CachesOldAddress {
         /// The longest time that the client keeps the old address: `HostRecordTTL`. Replication between DNS
         /// servers adds to it.
-        up_to: Millis,
+        max_cache_time: Millis,
     },
 }

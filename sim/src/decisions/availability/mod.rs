@@ -13,13 +13,13 @@ use crate::model::availability_group::{
 };
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, NodeSet, ReplicaId};
-use crate::world::replicas::Session;
+use crate::world::replicas::ReplicaSessionState;
 use crate::world::{ClusterService, ResourceState, World};
 
 /// A read-only view of one availability group in a simulation state.
 #[derive(Debug, Clone, Copy)]
 pub struct AvailabilityGroupView<'a> {
-    /// The description of the cluster that currently applies.
+    /// The estate (the description of the cluster), with all property changes so far.
     pub estate: &'a Estate,
     /// The simulation state in which the availability group is viewed.
     pub world: &'a World,
@@ -92,7 +92,7 @@ impl<'a> AvailabilityGroupView<'a> {
     pub fn is_instance_responding(self, replica: ReplicaId) -> bool {
         self.is_instance_running(replica)
             && !self.is_instance_hung(replica)
-            && !self.world.links.frozen.contains(self.replica_node(replica))
+            && !self.world.links.frozen_nodes.contains(self.replica_node(replica))
     }
 
     /// Returns whether a replica's SQL Server instance responds, and its node is a running member of the
@@ -126,7 +126,7 @@ impl<'a> AvailabilityGroupView<'a> {
 
     /// Returns whether the cluster may fail over to a replica: both it and the primary are `AUTOMATIC`
     /// (`ag:AG-04`).
-    pub fn is_automatic_partner(self, replica: ReplicaId) -> bool {
+    pub fn is_automatic_failover_partner(self, replica: ReplicaId) -> bool {
         [replica, self.primary()].iter().all(|one| self.world.replica(*one).modes.is_automatic())
     }
 
@@ -140,7 +140,7 @@ impl<'a> AvailabilityGroupView<'a> {
     pub(crate) fn blocks_commits(self) -> bool {
         let confirms = |replica: &ReplicaId| {
             let state = self.world.replica(*replica);
-            state.is_failover_ready && state.session == Session::Connected
+            state.is_failover_ready && state.session == ReplicaSessionState::Connected
         };
         self.world.resources[self.group.resource].state == ResourceState::Online
             && self.secondaries().filter(confirms).count()
@@ -151,8 +151,9 @@ impl<'a> AvailabilityGroupView<'a> {
     /// The witness counts only while no other partition can win it.
     pub(crate) fn can_write_to_cluster(self) -> bool {
         let (world, node) = (self.world, self.owner_node());
-        let members = world.working_members().difference(world.links.frozen);
-        let reached = world.links.reached(&self.estate.cluster, node, members).union(NodeSet::of(node));
+        let members = world.working_members().difference(world.links.frozen_nodes);
+        let reached =
+            world.links.reachable_nodes(&self.estate.cluster, node, members).union(NodeSet::of(node));
         let has_witness = reached == members && quorum::can_reach_witness(self.estate, world, reached);
         world.view.difference(world.leaving).difference(reached).is_empty()
             || world.votes.held_by(reached, has_witness) >= world.votes.needed()
@@ -190,7 +191,7 @@ impl<'a> AvailabilityGroupView<'a> {
         match state.session {
             _ if !self.has_active_primary() => SynchronizationState::NotSynchronizing,
             _ if replica == self.primary() => SynchronizationState::Synchronized,
-            Session::Disconnected => SynchronizationState::NotSynchronizing,
+            ReplicaSessionState::Disconnected => SynchronizationState::NotSynchronizing,
             _ if state.is_failover_ready => SynchronizationState::Synchronized,
             _ => SynchronizationState::Synchronizing,
         }

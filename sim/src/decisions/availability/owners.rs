@@ -12,9 +12,14 @@ impl AvailabilityGroupView<'_> {
     /// Returns the owner nodes that SQL Server sets for an availability group, in order: those of the
     /// primary, of the target of a manual failover, and of the automatic failover partners.
     fn owners_set_by_sql_server(self) -> Vec<NodeId> {
-        let target = self.world.availability_group(self.group.resource).request.map(|request| request.to);
+        let target = self
+            .world
+            .availability_group(self.group.resource)
+            .failover_request
+            .map(|request| request.target_replica);
         let is_partner = |replica: &ReplicaId| {
-            self.is_automatic_partner(*replica) && !self.world.replica(*replica).is_withdrawn
+            self.is_automatic_failover_partner(*replica)
+                && !self.world.replica(*replica).is_excluded_from_owners
         };
         // A failover cluster instance has no active node while it moves (`ag:AG-91`).
         let has_node = |replica: &ReplicaId| {
@@ -35,14 +40,14 @@ impl AvailabilityGroupView<'_> {
     /// Returns the current possible owner nodes of the availability group's resource.
     pub fn possible_owners(self) -> NodeSet {
         let state = self.world.availability_group(self.group.resource);
-        match self.group.stated_possible_owners {
-            Some(stated) if state.keeps_stated_possible_owners && state.request.is_none() => stated,
+        match self.group.initial_possible_owners {
+            Some(stated) if state.keeps_stated_possible_owners && state.failover_request.is_none() => stated,
             _ => self.owners_set_by_sql_server().into_iter().collect(),
         }
     }
 }
 
-fn view_of_role<'a>(
+fn availability_group_of_role<'a>(
     estate: &'a Estate,
     world: &'a World,
     role: GroupId,
@@ -58,14 +63,16 @@ pub(crate) fn possible_owners_in_role(
     world: &World,
     role: GroupId,
 ) -> Option<(ResourceId, NodeSet)> {
-    view_of_role(estate, world, role).map(|view| (view.group.resource, view.possible_owners()))
+    availability_group_of_role(estate, world, role).map(|view| (view.group.resource, view.possible_owners()))
 }
 
 /// Returns the current preferred owner nodes of a role, best first. For an availability group, SQL Server may
 /// have overwritten those of the estate.
 #[inline]
 pub fn current_preferred_owners<'a>(estate: &'a Estate, world: &World, role: GroupId) -> Cow<'a, [NodeId]> {
-    match view_of_role(estate, world, role).filter(|_| !has_stated_preferred_owners(estate, world, role)) {
+    match availability_group_of_role(estate, world, role)
+        .filter(|_| !keeps_configured_preferred_owners(estate, world, role))
+    {
         Some(view) => Cow::Owned(view.owners_set_by_sql_server()),
         None => Cow::Borrowed(&estate.groups[role].preferred_owners),
     }
@@ -74,15 +81,15 @@ pub fn current_preferred_owners<'a>(estate: &'a Estate, world: &World, role: Gro
 /// Returns whether a role still has the preferred owners from the estate, because SQL Server has not
 /// overwritten them.
 #[inline]
-pub(crate) fn has_stated_preferred_owners(estate: &Estate, world: &World, role: GroupId) -> bool {
+pub(crate) fn keeps_configured_preferred_owners(estate: &Estate, world: &World, role: GroupId) -> bool {
     estate.availability_group_in_role(role).is_none_or(|group| {
         let state = world.availability_group(group.resource);
-        state.keeps_stated_preferred_owners && state.request.is_none()
+        state.keeps_stated_preferred_owners && state.failover_request.is_none()
     })
 }
 
 /// Returns the node of the primary replica, on which the role of an availability group starts with the
 /// cluster (`ag:AG-61`).
 pub(crate) fn primary_node(estate: &Estate, world: &World, role: GroupId) -> Option<NodeId> {
-    view_of_role(estate, world, role).map(|view| view.replica_node(view.primary()))
+    availability_group_of_role(estate, world, role).map(|view| view.replica_node(view.primary()))
 }

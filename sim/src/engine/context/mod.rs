@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 use crate::decisions::properties;
 use crate::decisions::transitions;
 use crate::history::record::WindowsEvent;
-use crate::history::record::{Detail, Record, RecordKind, StepOutput};
+use crate::history::record::{Record, RecordKind, StepOutput, TraceDetailLevel};
 use crate::history::windows_events;
 use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
@@ -24,7 +24,7 @@ use crate::world::queue::Timer;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, GroupState, Machine, ResourceState, ResourceWorld, World};
 
-pub(crate) use notifications::Notification;
+pub(crate) use notifications::LayerNotification;
 
 /// The state that event handlers work with during one simulation step. Its methods record each change in the
 /// trace.
@@ -32,9 +32,9 @@ pub(crate) struct StepContext<'a> {
     pub(crate) scenario: &'a Scenario,
     pub(crate) estate: &'a Estate,
     pub(crate) world: &'a mut World,
-    choices: &'a mut dyn Choices,
-    step: &'a mut StepOutput,
-    notifications: VecDeque<Notification>,
+    random_choices: &'a mut dyn Choices,
+    step_output: &'a mut StepOutput,
+    notifications: VecDeque<LayerNotification>,
 }
 
 impl<'a> StepContext<'a> {
@@ -45,11 +45,18 @@ impl<'a> StepContext<'a> {
         step: &'a mut StepOutput,
     ) -> Self {
         let estate = scenario.estate_version(world.estate);
-        StepContext { scenario, estate, world, choices, step, notifications: VecDeque::new() }
+        StepContext {
+            scenario,
+            estate,
+            world,
+            random_choices: choices,
+            step_output: step,
+            notifications: VecDeque::new(),
+        }
     }
 
     /// Returns the node that an object is currently on, if it is on one.
-    pub(crate) fn node_of(&self, object: Object) -> Option<NodeId> {
+    pub(crate) fn current_node_of_object(&self, object: Object) -> Option<NodeId> {
         match object {
             Object::Node(node) => Some(node),
             Object::Group(group) => Some(self.world.groups[group].owner),
@@ -68,8 +75,9 @@ impl<'a> StepContext<'a> {
 
     /// Queues a notification for the higher layers of the engine, which handle it after the current handler
     /// returns.
-    pub(crate) fn notify_upper_layers(&mut self, notification: Notification) {
-        if notification != Notification::HeartbeatsStopped || !self.notifications.contains(&notification) {
+    pub(crate) fn notify_upper_layers(&mut self, notification: LayerNotification) {
+        if notification != LayerNotification::HeartbeatsStopped || !self.notifications.contains(&notification)
+        {
             self.notifications.push_back(notification);
         }
     }
@@ -78,7 +86,7 @@ impl<'a> StepContext<'a> {
         !self.notifications.is_empty()
     }
 
-    pub(crate) fn next_notification(&mut self) -> Option<Notification> {
+    pub(crate) fn next_notification(&mut self) -> Option<LayerNotification> {
         self.notifications.pop_front()
     }
 
@@ -93,20 +101,22 @@ impl<'a> StepContext<'a> {
     /// Records the new state of each group whose resources have finished changing in this step.
     #[inline]
     pub(crate) fn record_settled_groups(&mut self) {
-        if self.step.changed_groups.is_empty() {
+        if self.step_output.changed_groups.is_empty() {
             return;
         }
-        let mut touched = std::mem::take(&mut self.step.changed_groups);
+        let mut touched = std::mem::take(&mut self.step_output.changed_groups);
         for (group, from) in touched.drain(..) {
             self.record_group_state_change(group, from);
         }
-        self.step.changed_groups = touched;
+        self.step_output.changed_groups = touched;
     }
 
     /// Records the new state of one group now if it is no longer pending, before something else changes it.
     pub(crate) fn record_group_if_settled(&mut self, group: GroupId) {
-        if let Some(position) = self.step.changed_groups.iter().position(|(touched, _)| *touched == group) {
-            let (_, from) = self.step.changed_groups.remove(position);
+        if let Some(position) =
+            self.step_output.changed_groups.iter().position(|(touched, _)| *touched == group)
+        {
+            let (_, from) = self.step_output.changed_groups.remove(position);
             self.record_group_state_change(group, from);
         }
     }
@@ -121,7 +131,7 @@ impl<'a> StepContext<'a> {
     }
 
     /// Switches to another version of the scenario's estate, as after a property change.
-    pub(crate) fn switch_estate(&mut self, estate: EstateId) {
+    pub(crate) fn switch_estate_version(&mut self, estate: EstateId) {
         self.world.estate = estate;
         self.estate = self.scenario.estate_version(estate);
     }
@@ -132,21 +142,21 @@ impl<'a> StepContext<'a> {
 
     #[inline]
     pub(crate) fn note_service_ended(&mut self, service: ServiceId, reason: Reason) {
-        self.step.services_ended.push((service, reason));
+        self.step_output.stopped_services.push((service, reason));
     }
 
     pub(crate) fn record(&mut self, node: Option<NodeId>, what: RecordKind, reason: Reason) {
-        if self.step.detail != Detail::Nothing {
-            self.push_record(node, what, reason);
+        if self.step_output.trace_detail != TraceDetailLevel::Nothing {
+            self.push_trace_record(node, what, reason);
         }
     }
 
-    fn push_record(&mut self, node: Option<NodeId>, what: RecordKind, reason: Reason) {
-        let events = match self.step.detail {
-            Detail::Nothing | Detail::Facts => Vec::new(),
-            Detail::Everything => self.windows_events_for_record(node, &what, &reason),
+    fn push_trace_record(&mut self, node: Option<NodeId>, what: RecordKind, reason: Reason) {
+        let events = match self.step_output.trace_detail {
+            TraceDetailLevel::Nothing | TraceDetailLevel::Facts => Vec::new(),
+            TraceDetailLevel::Everything => self.windows_events_for_record(node, &what, &reason),
         };
-        self.step.records.push(Record { at: self.world.now, node, what, reason, events });
+        self.step_output.records.push(Record { at: self.world.now, node, what, reason, events });
     }
 
     fn windows_events_for_record(
@@ -178,14 +188,15 @@ impl<'a> StepContext<'a> {
 
     /// Notes that the current simulation step depends on past failovers or membership losses, and whether
     /// there were any.
-    pub(crate) fn note_history_used(&mut self, found_any: bool) {
-        self.step.used_history = true;
-        self.step.found_history |= found_any;
+    pub(crate) fn note_dependence_on_past_failures(&mut self, found_any: bool) {
+        self.step_output.read_failure_history = true;
+        self.step_output.found_past_failures |= found_any;
     }
 
-    /// Notes that an assumption affects the current simulation step: another value would give another result.
+    /// Notes that an assumption about undocumented behavior affects the current simulation step: another
+    /// value would give another result.
     pub(crate) fn note_assumption(&mut self, assumption: Assumption) {
-        self.step.assumptions.insert(assumption);
+        self.step_output.assumptions.insert(assumption);
     }
 
     /// Returns whether an assumption is set to `word`, and notes that it affects the current simulation step.
@@ -202,11 +213,11 @@ impl<'a> StepContext<'a> {
     }
 
     pub(crate) fn pick_random_index(&mut self, point: ChoicePoint, options: usize) -> usize {
-        if options <= 1 { 0 } else { self.choices.pick(point, &vec![1; options]) }
+        if options <= 1 { 0 } else { self.random_choices.pick(point, &vec![1; options]) }
     }
 
-    /// Picks one of several options at random, where the choice affects only one role. A sweep varies the
-    /// picks of independent roles in the same runs.
+    /// Picks one of several options at random, where the choice affects only one role. A sweep (the search
+    /// over all faults) can then try the options of independent roles in the same runs.
     pub(crate) fn pick_random_index_for_role(
         &mut self,
         role: GroupId,
@@ -214,16 +225,22 @@ impl<'a> StepContext<'a> {
         options: usize,
     ) -> usize {
         if options > 1 {
-            self.choices.next_concerns(role);
+            self.random_choices.next_concerns(role);
         }
         self.pick_random_index(point, options)
     }
 
-    /// Draws whether an operation on a role succeeds, given its probability. Success is the typical outcome.
-    pub(crate) fn draw_success(&mut self, role: GroupId, point: ChoicePoint, chance: Chance) -> bool {
+    /// Draws whether an operation on a role succeeds, given its probability. A run without randomness takes
+    /// success.
+    pub(crate) fn draw_whether_succeeds(
+        &mut self,
+        role: GroupId,
+        point: ChoicePoint,
+        chance: Chance,
+    ) -> bool {
         chance == Chance::CERTAIN || {
-            self.choices.next_concerns(role);
-            self.choices.pick(point, &chance.weights()) == 0
+            self.random_choices.next_concerns(role);
+            self.random_choices.pick(point, &chance.weights()) == 0
         }
     }
 
@@ -238,14 +255,14 @@ impl<'a> StepContext<'a> {
             Timing::Fixed(value) => value,
             Timing::Uniform(low, high) if low >= high => low,
             Timing::Uniform(..) | Timing::Exponential(_) => {
-                self.choices.next_concerns(role);
+                self.random_choices.next_concerns(role);
                 self.draw_duration(point, timing)
             }
         }
     }
 
     pub(crate) fn draw_duration_up_to(&mut self, point: ChoicePoint, nominal: Millis, low: Millis) -> Millis {
-        if low >= nominal { nominal } else { self.choices.duration(point, nominal, low..=nominal) }
+        if low >= nominal { nominal } else { self.random_choices.duration(point, nominal, low..=nominal) }
     }
 
     /// Draws a duration from the distribution that the estate gives.
@@ -253,15 +270,15 @@ impl<'a> StepContext<'a> {
         match timing {
             Timing::Fixed(value) => value,
             Timing::Uniform(low, high) if low < high => {
-                self.choices.duration(point, timing.nominal(), low..=high)
+                self.random_choices.duration(point, timing.nominal(), low..=high)
             }
             Timing::Uniform(value, _) => value,
-            Timing::Exponential(mean) => self.choices.exponential(point, mean),
+            Timing::Exponential(mean) => self.random_choices.exponential(point, mean),
         }
     }
 
     /// Cancels the scheduled event of a resource, if any.
-    pub(crate) fn cancel_timer(&mut self, resource: ResourceId) {
+    pub(crate) fn cancel_resource_timer(&mut self, resource: ResourceId) {
         if let Some(timer) = self.world.resources[resource].timer {
             self.world.queue.cancel(timer);
             self.world.resources[resource].timer = None;
@@ -269,8 +286,8 @@ impl<'a> StepContext<'a> {
     }
 
     /// Schedules `event` as the timer of a resource, replacing the previous one.
-    pub(crate) fn set_timer(&mut self, resource: ResourceId, wait: Millis, event: Event) {
-        self.cancel_timer(resource);
+    pub(crate) fn set_resource_timer(&mut self, resource: ResourceId, wait: Millis, event: Event) {
+        self.cancel_resource_timer(resource);
         let timer = self.schedule_after(wait, event);
         self.world.resources[resource].timer = Some(timer);
     }
@@ -288,8 +305,8 @@ impl<'a> StepContext<'a> {
         change: impl FnOnce(&mut ResourceWorld),
     ) {
         let group = self.estate.resources[resource].group;
-        if self.step.changed_groups.iter().all(|(touched, _)| *touched != group) {
-            self.step.changed_groups.push((group, self.world.group_state(self.estate, group)));
+        if self.step_output.changed_groups.iter().all(|(touched, _)| *touched != group) {
+            self.step_output.changed_groups.push((group, self.world.group_state(self.estate, group)));
         }
         let from = self.world.resources[resource].state;
         if from == to {
@@ -305,7 +322,7 @@ impl<'a> StepContext<'a> {
         (state.state, state.since) = (to, now);
         change(state);
         if matches!(to, ResourceState::OnlinePending | ResourceState::Online) {
-            properties::assert_may_run(self.estate, self.world, resource);
+            properties::assert_resource_may_run(self.estate, self.world, resource);
         }
         let node = self.world.groups[group].owner;
         self.record(Some(node), RecordKind::ResourceStateChanged { resource, from, to }, reason);

@@ -5,20 +5,21 @@ use crate::model::ids::*;
 
 /// A change in one layer of the engine that a higher layer must react to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Notification {
+pub(crate) enum LayerNotification {
     /// The last resource of a group that was going offline is offline.
-    GroupDown(GroupId),
+    GroupWentOffline(GroupId),
     /// A resource has reached its restart threshold on its current node.
     RestartThresholdReached(ResourceId),
     /// The witness has gained or lost its ability to vote.
-    WitnessChanged,
+    WitnessUsabilityChanged,
     /// A stopping node has no running resources left.
-    NodeEmpty(NodeId),
-    /// Cluster members have stopped, or have removed other members, without notifying them.
+    StoppingNodeEmptied(NodeId),
+    /// Some cluster members have stopped sending heartbeats to their peers without notice, because they
+    /// stopped or removed those peers.
     HeartbeatsStopped,
     /// The resource of the quorum witness has failed.
     WitnessFailed,
-    /// An older copy of the cluster database has become current. The field is the estate version that applied
-    /// until then.
-    SettingsRestored(EstateId),
+    /// An older copy of the cluster database has become current. The field identifies the version of the
+    /// estate's settings that it replaces.
+    OlderSettingsRestored(EstateId),
 }

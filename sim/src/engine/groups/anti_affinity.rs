@@ -7,40 +7,40 @@ use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::ids::*;
 use crate::world::reason::Reason;
-use crate::world::{Blocked, GroupState, MoveCause};
+use crate::world::{AntiAffinityBlock, GroupState, MoveCause};
 
 /// Returns whether anti-affinity forbids an offline group to start on its owner. It is checked only at start,
 /// so groups that already run together keep running.
-pub(crate) fn forbids_online(cx: &StepContext<'_>, group: GroupId) -> bool {
+pub(crate) fn forbids_group_start(cx: &StepContext<'_>, group: GroupId) -> bool {
     let owner = cx.world.groups[group].owner;
     cx.world.group_state(cx.estate, group) == GroupState::Offline
-        && placement::forbidden(cx.estate, cx.world, group, owner)
+        && placement::is_forbidden_by_anti_affinity(cx.estate, cx.world, group, owner)
 }
 
 /// Keeps a group offline on its current owner node because of anti-affinity.
-pub(crate) fn block_on_owner(cx: &mut StepContext<'_>, group: GroupId) {
-    mark_group_blocked(cx, group, Blocked::Everywhere);
+pub(crate) fn keep_offline_on_owner(cx: &mut StepContext<'_>, group: GroupId) {
+    mark_group_blocked(cx, group, AntiAffinityBlock::Everywhere);
 }
 
 /// Gives a group whose owner node is lost to a remaining node and keeps it offline, because every remaining
 /// node has an anti-affinity conflict.
-pub(super) fn block_on_remaining_node(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::dequeue_group(cx, group);
+pub(super) fn keep_offline_on_remaining_node(cx: &mut StepContext<'_>, group: GroupId) {
+    start_order::remove_from_start_queue(cx, group);
     let survivor = placement::eligible(cx.estate, cx.world, group).iter().next();
     if let Some(to) = survivor.filter(|to| *to != cx.world.groups[group].owner) {
-        moves::assign_without_starting(cx, group, to, MoveCause::NodeDown);
+        moves::assign_owner_without_starting(cx, group, to, MoveCause::NodeDown);
     }
-    block_on_owner(cx, group);
+    keep_offline_on_owner(cx, group);
 }
 
 /// Takes a group offline that must leave its owner node, because every other node has an anti-affinity
 /// conflict.
 pub(super) fn block_and_take_offline(cx: &mut StepContext<'_>, group: GroupId) {
-    mark_group_blocked(cx, group, Blocked::Elsewhere);
+    mark_group_blocked(cx, group, AntiAffinityBlock::Elsewhere);
     attempts::attempt_group_offline(cx, group, Reason::AntiAffinity);
 }
 
-fn mark_group_blocked(cx: &mut StepContext<'_>, group: GroupId, blocked: Blocked) {
+fn mark_group_blocked(cx: &mut StepContext<'_>, group: GroupId, blocked: AntiAffinityBlock) {
     let owner = cx.world.groups[group].owner;
     cx.world.blocked.set(group, blocked);
     cx.record(Some(owner), RecordKind::OnlineBlocked { group }, Reason::AntiAffinity);
@@ -63,9 +63,9 @@ pub(super) fn retry_blocked_groups(cx: &mut StepContext<'_>) -> bool {
 }
 
 fn try_unblock_group(cx: &mut StepContext<'_>, group: GroupId) -> bool {
-    let can_start_on_owner = cx.world.blocked.get(group) == Some(&Blocked::Everywhere)
+    let can_start_on_owner = cx.world.blocked.get(group) == Some(&AntiAffinityBlock::Everywhere)
         && placement::eligible(cx.estate, cx.world, group).contains(cx.world.groups[group].owner)
-        && !forbids_online(cx, group);
+        && !forbids_group_start(cx, group);
     if can_start_on_owner {
         cx.world.blocked.take(group);
         attempts::attempt_group_online(cx, group, Reason::NodeIsFree);

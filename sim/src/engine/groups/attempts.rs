@@ -12,11 +12,11 @@ use crate::world::reason::Reason;
 /// node.
 pub(crate) fn attempt_group_online(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     let resources = &cx.estate.groups[group].resources;
-    if !resources.iter().any(|resource| online::may_start(cx, *resource)) {
+    if !resources.iter().any(|resource| online::may_resource_start(cx, *resource)) {
         return;
     }
-    if anti_affinity::forbids_online(cx, group) {
-        return anti_affinity::block_on_owner(cx, group);
+    if anti_affinity::forbids_group_start(cx, group) {
+        return anti_affinity::keep_offline_on_owner(cx, group);
     }
     let owner = cx.world.groups[group].owner;
     cx.record(Some(owner), RecordKind::OnlineAttempted { group }, Reason::GroupAttempt);

@@ -22,7 +22,7 @@ fn update_replicas_and_move_roles(cx: &mut StepContext<'_>) -> bool {
     let mut began = false;
     for group in &cx.estate.availability_groups {
         update_primary_availability(cx, group);
-        began |= match cx.world.availability_group(group.resource).request {
+        began |= match cx.world.availability_group(group.resource).failover_request {
             Some(request) => advance_failover_request(cx, group, request),
             None => move_role_to_primary(cx, group),
         };
@@ -30,12 +30,12 @@ fn update_replicas_and_move_roles(cx: &mut StepContext<'_>) -> bool {
     began
 }
 
-/// Returns whether a role can accept a move or online command. Its owner may be lost without the cluster
-/// knowing yet.
-fn accepts_commands(cx: &StepContext<'_>, role: GroupId) -> bool {
+/// Returns whether a role can accept a move or online command. It cannot if its owner node is down, even
+/// before the cluster has detected that.
+fn role_accepts_commands(cx: &StepContext<'_>, role: GroupId) -> bool {
     let state = &cx.world.groups[role];
     ownership::is_owner_running(cx, role)
-        && !cx.world.links.frozen.contains(state.owner)
+        && !cx.world.links.frozen_nodes.contains(state.owner)
         && state.moving.is_none()
         && !state.arriving
 }
@@ -58,22 +58,23 @@ fn advance_failover_request(
     request: FailoverRequest,
 ) -> bool {
     let (view, role) = (availability_group_view(cx, group), cx.estate.resources[group.resource].group);
-    if view.is_in_second_cluster(request.to) {
+    if view.is_in_second_cluster(request.target_replica) {
         return false;
     }
-    let (target, is_up) = (view.replica_node(request.to), view.is_replica_up(request.to));
+    let (target, is_up) =
+        (view.replica_node(request.target_replica), view.is_replica_up(request.target_replica));
     let destination = cx.world.groups[role].moving.map_or(view.owner_node(), |moving| moving.to);
     let is_over = request.has_begun && (destination != target || is_role_idle(cx, role));
     if is_over || !is_up {
-        cx.world.availability_group_mut(group.resource).request = None;
+        cx.world.availability_group_mut(group.resource).failover_request = None;
         return false;
     }
-    if request.has_begun || !accepts_commands(cx, role) {
+    if request.has_begun || !role_accepts_commands(cx, role) {
         return false;
     }
-    cx.world.availability_group_mut(group.resource).request =
+    cx.world.availability_group_mut(group.resource).failover_request =
         Some(FailoverRequest { has_begun: true, ..request });
-    start_order::dequeue_group(cx, role);
+    start_order::remove_from_start_queue(cx, role);
     start_order::enable_auto_start(cx, role);
     cx.world.groups[role].persistent = true;
     let was_online = cx.world.resources[group.resource].state == ResourceState::Online;
@@ -91,7 +92,7 @@ pub(crate) fn request_return_to_primary(cx: &mut StepContext<'_>, role: GroupId)
     let Some(group) = cx.estate.availability_group_in_role(role) else { return false };
     let view = availability_group_view(cx, group);
     let will_return = view.is_primary_available()
-        && super::drain::can_take_group(cx, role, view.replica_node(view.primary()))
+        && super::drain::can_node_take_group(cx, role, view.replica_node(view.primary()))
         && !cx.world.availability_group(group.resource).needs_forced_failover;
     cx.world.availability_group_mut(group.resource).returns_to_primary |= will_return;
     will_return
@@ -109,14 +110,14 @@ fn update_primary_availability(cx: &mut StepContext<'_>, group: &AvailabilityGro
 fn move_role_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
     let (state, role) =
         (cx.world.availability_group(group.resource), cx.estate.resources[group.resource].group);
-    if !state.returns_to_primary || !accepts_commands(cx, role) || !is_role_idle(cx, role) {
+    if !state.returns_to_primary || !role_accepts_commands(cx, role) || !is_role_idle(cx, role) {
         return false;
     }
     let (view, resource) = (availability_group_view(cx, group), &cx.world.resources[group.resource]);
     let node = view.replica_node(view.primary());
     let is_online_there = resource.state == ResourceState::Online && view.owner_node() == node;
     let returns = !is_online_there && resource.wanted && !resource.held && !state.needs_forced_failover;
-    let may_own = view.owner_node() == node || super::drain::can_take_group(cx, role, node);
+    let may_own = view.owner_node() == node || super::drain::can_node_take_group(cx, role, node);
     cx.world.availability_group_mut(group.resource).returns_to_primary = false;
     if returns && may_own {
         bring_role_online_on(cx, role, node, MoveCause::Failback, Reason::PrimaryIsBack);
@@ -137,7 +138,7 @@ fn bring_role_online_on(
     }
     for resource in &cx.estate.groups[role].resources {
         if cx.world.resources[*resource].state == ResourceState::Failed {
-            cx.cancel_timer(*resource);
+            cx.cancel_resource_timer(*resource);
             cx.world.restarts.take(*resource);
         }
         cx.world.resources[*resource].parked = false;

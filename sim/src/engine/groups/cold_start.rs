@@ -15,7 +15,7 @@ use crate::world::{MoveCause, StartStage};
 pub(crate) fn begin_cold_start(cx: &mut StepContext<'_>) {
     let all = cx.world.groups.ids().collect();
     for group in ownership::sort_in_start_order(cx, all) {
-        reset_start_state(cx, group);
+        clear_pending_group_actions(cx, group);
         match reason_to_stay_offline(cx, group) {
             None if cx.estate.groups[group].core => start_core_group(cx, group),
             None => {
@@ -23,15 +23,15 @@ pub(crate) fn begin_cold_start(cx: &mut StepContext<'_>) {
                 start_order::enter_start_stage(cx, group, StartStage::Core);
             }
             Some(reason) => {
-                ensure_member_owner(cx, group);
+                ensure_owner_is_member(cx, group);
                 start_order::disable_auto_start(cx, group, reason);
             }
         }
     }
 }
 
-fn reset_start_state(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::dequeue_group(cx, group);
+fn clear_pending_group_actions(cx: &mut StepContext<'_>, group: GroupId) {
+    start_order::remove_from_start_queue(cx, group);
     cx.world.queue.cancel_all(|event| event == Event::HelpArrived(group));
     cx.world.blocked.take(group);
     cx.world.failbacks.take(group);
@@ -65,9 +65,9 @@ fn start_core_group(cx: &mut StepContext<'_>, group: GroupId) {
     match (is_owner_eligible, ownership::choose_next_owner(cx, group, MoveCause::NodeDown)) {
         (false, Some(to)) => {
             moves::transfer_ownership(cx, group, to, MoveCause::ColdStart, Reason::PlacedAtColdStart);
-            start_order::dequeue_group(cx, group);
+            start_order::remove_from_start_queue(cx, group);
         }
-        (false, None) if !cx.world.view.contains(owner) => failover::assign_offline_owner(cx, group),
+        (false, None) if !cx.world.view.contains(owner) => failover::assign_owner_but_stay_offline(cx, group),
         _ => attempts::attempt_group_online(cx, group, Reason::GroupComesOnline),
     }
 }
@@ -83,7 +83,7 @@ pub(super) fn place_group(cx: &mut StepContext<'_>, group: GroupId) {
         ColdPlacement::At(node) => place_group_on(cx, group, node),
         ColdPlacement::Anywhere => place_group_anywhere(cx, group),
         ColdPlacement::WaitFor(node) => {
-            ensure_member_owner(cx, group);
+            ensure_owner_is_member(cx, group);
             start_order::enter_start_stage(cx, group, StartStage::Owner(node));
         }
     }
@@ -101,23 +101,23 @@ pub(super) fn place_group_on(cx: &mut StepContext<'_>, group: GroupId, to: NodeI
 /// Places a group on the first node that may run it, in the order of preferred owners and then NodeIDs.
 pub(super) fn place_group_anywhere(cx: &mut StepContext<'_>, group: GroupId) {
     if ownership::is_blocked_by_anti_affinity(cx, group, MoveCause::ColdStart) {
-        return anti_affinity::block_on_remaining_node(cx, group);
+        return anti_affinity::keep_offline_on_remaining_node(cx, group);
     }
     match ownership::choose_next_owner(cx, group, MoveCause::ColdStart) {
         Some(to) => place_group_on(cx, group, to),
-        None => failover::assign_offline_owner(cx, group),
+        None => failover::assign_owner_but_stay_offline(cx, group),
     }
 }
 
 /// Gives a group to a cluster member if its owner is not one, because even an offline group has an owner
 /// (`wsfc:W-GRP-02`).
-fn ensure_member_owner(cx: &mut StepContext<'_>, group: GroupId) {
+fn ensure_owner_is_member(cx: &mut StepContext<'_>, group: GroupId) {
     if cx.world.view.contains(cx.world.groups[group].owner) {
         return;
     }
     let eligible = placement::eligible(cx.estate, cx.world, group);
     let first = eligible.iter().next().or(cx.world.view.iter().next());
     if let Some(to) = first {
-        moves::assign_without_starting(cx, group, to, MoveCause::ColdStart);
+        moves::assign_owner_without_starting(cx, group, to, MoveCause::ColdStart);
     }
 }

@@ -3,7 +3,7 @@
 
 use super::{attempts, failback, failover, moves, ownership, start_order};
 use crate::decisions::{placement, status};
-use crate::engine::context::{Notification, StepContext};
+use crate::engine::context::{LayerNotification, StepContext};
 use crate::history::record::{Object, RecordKind};
 use crate::model::assumptions::Assumption;
 use crate::model::ids::*;
@@ -13,12 +13,12 @@ use crate::model::verb::Verb;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Drain, GroupWorld, Machine, MoveCause, ResourceState, UndrainableGroup};
 
-fn record_refusal(cx: &mut StepContext<'_>, verb: Verb, node: NodeId, reason: Reason) {
+fn record_refused_node_command(cx: &mut StepContext<'_>, verb: Verb, node: NodeId, reason: Reason) {
     cx.record(Some(node), RecordKind::Refused { verb, object: Object::Node(node) }, reason);
 }
 
 /// Returns the reason why a node cannot be paused, drained or resumed, if any.
-fn refusal_reason(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
+fn node_command_refusal_reason(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
     match cx.world.nodes[node].cluster {
         ClusterService::Member if cx.world.view.contains(node) => None,
         ClusterService::Stopping(_) => Some(Reason::AlreadyStopping),
@@ -34,16 +34,16 @@ fn refusal_reason(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
 
 /// Pauses a node. It keeps its vote and its groups, but accepts no other groups.
 pub(crate) fn pause_node(cx: &mut StepContext<'_>, node: NodeId) {
-    if let Some(reason) = refusal_reason(cx, node) {
-        return record_refusal(cx, Verb::Pause, node, reason);
+    if let Some(reason) = node_command_refusal_reason(cx, node) {
+        return record_refused_node_command(cx, Verb::Pause, node, reason);
     }
     if cx.world.nodes[node].paused {
-        return record_refusal(cx, Verb::Pause, node, Reason::AlreadyInThatState);
+        return record_refused_node_command(cx, Verb::Pause, node, Reason::AlreadyInThatState);
     }
-    set_paused(cx, node, true, Reason::OperatorPauses);
+    set_node_paused(cx, node, true, Reason::OperatorPauses);
 }
 
-fn set_paused(cx: &mut StepContext<'_>, node: NodeId, paused: bool, reason: Reason) {
+fn set_node_paused(cx: &mut StepContext<'_>, node: NodeId, paused: bool, reason: Reason) {
     let from = cx.world.node_state(node);
     cx.world.nodes[node].paused = paused;
     let to = cx.world.node_state(node);
@@ -55,15 +55,15 @@ fn set_paused(cx: &mut StepContext<'_>, node: NodeId, paused: bool, reason: Reas
 /// Pauses a node and moves its groups away, high priorities first.
 pub(crate) fn drain_node(cx: &mut StepContext<'_>, node: NodeId, to: Option<NodeId>, force: bool) {
     if !cx.estate.cluster.windows.has_priorities() {
-        return record_refusal(cx, Verb::Drain, node, Reason::NotInThisRelease);
+        return record_refused_node_command(cx, Verb::Drain, node, Reason::NotInThisRelease);
     }
-    if let Some(reason) = refusal_reason(cx, node) {
-        return record_refusal(cx, Verb::Drain, node, reason);
+    if let Some(reason) = node_command_refusal_reason(cx, node) {
+        return record_refused_node_command(cx, Verb::Drain, node, reason);
     }
     if cx.world.drains.has(node) {
-        return record_refusal(cx, Verb::Drain, node, Reason::AlreadyInThatState);
+        return record_refused_node_command(cx, Verb::Drain, node, Reason::AlreadyInThatState);
     }
-    set_paused(cx, node, true, Reason::OperatorDrains);
+    set_node_paused(cx, node, true, Reason::OperatorDrains);
     let stuck = if force { UndrainableGroup::Forced } else { UndrainableGroup::Stays };
     begin_drain(cx, node, Drain { to, stuck, failed: false, told: false });
 }
@@ -79,7 +79,7 @@ pub(crate) fn evacuate_stopping_node(cx: &mut StepContext<'_>, node: NodeId) {
             attempts::attempt_group_offline(cx, group, Reason::NodeShutsDown);
         }
     }
-    leave_cluster_if_empty(cx, node);
+    leave_cluster_if_drained(cx, node);
 }
 
 fn begin_drain(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
@@ -104,7 +104,7 @@ pub(super) fn advance_all_drains(cx: &mut StepContext<'_>) -> bool {
     let mut advanced = false;
     for node in nodes {
         advanced |= advance_drain(cx, node);
-        leave_cluster_if_empty(cx, node);
+        leave_cluster_if_drained(cx, node);
     }
     advanced
 }
@@ -123,7 +123,7 @@ fn advance_drain(cx: &mut StepContext<'_>, node: NodeId) -> bool {
             continue;
         }
         if start_order::waits_for_higher_priority(cx, group) {
-            record_priority_wait(cx, node, drain);
+            record_wait_for_higher_priority(cx, node, drain);
             continue;
         }
         cx.world.groups[group].queued = false;
@@ -146,7 +146,7 @@ pub(crate) fn abort_drain(cx: &mut StepContext<'_>, node: NodeId) {
 
 /// Records, once per drain, that groups of lower priority wait for those of higher priority
 /// (`wsfc:W-START-01`).
-fn record_priority_wait(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
+fn record_wait_for_higher_priority(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
     if !drain.told {
         cx.note_assumption(Assumption::PriorityRelease);
         cx.record(Some(node), RecordKind::LowerPrioritiesWait, Reason::WaitsForPriority);
@@ -157,8 +157,8 @@ fn record_priority_wait(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
 fn move_group_off_node(cx: &mut StepContext<'_>, group: GroupId, drain: Drain) {
     let node = cx.world.groups[group].owner;
     let target = match drain.to {
-        _ if ownership::is_locked_or_vetoed(cx, group) && drain.stuck == UndrainableGroup::Stays => None,
-        Some(to) => can_take_group(cx, group, to).then_some(to),
+        _ if ownership::is_move_locked_or_vetoed(cx, group) && drain.stuck == UndrainableGroup::Stays => None,
+        Some(to) => can_node_take_group(cx, group, to).then_some(to),
         None => ownership::choose_next_owner(cx, group, MoveCause::Drain),
     };
     let reason = drain_reason(cx, node);
@@ -175,10 +175,10 @@ fn move_group_off_node(cx: &mut StepContext<'_>, group: GroupId, drain: Drain) {
 }
 
 /// Returns whether a node other than the current owner could bring a group online now.
-pub(super) fn can_take_group(cx: &StepContext<'_>, group: GroupId, to: NodeId) -> bool {
+pub(super) fn can_node_take_group(cx: &StepContext<'_>, group: GroupId, to: NodeId) -> bool {
     to != cx.world.groups[group].owner
         && placement::eligible(cx.estate, cx.world, group).contains(to)
-        && !placement::forbidden(cx.estate, cx.world, group, to)
+        && !placement::is_forbidden_by_anti_affinity(cx.estate, cx.world, group, to)
 }
 
 /// Marks a drain as failed, because a group cannot leave the node (`wsfc:W-DRAIN-02`).
@@ -196,15 +196,17 @@ pub(super) fn on_move_failed(cx: &mut StepContext<'_>, group: GroupId) {
 
 /// Returns the reason why a drain cannot move a group.
 fn move_failure_reason(cx: &StepContext<'_>, group: GroupId, drain: Drain) -> Reason {
-    let refuses = drain.stuck == UndrainableGroup::Stays && ownership::is_locked_or_vetoed(cx, group);
+    let refuses = drain.stuck == UndrainableGroup::Stays && ownership::is_move_locked_or_vetoed(cx, group);
     match drain.to {
         _ if refuses && ownership::has_move_veto(cx, group) => {
             Reason::Vetoed { targeted: drain.to.is_some() }
         }
         _ if refuses => Reason::HasLockedResource,
-        Some(to) if placement::forbidden(cx.estate, cx.world, group, to) => Reason::AntiAffinity,
+        Some(to) if placement::is_forbidden_by_anti_affinity(cx.estate, cx.world, group, to) => {
+            Reason::AntiAffinity
+        }
         Some(_) => Reason::TargetNotEligible,
-        None => placement::reason_for_no_target(cx.estate, cx.world, group),
+        None => placement::reason_for_no_candidate(cx.estate, cx.world, group),
     }
 }
 
@@ -222,13 +224,13 @@ pub(super) fn is_drain_forced(cx: &StepContext<'_>, node: NodeId) -> bool {
 }
 
 /// Gives a stopped group to another member that cannot bring it online, as `-ForceDrain` does.
-pub(super) fn force_move_offline(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
+pub(super) fn move_group_leaving_it_offline(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     let from = cx.world.groups[group].owner;
     let mut others = cx.world.working_members();
     others.remove(from);
     let to = if others.contains(to) { Some(to) } else { others.iter().next() };
     let Some(to) = to else { return attempts::attempt_group_online(cx, group, Reason::TargetGone) };
-    moves::assign_without_starting(cx, group, to, MoveCause::Drain);
+    moves::assign_owner_without_starting(cx, group, to, MoveCause::Drain);
     cx.world.groups[group].drained_from = Some(from);
 }
 
@@ -245,14 +247,14 @@ fn finish_drain_if_done(cx: &mut StepContext<'_>, node: NodeId) {
 
 /// Resumes a paused node, and fails the drained groups back if that is requested.
 pub(crate) fn resume_node(cx: &mut StepContext<'_>, node: NodeId, asked: Option<ResumeFailback>) {
-    if let Some(reason) = refusal_reason(cx, node) {
-        return record_refusal(cx, Verb::Resume, node, reason);
+    if let Some(reason) = node_command_refusal_reason(cx, node) {
+        return record_refused_node_command(cx, Verb::Resume, node, reason);
     }
     if !cx.world.nodes[node].paused {
-        return record_refusal(cx, Verb::Resume, node, Reason::NotPaused);
+        return record_refused_node_command(cx, Verb::Resume, node, Reason::NotPaused);
     }
     cx.world.drains.take(node);
-    set_paused(cx, node, false, Reason::OperatorResumes);
+    set_node_paused(cx, node, false, Reason::OperatorResumes);
     cx.set_node_status(node, NodeStatus::Normal, Reason::OperatorResumes);
     let drained = cx.world.groups.ids().filter(|group| cx.world.groups[*group].drained_from == Some(node));
     let drained: Vec<GroupId> = drained.collect();
@@ -261,11 +263,11 @@ pub(crate) fn resume_node(cx: &mut StepContext<'_>, node: NodeId, asked: Option<
         state.queued &= state.owner != node;
         state.drained_from = state.drained_from.filter(|from| *from != node);
     }
-    failover::start_stranded_groups(cx);
-    ownership::start_after_resume(cx, node);
+    failover::start_groups_awaiting_eligible_node(cx);
+    ownership::start_resources_after_resume(cx, node);
     match asked.unwrap_or_else(|| default_failback_mode(cx)) {
         ResumeFailback::No => {}
-        ResumeFailback::Immediate => failback::queue_drained_groups(cx, node, &drained),
+        ResumeFailback::Immediate => failback::queue_failback_of_drained_groups(cx, node, &drained),
         ResumeFailback::Policy => failback::on_node_up(cx, node),
     }
 }
@@ -282,7 +284,7 @@ pub(crate) fn on_shutdown_timeout_expired(cx: &mut StepContext<'_>, node: NodeId
 }
 
 /// Lets a stopping node leave the cluster once nothing on it is running, pending or still to be moved.
-pub(crate) fn leave_cluster_if_empty(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn leave_cluster_if_drained(cx: &mut StepContext<'_>, node: NodeId) {
     if !matches!(cx.world.nodes[node].cluster, ClusterService::Stopping(_)) {
         return;
     }
@@ -303,5 +305,5 @@ fn finish_evacuation(cx: &mut StepContext<'_>, node: NodeId) {
             if cx.world.nodes[node].paused { NodeStatus::DrainCompleted } else { NodeStatus::Normal };
         cx.world.nodes[node].status = status;
     }
-    cx.notify_upper_layers(Notification::NodeEmpty(node));
+    cx.notify_upper_layers(LayerNotification::StoppingNodeEmptied(node));
 }

@@ -24,7 +24,7 @@ fn failback_window(cx: &StepContext<'_>, group: GroupId) -> Option<FailbackWindo
 /// there are none, and failback does nothing (`wsfc:W-FB-01`).
 fn more_preferred_owners<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [NodeId] {
     // Once SQL Server has set the preferred owners, the primary is first, so nothing fails back (`ag:AG-15`).
-    if !owners::has_stated_preferred_owners(cx.estate, cx.world, group) {
+    if !owners::keeps_configured_preferred_owners(cx.estate, cx.world, group) {
         return &[];
     }
     let preferred = &cx.estate.groups[group].preferred_owners;
@@ -37,13 +37,13 @@ fn more_preferred_owners<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [NodeI
 pub(super) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
     for group in cx.world.groups.ids() {
         if failback_window(cx, group).is_some() && more_preferred_owners(cx, group).contains(&node) {
-            queue_if_window_open(cx, group);
+            queue_failback_if_window_open(cx, group);
         }
     }
 }
 
 /// Queues a group's failback if its window is open, and schedules the window's next opening.
-fn queue_if_window_open(cx: &mut StepContext<'_>, group: GroupId) {
+fn queue_failback_if_window_open(cx: &mut StepContext<'_>, group: GroupId) {
     let Some(window) = failback_window(cx, group) else { return };
     if is_window_open(cx, window) {
         cx.world.failbacks.set(group, Failback::Policy);
@@ -89,7 +89,7 @@ fn is_window_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> bool {
 
 /// Handles the opening of a failback window: the group returns to a more preferred owner that is up.
 pub(crate) fn on_window_opened(cx: &mut StepContext<'_>, group: GroupId) {
-    queue_if_window_open(cx, group);
+    queue_failback_if_window_open(cx, group);
 }
 
 /// Schedules the first opening of each group's failback window.
@@ -98,19 +98,19 @@ pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
 }
 
 /// Sets the cluster's local time of day, and re-evaluates the failback windows.
-pub(crate) fn set_clock(cx: &mut StepContext<'_>, time_of_day: Millis) {
+pub(crate) fn set_local_time_of_day(cx: &mut StepContext<'_>, time_of_day: Millis) {
     cx.world.clock = Millis((time_of_day.0 + DAY.0 - cx.world.now.0 % DAY.0) % DAY.0);
     cx.record(None, RecordKind::ClockSet { time_of_day }, Reason::Script);
     for group in cx.world.groups.ids() {
         match failback_window(cx, group) {
-            Some(FailbackWindow::Hours { .. }) => queue_if_window_open(cx, group),
+            Some(FailbackWindow::Hours { .. }) => queue_failback_if_window_open(cx, group),
             Some(FailbackWindow::Always) | None => {}
         }
     }
 }
 
 /// Queues the immediate return of the groups that were drained from a node (`wsfc:W-DRAIN-03`).
-pub(super) fn queue_drained_groups(cx: &mut StepContext<'_>, node: NodeId, drained: &[GroupId]) {
+pub(super) fn queue_failback_of_drained_groups(cx: &mut StepContext<'_>, node: NodeId, drained: &[GroupId]) {
     for group in drained {
         if cx.world.groups[*group].owner != node {
             cx.world.failbacks.set(*group, Failback::To(node));
@@ -136,7 +136,7 @@ pub(super) fn begin_queued_failbacks(cx: &mut StepContext<'_>) -> bool {
 
 fn begin_failback(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let target = match cx.world.failbacks.take(group) {
-        Some(Failback::To(node)) => Some(node).filter(|node| drain::can_take_group(cx, group, *node)),
+        Some(Failback::To(node)) => Some(node).filter(|node| drain::can_node_take_group(cx, group, *node)),
         Some(Failback::Policy) => {
             failback_window(cx, group).and_then(|window| failback_target(cx, group, window))
         }
@@ -150,7 +150,9 @@ fn begin_failback(cx: &mut StepContext<'_>, group: GroupId) -> bool {
 
 /// Returns the highest-ranked preferred owner that can take a group back, if the failback window is open.
 fn failback_target(cx: &mut StepContext<'_>, group: GroupId, window: FailbackWindow) -> Option<NodeId> {
-    let best =
-        more_preferred_owners(cx, group).iter().copied().find(|node| drain::can_take_group(cx, group, *node));
+    let best = more_preferred_owners(cx, group)
+        .iter()
+        .copied()
+        .find(|node| drain::can_node_take_group(cx, group, *node));
     best.filter(|_| is_window_open(cx, window))
 }

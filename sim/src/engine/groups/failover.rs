@@ -27,12 +27,14 @@ pub(crate) fn assign_new_owner(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.groups[group].moving = None;
     let awaits_placement = cx.world.waiting.get(group).is_some_and(|wait| wait.stage < StartStage::Sets);
     match ownership::choose_next_owner(cx, group, MoveCause::NodeDown) {
-        Some(to) if awaits_placement => moves::assign_without_starting(cx, group, to, MoveCause::NodeDown),
+        Some(to) if awaits_placement => {
+            moves::assign_owner_without_starting(cx, group, to, MoveCause::NodeDown);
+        }
         Some(to) => fail_over_to(cx, group, to),
         None if ownership::is_blocked_by_anti_affinity(cx, group, MoveCause::NodeDown) => {
-            anti_affinity::block_on_remaining_node(cx, group);
+            anti_affinity::keep_offline_on_remaining_node(cx, group);
         }
-        None => assign_offline_owner(cx, group),
+        None => assign_owner_but_stay_offline(cx, group),
     }
 }
 
@@ -42,19 +44,19 @@ fn fail_over_to(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     moves::transfer_ownership(cx, group, to, MoveCause::NodeDown, Reason::OwnerLeft);
     if cx.estate.groups[group].priority == Priority::NoAutoStart {
         start_order::disable_auto_start(cx, group, Reason::AutoStartOff);
-    } else if !cx.estate.groups[group].core && needs_administrator(cx, group) {
+    } else if !cx.estate.groups[group].core && failover_needs_administrator(cx, group) {
         start_order::disable_auto_start(cx, group, Reason::NotCovered);
     }
 }
 
 /// Draws whether a failover needs an administrator (`coverage` in the estate's rates), and if so schedules
 /// the administrator's action.
-fn needs_administrator(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+fn failover_needs_administrator(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let rates = &cx.estate.rates;
     if cx.world.queue.has(|event| event == Event::HelpArrived(group)) {
         return true;
     }
-    let covered = cx.draw_success(group, ChoicePoint::Failover, rates.coverage);
+    let covered = cx.draw_whether_succeeds(group, ChoicePoint::Failover, rates.coverage);
     if !covered {
         let wait = cx.draw_duration_for_role(group, ChoicePoint::ManualRestart, rates.manual_restart);
         cx.schedule_after(wait, Event::HelpArrived(group));
@@ -63,19 +65,19 @@ fn needs_administrator(cx: &mut StepContext<'_>, group: GroupId) -> bool {
 }
 
 /// Gives a group that no remaining node may run to one of them, where it stays offline (`wsfc:W-PLC-07`).
-pub(super) fn assign_offline_owner(cx: &mut StepContext<'_>, group: GroupId) {
+pub(super) fn assign_owner_but_stay_offline(cx: &mut StepContext<'_>, group: GroupId) {
     cx.note_assumption(Assumption::DeadOwnerGroup);
-    start_order::dequeue_group(cx, group);
+    start_order::remove_from_start_queue(cx, group);
     let from = cx.world.groups[group].owner;
     cx.record(Some(from), RecordKind::NowhereToGo { group }, Reason::NoEligibleNode);
     if let Some(to) = cx.world.view.intersection(cx.world.alive()).iter().next() {
-        moves::assign_without_starting(cx, group, to, MoveCause::NodeDown);
+        moves::assign_owner_without_starting(cx, group, to, MoveCause::NodeDown);
     }
 }
 
 /// Starts the groups that had no eligible node, after a node has joined or was resumed.
-pub(crate) fn start_stranded_groups(cx: &mut StepContext<'_>) {
-    let stranded = cx.world.groups.ids().filter(|group| is_stranded(cx, *group)).collect();
+pub(crate) fn start_groups_awaiting_eligible_node(cx: &mut StepContext<'_>) {
+    let stranded = cx.world.groups.ids().filter(|group| awaits_eligible_node(cx, *group)).collect();
     for group in ownership::sort_in_start_order(cx, stranded) {
         let owner = cx.world.groups[group].owner;
         if placement::eligible(cx.estate, cx.world, group).contains(owner) {
@@ -87,7 +89,7 @@ pub(crate) fn start_stranded_groups(cx: &mut StepContext<'_>) {
 }
 
 /// Returns whether a group is meant to be online, but is offline on an owner that could not run it.
-fn is_stranded(cx: &StepContext<'_>, group: GroupId) -> bool {
+fn awaits_eligible_node(cx: &StepContext<'_>, group: GroupId) -> bool {
     let state = &cx.world.groups[group];
     let members = || cx.estate.groups[group].resources.iter().map(|resource| &cx.world.resources[*resource]);
     let is_idle = state.moving.is_none()
@@ -114,8 +116,8 @@ pub(crate) fn fail_over_group(cx: &mut StepContext<'_>, resource: ResourceId) {
             RecordKind::FailoverRefused { group, count, limit },
             Reason::BudgetSpent { limit },
         );
-        restart::leave_failed(cx, resource, Reason::BudgetSpent { limit });
-        return handle_healthy_resources(cx, group, resource);
+        restart::leave_resource_failed(cx, resource, Reason::BudgetSpent { limit });
+        return keep_or_stop_healthy_resources(cx, group, resource);
     }
     match ownership::choose_next_owner(cx, group, MoveCause::ResourceFailure) {
         Some(to) => moves::begin_move(cx, group, to, MoveCause::ResourceFailure, Reason::ResourceGaveUp),
@@ -124,16 +126,17 @@ pub(crate) fn fail_over_group(cx: &mut StepContext<'_>, resource: ResourceId) {
         }
         None => {
             cx.record(Some(owner), RecordKind::NowhereToGo { group }, Reason::NoEligibleNode);
-            restart::leave_failed(cx, resource, Reason::NoEligibleNode);
-            handle_healthy_resources(cx, group, resource);
+            restart::leave_resource_failed(cx, resource, Reason::NoEligibleNode);
+            keep_or_stop_healthy_resources(cx, group, resource);
         }
     }
 }
 
-/// Counts a group's failovers that currently count toward its failover threshold. An assumption is noted only
-/// if it changes whether the threshold is reached.
+/// Counts a group's failovers that currently count toward its failover threshold. Windows does not document
+/// which ones count, and the assumption about that is reported only if it changes whether the threshold is
+/// reached.
 fn count_recent_failovers(cx: &mut StepContext<'_>, group: GroupId, limit: u32) -> u32 {
-    cx.note_history_used(cx.world.failovers.has(group));
+    cx.note_dependence_on_past_failures(cx.world.failovers.has(group));
     let period = cx.estate.groups[group].failover_period;
     let now = cx.world.now;
     let Some(failovers) = cx.world.failovers.get_mut(group) else { return 0 };
@@ -141,7 +144,7 @@ fn count_recent_failovers(cx: &mut StepContext<'_>, group: GroupId, limit: u32) 
     let (failures, lost) = (within(MoveCause::ResourceFailure), within(MoveCause::NodeDown));
     let moved = within(MoveCause::Operator) + within(MoveCause::Drain);
     let failed_back = within(MoveCause::Failback);
-    let chained = failovers.chained(now, period);
+    let chained = failovers.count_consecutive(now, period);
     let assumptions = &cx.estate.assumptions;
     let optional_counts = [
         (Assumption::CountNodeDown, lost),
@@ -169,7 +172,7 @@ fn count_recent_failovers(cx: &mut StepContext<'_>, group: GroupId, limit: u32) 
 /// Handles the healthy resources of a group that cannot fail over. An assumption decides whether they stay
 /// online (`wsfc:W-FO-07`). If two groups compete for the same service, Microsoft documents that the group
 /// goes down (`ssis:D-03`).
-fn handle_healthy_resources(cx: &mut StepContext<'_>, group: GroupId, failed: ResourceId) {
+fn keep_or_stop_healthy_resources(cx: &mut StepContext<'_>, group: GroupId, failed: ResourceId) {
     let others: Vec<ResourceId> = cx.estate.groups[group]
         .resources
         .iter()
@@ -178,7 +181,7 @@ fn handle_healthy_resources(cx: &mut StepContext<'_>, group: GroupId, failed: Re
             *resource != failed && cx.world.resources[*resource].state == ResourceState::Online
         })
         .collect();
-    let collides = competes_for_service(cx, failed);
+    let collides = is_service_held_by_other_resource(cx, failed);
     if others.is_empty() || (!collides && cx.assumption_is(Assumption::ThresholdExceededOthers, "keep")) {
         return;
     }
@@ -189,7 +192,7 @@ fn handle_healthy_resources(cx: &mut StepContext<'_>, group: GroupId, failed: Re
     offline::take_resources_offline(cx, group, &others, reason);
 }
 
-fn competes_for_service(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn is_service_held_by_other_resource(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let service = cx.estate.service_of(resource, cx.world.owner_of(cx.estate, resource));
     let running = service.and_then(|service| cx.world.services[service]);
     running.and_then(|running| running.by).is_some_and(|other| other != resource)

@@ -11,9 +11,9 @@ use crate::world::{GroupState, ResourceState, StartStage, World};
 
 /// Marks the group sets that are already running at the start of a scenario as ready, without their startup
 /// delay.
-pub(crate) fn mark_initially_ready(estate: &Estate, world: &mut World) {
+pub(crate) fn mark_running_sets_ready(estate: &Estate, world: &mut World) {
     for (set, info) in estate.group_sets.pairs() {
-        let reached = has_reached_startup_setting(estate, world, info);
+        let reached = has_enough_started_groups(estate, world, info);
         world.group_sets[set].reached = reached;
         world.group_sets[set].ready = reached;
     }
@@ -24,7 +24,7 @@ pub(crate) fn mark_initially_ready(estate: &Estate, world: &mut World) {
 pub(super) fn update_group_set_readiness(cx: &mut StepContext<'_>) {
     for set in cx.estate.group_sets.ids() {
         let info = &cx.estate.group_sets[set];
-        let reached = has_reached_startup_setting(cx.estate, cx.world, info);
+        let reached = has_enough_started_groups(cx.estate, cx.world, info);
         if reached == cx.world.group_sets[set].reached {
             continue;
         }
@@ -44,7 +44,7 @@ pub(crate) fn on_group_set_ready(cx: &mut StepContext<'_>, set: GroupSetId) {
     cx.world.group_sets[set].timer = None;
 }
 
-fn has_reached_startup_setting(estate: &Estate, world: &World, set: &GroupSet) -> bool {
+fn has_enough_started_groups(estate: &Estate, world: &World, set: &GroupSet) -> bool {
     let reached = |group: &&GroupId| {
         let begun = |resource: &ResourceId| {
             matches!(world.resources[*resource].state, ResourceState::Online | ResourceState::OnlinePending)
@@ -62,20 +62,20 @@ fn has_reached_startup_setting(estate: &Estate, world: &World, set: &GroupSet) -
     set.groups.iter().filter(reached).count() >= set.startup_count
 }
 
-fn provider_sets<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [GroupSetId] {
+fn prerequisite_sets<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [GroupSetId] {
     cx.estate.groups[group].set.map_or(&[], |set| &cx.estate.group_sets[set].providers)
 }
 
 /// Returns whether every group set that a group's own set depends on is ready.
-pub(crate) fn are_provider_sets_ready(cx: &StepContext<'_>, group: GroupId) -> bool {
-    provider_sets(cx, group).iter().all(|set| cx.world.group_sets[*set].ready)
+pub(crate) fn are_prerequisite_sets_ready(cx: &StepContext<'_>, group: GroupId) -> bool {
+    prerequisite_sets(cx, group).iter().all(|set| cx.world.group_sets[*set].ready)
 }
 
 /// Starts the groups of the group sets that a group's own set depends on, which in turn start theirs. Returns
 /// whether one started.
-pub(super) fn start_provider_sets(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+pub(super) fn start_prerequisite_sets(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let mut started = false;
-    for set in provider_sets(cx, group) {
+    for set in prerequisite_sets(cx, group) {
         for provider in &cx.estate.group_sets[*set].groups {
             let is_idle_offline = ownership::has_group_settled(cx, *provider)
                 && !cx.world.waiting.has(*provider)

@@ -18,13 +18,13 @@ use crate::model::ids::NodeId;
 /// Handles a node that has joined the cluster or was resumed: groups that had no eligible node may start on
 /// it, and others fail back to it.
 pub(crate) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
-    failover::start_stranded_groups(cx);
+    failover::start_groups_awaiting_eligible_node(cx);
     failback::on_node_up(cx, node);
 }
 
 /// Continues whatever the current simulation step has unblocked: waiting groups, drains and failbacks.
 /// Returns whether anything progressed.
-pub(crate) fn advance_groups(cx: &mut StepContext<'_>) -> bool {
+pub(crate) fn continue_pending_group_actions(cx: &mut StepContext<'_>) -> bool {
     let requested = availability::advance_availability_groups(cx);
     group_sets::update_group_set_readiness(cx);
     let started = start_order::advance_waiting_groups(cx);

@@ -10,7 +10,7 @@ use crate::model::ids::*;
 use crate::model::time::Millis;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
-use crate::world::{ClusterService, MoveCause, Moving, ResourceState, StartStage};
+use crate::world::{ClusterService, GroupMoveInProgress, MoveCause, ResourceState, StartStage};
 
 /// Starts to move a group by taking its resources offline, dependents first. The node `to` takes over
 /// afterwards.
@@ -22,7 +22,7 @@ pub(crate) fn begin_move(
     reason: Reason,
 ) {
     let owner = cx.world.groups[group].owner;
-    cx.world.groups[group].moving = Some(Moving { to, cause });
+    cx.world.groups[group].moving = Some(GroupMoveInProgress { to, cause });
     cx.world.groups[group].queued = false;
     cx.world.failbacks.take(group);
     cx.record(Some(owner), RecordKind::MoveStarted { group, to, cause }, reason);
@@ -39,10 +39,10 @@ pub(crate) fn on_group_down(cx: &mut StepContext<'_>, group: GroupId) {
         }
         None => {}
     }
-    drain::leave_cluster_if_empty(cx, owner);
+    drain::leave_cluster_if_drained(cx, owner);
 }
 
-fn complete_move(cx: &mut StepContext<'_>, group: GroupId, moving: Moving) {
+fn complete_move(cx: &mut StepContext<'_>, group: GroupId, moving: GroupMoveInProgress) {
     let from = cx.world.groups[group].owner;
     let eligible = placement::eligible(cx.estate, cx.world, group);
     let reason = match moving.cause {
@@ -67,7 +67,9 @@ fn complete_move(cx: &mut StepContext<'_>, group: GroupId, moving: Moving) {
     };
     match elsewhere {
         Some(to) => transfer_ownership(cx, group, to, moving.cause, reason),
-        None if drain::is_drain_forced(cx, from) => drain::force_move_offline(cx, group, moving.to),
+        None if drain::is_drain_forced(cx, from) => {
+            drain::move_group_leaving_it_offline(cx, group, moving.to);
+        }
         None => roll_back_move(cx, group, moving.to),
     }
 }
@@ -96,7 +98,7 @@ pub(super) fn transfer_ownership(
     cx.world.groups[group].owner = to;
     cx.world.failovers.entry(group).record(now, cause, cx.estate.groups[group].failover_period);
     for resource in &cx.estate.groups[group].resources {
-        reset_on_new_owner(cx, *resource);
+        clear_failure_state_after_move(cx, *resource);
     }
     cx.record(Some(to), RecordKind::GroupMoved { group, from, to, cause }, reason);
     update_after_owner_change(cx, group, from, cause);
@@ -104,7 +106,7 @@ pub(super) fn transfer_ownership(
     cx.schedule_after(Millis::ZERO, Event::GroupArrived(group));
 }
 
-fn reset_on_new_owner(cx: &mut StepContext<'_>, resource: ResourceId) {
+fn clear_failure_state_after_move(cx: &mut StepContext<'_>, resource: ResourceId) {
     if cx.world.restarts.has(resource) && cx.assumption_is(Assumption::ResetRestartCountOnMove, "true") {
         cx.world.restarts.take(resource);
     }
@@ -119,7 +121,8 @@ fn reset_on_new_owner(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
 }
 
-/// Updates a group's default owner, drain origin and start order after its owner has changed.
+/// After a group's owner has changed, updates its DefaultOwner, the node that it was drained from, and its
+/// place in the queue of starting groups.
 fn update_after_owner_change(cx: &mut StepContext<'_>, group: GroupId, from: NodeId, cause: MoveCause) {
     cx.world.blocked.take(group);
     let state = &mut cx.world.groups[group];
@@ -134,7 +137,7 @@ fn update_after_owner_change(cx: &mut StepContext<'_>, group: GroupId, from: Nod
         }
         MoveCause::Drain if cx.world.nodes[from].paused => state.drained_from = Some(from),
         MoveCause::NodeDown | MoveCause::ColdStart => {
-            start_order::enter_start_stage(cx, group, StartStage::Sets)
+            start_order::enter_start_stage(cx, group, StartStage::Sets);
         }
         MoveCause::Drain | MoveCause::Failback | MoveCause::ResourceFailure | MoveCause::WitnessFailure => {}
     }
@@ -142,7 +145,7 @@ fn update_after_owner_change(cx: &mut StepContext<'_>, group: GroupId, from: Nod
 }
 
 /// Gives a group a new owner without bringing it online (`wsfc:W-PLC-07`).
-pub(super) fn assign_without_starting(
+pub(super) fn assign_owner_without_starting(
     cx: &mut StepContext<'_>,
     group: GroupId,
     to: NodeId,
@@ -154,7 +157,7 @@ pub(super) fn assign_without_starting(
     cx.record(Some(to), RecordKind::GroupMoved { group, from, to, cause }, Reason::OwnedOffline);
 }
 
-pub(crate) fn on_group_arrived(cx: &mut StepContext<'_>, group: GroupId) {
+pub(crate) fn on_group_reached_new_owner(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.groups[group].arriving = false;
     if !cx.world.waiting.has(group) {
         attempts::attempt_group_online(cx, group, Reason::GroupComesOnline);

@@ -68,13 +68,13 @@ pub(crate) fn has_move_veto(cx: &StepContext<'_>, group: GroupId) -> bool {
 
 /// Returns whether a drain cannot move a group, because one of its resources is locked or vetoes the move
 /// (`wsfc:W-RES-13`, `W-MOVE-03`).
-pub(super) fn is_locked_or_vetoed(cx: &StepContext<'_>, group: GroupId) -> bool {
+pub(super) fn is_move_locked_or_vetoed(cx: &StepContext<'_>, group: GroupId) -> bool {
     let locked = |resource: &ResourceId| cx.estate.resources[*resource].locked;
     has_move_veto(cx, group) || cx.estate.groups[group].resources.iter().any(locked)
 }
 
 /// Starts the resources that could not come online while a node was paused (`wsfc:W-NODE-06`).
-pub(super) fn start_after_resume(cx: &mut StepContext<'_>, node: NodeId) {
+pub(super) fn start_resources_after_resume(cx: &mut StepContext<'_>, node: NodeId) {
     for group in cx.world.groups_of(NodeSet::of(node)) {
         if has_group_settled(cx, group) {
             online::start_group_resources(cx, group, Reason::ProvidersOnline);

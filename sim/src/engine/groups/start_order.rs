@@ -12,14 +12,14 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{GroupState, StartStage, StartWait};
 
-/// Queues a group to come online, beginning at the given stage of the start order.
+/// Queues a group to come online, beginning with the wait that `stage` names, such as for the core group.
 pub(crate) fn enter_start_stage(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
-    dequeue_group(cx, group);
+    remove_from_start_queue(cx, group);
     cx.world.waiting.set(group, StartWait { stage, told: false, timer: None, over: false });
 }
 
 /// Removes a group from the start queue, and cancels its timeout.
-pub(crate) fn dequeue_group(cx: &mut StepContext<'_>, group: GroupId) {
+pub(crate) fn remove_from_start_queue(cx: &mut StepContext<'_>, group: GroupId) {
     if let Some(timer) = cx.world.waiting.take(group).and_then(|wait| wait.timer) {
         cx.world.queue.cancel(timer);
     }
@@ -27,7 +27,7 @@ pub(crate) fn dequeue_group(cx: &mut StepContext<'_>, group: GroupId) {
 
 /// Keeps a group offline until an administrator brings it online.
 pub(super) fn disable_auto_start(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
-    dequeue_group(cx, group);
+    remove_from_start_queue(cx, group);
     for resource in &cx.estate.groups[group].resources {
         cx.world.resources[*resource].held = true;
     }
@@ -42,15 +42,15 @@ pub(crate) fn enable_auto_start(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-pub(crate) fn on_group_wait_over(cx: &mut StepContext<'_>, group: GroupId) {
+pub(crate) fn on_start_wait_expired(cx: &mut StepContext<'_>, group: GroupId) {
     if let Some(wait) = cx.world.waiting.get_mut(group) {
         wait.over = true;
         wait.timer = None;
     }
 }
 
-/// Advances every waiting group through the stages of the start order that it can pass. Returns whether one
-/// advanced.
+/// Advances every group that waits to start past the conditions that it now meets, such as the core group
+/// being online. Returns whether one advanced.
 pub(super) fn advance_waiting_groups(cx: &mut StepContext<'_>) -> bool {
     if cx.world.waiting.is_empty() {
         return false;
@@ -61,7 +61,7 @@ pub(super) fn advance_waiting_groups(cx: &mut StepContext<'_>) -> bool {
     };
     let waiting: Vec<GroupId> = cx.world.waiting.ids().filter(ready).collect();
     if cx.world.view.is_empty() {
-        waiting.iter().for_each(|group| dequeue_group(cx, *group));
+        waiting.iter().for_each(|group| remove_from_start_queue(cx, *group));
         return false;
     }
     let mut advanced = false;
@@ -77,30 +77,30 @@ fn advance_waiting_group(cx: &mut StepContext<'_>, group: GroupId) -> bool {
         && !cx.world.groups[group].arriving
         && (wait.stage < StartStage::Sets || ownership::is_owner_running(cx, group))
     {
-        if !wait.over && !is_stage_satisfied(cx, group, wait.stage) {
+        if !wait.over && !is_start_stage_satisfied(cx, group, wait.stage) {
             if !wait.told {
-                begin_stage_wait(cx, group, wait.stage);
-                advanced |= wait.stage == StartStage::Sets && group_sets::start_provider_sets(cx, group);
+                begin_waiting_at_start_stage(cx, group, wait.stage);
+                advanced |= wait.stage == StartStage::Sets && group_sets::start_prerequisite_sets(cx, group);
             }
             return advanced;
         }
         advanced = true;
-        complete_stage(cx, group, wait);
+        complete_start_stage(cx, group, wait);
     }
     advanced
 }
 
-fn is_stage_satisfied(cx: &StepContext<'_>, group: GroupId, stage: StartStage) -> bool {
+fn is_start_stage_satisfied(cx: &StepContext<'_>, group: GroupId, stage: StartStage) -> bool {
     match stage {
         StartStage::Core => cold_start::has_core_group_settled(cx),
         StartStage::Owner(node) => placement::eligible(cx.estate, cx.world, group).contains(node),
-        StartStage::Sets => group_sets::are_provider_sets_ready(cx, group),
+        StartStage::Sets => group_sets::are_prerequisite_sets_ready(cx, group),
         StartStage::Priority => !waits_for_higher_priority(cx, group),
         StartStage::Delay => cx.estate.groups[group].group_start_delay == Millis::ZERO,
     }
 }
 
-fn complete_stage(cx: &mut StepContext<'_>, group: GroupId, wait: StartWait) {
+fn complete_start_stage(cx: &mut StepContext<'_>, group: GroupId, wait: StartWait) {
     match wait.stage {
         StartStage::Core => cold_start::place_group(cx, group),
         StartStage::Owner(_) if wait.over => cold_start::place_group_anywhere(cx, group),
@@ -108,14 +108,15 @@ fn complete_stage(cx: &mut StepContext<'_>, group: GroupId, wait: StartWait) {
         StartStage::Sets => enter_start_stage(cx, group, StartStage::Priority),
         StartStage::Priority => enter_start_stage(cx, group, StartStage::Delay),
         StartStage::Delay => {
-            dequeue_group(cx, group);
+            remove_from_start_queue(cx, group);
             attempts::attempt_group_online(cx, group, Reason::GroupComesOnline);
         }
     }
 }
 
-/// Records that a group waits at a stage of the start order, and schedules the stage's timeout.
-fn begin_stage_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
+/// Records that a group must wait before it starts, for example for the core group or a higher priority, and
+/// schedules the timeout of that wait.
+fn begin_waiting_at_start_stage(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
     let owner = cx.world.groups[group].owner;
     let cluster = &cx.estate.cluster;
     let (reason, timeout) = match stage {

@@ -85,7 +85,7 @@ pub(super) fn terminate_cluster_service(
     nodes::cancel_timers_on(cx, node);
     regroup::end_membership(cx, node, cause);
     for observer in heard_by.iter() {
-        heartbeats::notice_stopped_peer(cx, observer, node, reason_for_peers);
+        heartbeats::mark_stopped_peer_unreachable(cx, observer, node, reason_for_peers);
     }
     if was_member {
         heartbeats::on_node_silent(cx, node, NodeSet::EMPTY);

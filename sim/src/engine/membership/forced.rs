@@ -40,7 +40,7 @@ fn promote_second_cluster(cx: &mut StepContext<'_>, partition: Partition, lost: 
     primary::on_cluster_formed(cx, partition.forced);
     for node in partition.view.iter() {
         cx.world.nodes[node].stale_roles.clear();
-        mark_aware_of_forced_start(cx, node);
+        mark_aware_of_forced_quorum(cx, node);
     }
     forming::adopt_cluster_database(cx, partition.view, false);
     votes::reassign_votes(cx, partition.view, Reason::MembershipChanged);
@@ -60,7 +60,7 @@ pub(crate) fn start_with_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
     let members = NodeSet::from_iter([node]);
     if cx.world.working_members().is_empty() {
         cx.world.before_force = Some((cx.world.database, cx.world.votes));
-        mark_aware_of_forced_start(cx, node);
+        mark_aware_of_forced_quorum(cx, node);
         cx.world.forced = true;
         return forming::form_cluster(cx, members, Reason::Forced);
     }
@@ -99,7 +99,7 @@ fn start_second_cluster(cx: &mut StepContext<'_>, partition: Partition, reason: 
 }
 
 /// Records that a node now knows that the cluster was started with forced quorum.
-pub(super) fn mark_aware_of_forced_start(cx: &mut StepContext<'_>, node: NodeId) {
+pub(super) fn mark_aware_of_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.before_force = cx
         .world
         .before_force
@@ -109,7 +109,7 @@ pub(super) fn mark_aware_of_forced_start(cx: &mut StepContext<'_>, node: NodeId)
 
 /// Lets nodes that do not know of a start with forced quorum form their own cluster, if they have a majority
 /// of the earlier votes.
-pub(super) fn form_unaware_cluster(cx: &mut StepContext<'_>, waiting: NodeSet) {
+pub(super) fn form_cluster_unaware_of_forced_quorum(cx: &mut StepContext<'_>, waiting: NodeSet) {
     let Some((newest, votes)) = cx.world.before_force else { return };
     let partition = Partition { nodes: waiting, view: waiting, votes, forced: false, unaware: true };
     let is_outside =
@@ -132,15 +132,14 @@ fn has_majority(cx: &StepContext<'_>, partition: &Partition, with_witness: bool)
 }
 
 fn reaches_running_cluster(cx: &StepContext<'_>, partition: &Partition) -> bool {
-    partition
-        .nodes
-        .iter()
-        .any(|node| !cx.world.links.reached(&cx.estate.cluster, node, cx.world.working_members()).is_empty())
+    partition.nodes.iter().any(|node| {
+        !cx.world.links.reachable_nodes(&cx.estate.cluster, node, cx.world.working_members()).is_empty()
+    })
 }
 
 /// Stops a cluster that formed without knowing of a start with forced quorum, once it reconnects to the
 /// forced one (`wsfc:W-Q-23`) or loses its majority.
-pub(crate) fn stop_unaware_cluster_if_due(cx: &mut StepContext<'_>) {
+pub(crate) fn stop_unforced_cluster_if_due(cx: &mut StepContext<'_>) {
     let Some(partition) = cx.world.others.iter().copied().find(|partition| partition.unaware) else { return };
     if reaches_running_cluster(cx, &partition) && cx.estate.cluster.windows.resolves_forced_partitions() {
         yield_to_forced_cluster(cx, partition.nodes);

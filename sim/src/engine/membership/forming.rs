@@ -7,7 +7,7 @@ use super::forced;
 use super::heartbeats;
 use super::{joining, votes};
 use crate::decisions::quorum;
-use crate::engine::context::Notification;
+use crate::engine::context::LayerNotification;
 use crate::engine::context::StepContext;
 use crate::engine::groups::{cold_start, ownership};
 use crate::engine::resources::replicas::primary;
@@ -44,7 +44,7 @@ pub(super) fn record_missing_votes(cx: &mut StepContext<'_>, node: NodeId) {
         let what = RecordKind::FormingRefused { node, held: 0, votes };
         return cx.record(Some(node), what, Reason::MayOnlyJoin);
     }
-    let (_, waiting) = waiting_nodes_reached_by(cx, node, waiting_nodes(cx));
+    let (_, waiting) = waiting_nodes_reached_by(cx, node, nodes_waiting_for_quorum(cx));
     let votes = cx.world.votes;
     let held = votes.held_by(waiting, can_witness_vote(cx, waiting));
     if held >= votes.needed() {
@@ -80,7 +80,7 @@ fn note_arbitration_assumption(cx: &mut StepContext<'_>, nodes: NodeSet) {
 }
 
 /// Returns the reachable nodes that are waiting for quorum, except those started with `-PreventQuorum`.
-fn waiting_nodes(cx: &StepContext<'_>) -> NodeSet {
+fn nodes_waiting_for_quorum(cx: &StepContext<'_>) -> NodeSet {
     let waits = |node: &NodeId| {
         cx.world.nodes[*node].cluster == ClusterService::Waiting
             && !cx.world.nodes[*node].prevent_quorum
@@ -89,7 +89,8 @@ fn waiting_nodes(cx: &StepContext<'_>) -> NodeSet {
     cx.world.nodes.ids().filter(waits).collect()
 }
 
-/// Returns the waiting nodes that `node` reaches, and the largest fully connected subset of them.
+/// Returns the nodes that wait for quorum and that `node` reaches, and the largest fully connected subset of
+/// them.
 fn waiting_nodes_reached_by(cx: &StepContext<'_>, node: NodeId, waiting: NodeSet) -> (NodeSet, NodeSet) {
     let links = &cx.world.links;
     if !waiting.contains(node) {
@@ -99,22 +100,23 @@ fn waiting_nodes_reached_by(cx: &StepContext<'_>, node: NodeId, waiting: NodeSet
         return (waiting, waiting);
     }
     let known: [OnceCell<NodeSet>; NodeSet::CAPACITY] = std::array::from_fn(|_| OnceCell::new());
-    let heard =
-        |by: NodeId| *known[by.index()].get_or_init(|| links.reached(&cx.estate.cluster, by, waiting));
+    let heard = |by: NodeId| {
+        *known[by.index()].get_or_init(|| links.reachable_nodes(&cx.estate.cluster, by, waiting))
+    };
     let reached = connectivity::component(node, waiting, |by| waiting.difference(heard(by)));
     (reached, connectivity::largest_clique(reached, |a, b| heard(a).contains(b)))
 }
 
 /// Forms the cluster if enough waiting nodes have a majority of the last committed votes (`wsfc:W-Q-19`).
 pub(crate) fn try_form_cluster(cx: &mut StepContext<'_>) {
-    let mut remaining = waiting_nodes(cx);
+    let mut remaining = nodes_waiting_for_quorum(cx);
     while let Some(node) =
         remaining.iter().next().filter(|_| cx.world.view.is_empty() || cx.world.before_force.is_some())
     {
         let (reached, waiting) = waiting_nodes_reached_by(cx, node, remaining);
         remaining = remaining.difference(reached);
         if !cx.world.view.is_empty() {
-            forced::form_unaware_cluster(cx, waiting);
+            forced::form_cluster_unaware_of_forced_quorum(cx, waiting);
             continue;
         }
         note_arbitration_assumption(cx, waiting);
@@ -136,8 +138,8 @@ pub(super) fn adopt_cluster_database(cx: &mut StepContext<'_>, members: NodeSet,
     }
     let old_settings = members.iter().find_map(|node| cx.world.nodes[node].old_settings);
     if let Some(old) = old_settings.filter(|old| !has_newest && *old != cx.world.estate) {
-        cx.notify_upper_layers(Notification::SettingsRestored(cx.world.estate));
-        cx.switch_estate(old);
+        cx.notify_upper_layers(LayerNotification::OlderSettingsRestored(cx.world.estate));
+        cx.switch_estate_version(old);
     }
     for node in members.iter() {
         cx.world.nodes[node].old_copies = None;
@@ -170,7 +172,7 @@ pub(super) fn form_cluster(cx: &mut StepContext<'_>, members: NodeSet, reason: R
 
 /// Finishes forming the cluster once the core group has settled. Forming fails if the cluster's address or
 /// name fails, but not if only the witness does (`wsfc:W-GRP-05`).
-pub(crate) fn finish_forming_if_settled(cx: &mut StepContext<'_>) {
+pub(crate) fn finish_forming_if_core_group_settled(cx: &mut StepContext<'_>) {
     cx.world.forming &= !cx.world.view.is_empty();
     if !cx.world.forming {
         return;
@@ -185,16 +187,18 @@ pub(crate) fn finish_forming_if_settled(cx: &mut StepContext<'_>) {
     let resources = || cx.estate.groups[core].resources.iter().copied();
     let being_restarted =
         |resource: ResourceId| cx.world.resources[resource].timer.is_some() && has_failed(cx, resource);
-    if resources().any(being_restarted) && !resources().any(|resource| is_left_failed(cx, resource)) {
+    if resources().any(being_restarted)
+        && !resources().any(|resource| is_address_or_name_left_failed(cx, resource))
+    {
         return;
     }
     cx.world.forming = false;
-    if resources().any(|resource| is_address_or_name(cx, resource) && has_failed(cx, resource)) {
+    if resources().any(|resource| is_ip_address_or_network_name(cx, resource) && has_failed(cx, resource)) {
         votes::abort_cluster_formation(cx);
     }
 }
 
-fn is_address_or_name(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn is_ip_address_or_network_name(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     matches!(
         cx.estate.resources[resource].kind,
         ResourceKind::IpAddress { .. } | ResourceKind::NetworkName { .. }
@@ -205,6 +209,8 @@ fn has_failed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.world.resources[resource].state == ResourceState::Failed
 }
 
-fn is_left_failed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
-    is_address_or_name(cx, resource) && has_failed(cx, resource) && cx.world.resources[resource].parked
+fn is_address_or_name_left_failed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+    is_ip_address_or_network_name(cx, resource)
+        && has_failed(cx, resource)
+        && cx.world.resources[resource].parked
 }

@@ -50,7 +50,7 @@ pub(crate) fn on_hang_detected(cx: &mut StepContext<'_>, node: NodeId) {
 
 /// Removes a member that answered no cluster database update for RequestReplyTimeout, even though its
 /// heartbeats arrive.
-pub(crate) fn on_replies_timed_out(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn on_request_reply_timeout(cx: &mut StepContext<'_>, node: NodeId) {
     if !cx.world.nodes[node].hung {
         return;
     }
@@ -59,7 +59,7 @@ pub(crate) fn on_replies_timed_out(cx: &mut StepContext<'_>, node: NodeId) {
 }
 
 /// Ends the hang of a Cluster service, and cancels its timeouts.
-pub(crate) fn end_hang(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn end_cluster_service_hang(cx: &mut StepContext<'_>, node: NodeId) {
     if std::mem::take(&mut cx.world.nodes[node].hung) {
         let waits = |event| matches!(event, Event::ClusterServiceHangSeen(of) | Event::RepliesTimedOut(of) if of == node);
         cx.world.queue.cancel_all(waits);

@@ -2,7 +2,7 @@
 //! to `W-HB-05`).
 
 use super::{regroup, votes};
-use crate::engine::context::Notification;
+use crate::engine::context::LayerNotification;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
@@ -15,12 +15,12 @@ use crate::world::choices::ChoicePoint;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// Handles the crash of a member. Each node in `heard_by` detects it according to its own thresholds, with
-/// the sender's heartbeat phase (`wsfc:W-HB-02`).
+/// Handles the crash of a member. Each node in `heard_by`, which received its heartbeats, detects the crash
+/// after its own threshold, counted from the last heartbeat (`wsfc:W-HB-02`).
 pub(super) fn on_node_silent(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeSet) {
     start_timeouts_for_node(cx, node, heard_by);
     if !cx.world.links.is_intact() {
-        cx.notify_upper_layers(Notification::HeartbeatsStopped);
+        cx.notify_upper_layers(LayerNotification::HeartbeatsStopped);
     }
     if cx.world.working_members().is_empty() {
         votes::mark_cluster_down(cx);
@@ -29,7 +29,7 @@ pub(super) fn on_node_silent(cx: &mut StepContext<'_>, node: NodeId, heard_by: N
 
 /// Starts the heartbeat timeouts of the nodes that received `node`'s heartbeats until now.
 pub(super) fn start_timeouts_for_node(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeSet) {
-    let heard_by = heard_by.difference(cx.world.links.frozen);
+    let heard_by = heard_by.difference(cx.world.links.frozen_nodes);
     let cluster = &cx.estate.cluster;
     let soonest = heard_by.iter().min_by_key(|peer| cluster.heartbeat_between(*peer, node).detection());
     if let Some(soonest) = soonest {
@@ -46,8 +46,8 @@ pub(super) fn start_timeouts_for_node(cx: &mut StepContext<'_>, node: NodeId, he
     }
 }
 
-/// Notes the assumption behind the heartbeat thresholds, if there is one, because a threshold is about to be
-/// used.
+/// Notes that the result depends on an assumption, if the heartbeat thresholds are assumed defaults. Call it
+/// before a threshold is used.
 pub(super) fn note_threshold_assumption(cx: &mut StepContext<'_>) {
     if cx.estate.cluster.thresholds_are_assumed {
         cx.note_assumption(Assumption::HeartbeatUpdate);
@@ -64,14 +64,14 @@ fn draw_heartbeat_phase(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId
 }
 
 /// The constructor of the event that fires once an observer has missed enough heartbeats of a node.
-type TimeoutEvent = fn(NodeId, NodeId) -> Event;
+type TimeoutEventConstructor = fn(NodeId, NodeId) -> Event;
 
 /// Starts the heartbeat timeout of `observer` for a running member whose heartbeats no longer reach it.
 pub(super) fn on_peers_disconnected(
     cx: &mut StepContext<'_>,
     observer: NodeId,
     node: NodeId,
-    event: TimeoutEvent,
+    event: TimeoutEventConstructor,
 ) {
     let phase = draw_heartbeat_phase(cx, observer, node);
     let detection = cx.estate.cluster.heartbeat_between(observer, node).detection();
@@ -81,13 +81,14 @@ pub(super) fn on_peers_disconnected(
 /// Makes a node without a working adapter mark all its peers unreachable at once. The peers wait for their
 /// timeouts (`observed:O-004`).
 pub(super) fn mark_all_peers_unreachable(cx: &mut StepContext<'_>, node: NodeId) {
-    let Some(partition) = cx.world.partition_of(node).filter(|_| !cx.world.links.frozen.contains(node))
+    let Some(partition) = cx.world.partition_of(node).filter(|_| !cx.world.links.frozen_nodes.contains(node))
     else {
         return;
     };
-    let peers = partition.view.difference(NodeSet::of(node)).difference(cx.world.missed(node));
+    let peers =
+        partition.view.difference(NodeSet::of(node)).difference(cx.world.peers_with_missed_heartbeats(node));
     for peer in peers.iter() {
-        cx.world.miss(NodeSet::of(node), peer);
+        cx.world.record_missed_heartbeats(NodeSet::of(node), peer);
         cx.record(Some(node), RecordKind::NodeUnreachable { node: peer }, Reason::OwnAdaptersLost);
     }
     if !peers.is_empty() {
@@ -108,15 +109,17 @@ pub(crate) fn start_heartbeat_timeouts(cx: &mut StepContext<'_>) {
             awaited[observer.index()].insert(node);
         }
     }
-    for observer in cx.world.alive().difference(cx.world.links.frozen).iter() {
+    for observer in cx.world.alive().difference(cx.world.links.frozen_nodes).iter() {
         let Some(partition) = cx.world.partition_of(observer) else { continue };
         let expected = partition
             .view
             .difference(cx.world.leaving)
-            .difference(cx.world.missed(observer))
+            .difference(cx.world.peers_with_missed_heartbeats(observer))
             .difference(awaited[observer.index()]);
         for node in expected.iter() {
-            if !partition.nodes.contains(node) || regroup::has_removed_peer(cx, node, observer) {
+            if !partition.nodes.contains(node)
+                || regroup::has_removed_peer_from_membership(cx, node, observer)
+            {
                 let missed = cx.world.now + cx.estate.cluster.heartbeat_between(observer, node).detection();
                 schedule_timeout(cx, (observer, node), missed, Event::HeartbeatsMissed);
             }
@@ -126,12 +129,14 @@ pub(crate) fn start_heartbeat_timeouts(cx: &mut StepContext<'_>) {
 
 /// Handles two members that can exchange heartbeats again, whether or not they had detected the break.
 pub(super) fn on_peers_reconnected(cx: &mut StepContext<'_>, one: NodeId, other: NodeId) {
-    if regroup::has_removed_peer(cx, one, other) || regroup::has_removed_peer(cx, other, one) {
+    if regroup::has_removed_peer_from_membership(cx, one, other)
+        || regroup::has_removed_peer_from_membership(cx, other, one)
+    {
         return;
     }
     cancel_timeouts_between(cx, NodeSet::of(one), NodeSet::of(other));
-    cx.world.hear(NodeSet::of(one), NodeSet::of(other));
-    cx.world.hear(NodeSet::of(other), NodeSet::of(one));
+    cx.world.clear_missed_heartbeats(NodeSet::of(one), NodeSet::of(other));
+    cx.world.clear_missed_heartbeats(NodeSet::of(other), NodeSet::of(one));
 }
 
 /// Schedules a heartbeat timeout at the time `timeout_at`, and the warning that precedes it (`wsfc:W-HB-04`).
@@ -139,7 +144,7 @@ fn schedule_timeout(
     cx: &mut StepContext<'_>,
     (observer, node): (NodeId, NodeId),
     timeout_at: SimTime,
-    event: TimeoutEvent,
+    event: TimeoutEventConstructor,
 ) {
     note_threshold_assumption(cx);
     let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
@@ -154,7 +159,7 @@ fn schedule_timeout(
 /// the last heartbeat (`wsfc:W-HB-05`).
 pub(crate) fn reschedule_timeouts(cx: &mut StepContext<'_>, before: &Cluster) {
     for (due, event) in cx.world.queue.find(|_| true) {
-        let (observer, node, kind): (_, _, TimeoutEvent) = match event {
+        let (observer, node, kind): (_, _, TimeoutEventConstructor) = match event {
             Event::HeartbeatsMissed(observer, node) => (observer, node, Event::HeartbeatsMissed),
             Event::HeartbeatsMissedOneWay(observer, node) => (observer, node, Event::HeartbeatsMissedOneWay),
             _ => continue,
@@ -174,7 +179,9 @@ pub(crate) fn on_heartbeats_late(cx: &mut StepContext<'_>, observer: NodeId, nod
     let Some(partition) = cx.world.partition_of(observer) else { return };
     let is_disconnected = !cx.world.links.connect(&cx.estate.cluster, observer, node);
     if partition.view.contains(node)
-        && (is_disconnected || !partition.nodes.contains(node) || cx.world.missed(node).contains(observer))
+        && (is_disconnected
+            || !partition.nodes.contains(node)
+            || cx.world.peers_with_missed_heartbeats(node).contains(observer))
     {
         let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
         let reason = Reason::HeartbeatsLate { missed: heartbeat.warning(), threshold: heartbeat.threshold };
@@ -184,16 +191,20 @@ pub(crate) fn on_heartbeats_late(cx: &mut StepContext<'_>, observer: NodeId, nod
 
 pub(crate) fn on_heartbeats_missed(cx: &mut StepContext<'_>, one: NodeId, other: NodeId) {
     match (cx.world.partition_of(one), cx.world.partition_of(other)) {
-        (Some(_), Some(_)) => notice_missed_peers(cx, &[(one, other), (other, one)]),
-        (Some(_), None) => notice_stopped_peer(cx, one, other, missed_heartbeats_reason(cx, one, other)),
-        (None, Some(_)) => notice_stopped_peer(cx, other, one, missed_heartbeats_reason(cx, other, one)),
+        (Some(_), Some(_)) => mark_silent_peers_unreachable(cx, &[(one, other), (other, one)]),
+        (Some(_), None) => {
+            mark_stopped_peer_unreachable(cx, one, other, missed_heartbeats_reason(cx, one, other));
+        }
+        (None, Some(_)) => {
+            mark_stopped_peer_unreachable(cx, other, one, missed_heartbeats_reason(cx, other, one));
+        }
         (None, None) => {}
     }
 }
 
-/// Makes each observer mark a still running member as unreachable, unless it has already done so or removed
-/// it.
-pub(crate) fn notice_missed_peers(cx: &mut StepContext<'_>, pairs: &[(NodeId, NodeId)]) {
+/// For each pair of nodes, makes the first mark the second, which still runs, as unreachable, unless it has
+/// already done so or removed that node from membership.
+pub(crate) fn mark_silent_peers_unreachable(cx: &mut StepContext<'_>, pairs: &[(NodeId, NodeId)]) {
     let noticing = pairs.iter().filter(|(observer, node)| expects_heartbeats_from(cx, *observer, *node));
     let noticing: Vec<_> = noticing
         .map(|&(observer, node)| (observer, node, regroup::reachable_members(cx, observer)))
@@ -202,7 +213,7 @@ pub(crate) fn notice_missed_peers(cx: &mut StepContext<'_>, pairs: &[(NodeId, No
         mark_unreachable(cx, observer, node, side);
         // The node was included in the others' regroup while one of them still heard it, and has detected no
         // problem itself.
-        if pairs.len() == 1 && cx.world.missed(node).is_empty() {
+        if pairs.len() == 1 && cx.world.peers_with_missed_heartbeats(node).is_empty() {
             cx.world.queue.cancel_all(|event| event == Event::RegroupSettled(node));
         }
     }
@@ -213,14 +224,19 @@ pub(crate) fn notice_missed_peers(cx: &mut StepContext<'_>, pairs: &[(NodeId, No
 
 fn expects_heartbeats_from(cx: &StepContext<'_>, observer: NodeId, node: NodeId) -> bool {
     cx.world.partition_of(observer).is_some_and(|partition| partition.view.contains(node))
-        && !cx.world.links.frozen.contains(observer)
+        && !cx.world.links.frozen_nodes.contains(observer)
         && !cx.world.leaving.contains(node)
-        && !cx.world.missed(observer).contains(node)
+        && !cx.world.peers_with_missed_heartbeats(observer).contains(node)
 }
 
-/// Marks a stopped member as unreachable for the observer and for every member connected to both, and starts
-/// a regroup.
-pub(super) fn notice_stopped_peer(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, reason: Reason) {
+/// Marks the stopped member `node` as unreachable for `observer`, which has detected the stop, and for every
+/// member connected to both. Then it starts a regroup (Windows' membership protocol).
+pub(super) fn mark_stopped_peer_unreachable(
+    cx: &mut StepContext<'_>,
+    observer: NodeId,
+    node: NodeId,
+    reason: Reason,
+) {
     if !expects_heartbeats_from(cx, observer, node) {
         return;
     }
@@ -233,7 +249,7 @@ pub(super) fn notice_stopped_peer(cx: &mut StepContext<'_>, observer: NodeId, no
     let is_disconnected = !cx.world.links.connect(cluster, observer, node);
     let side: NodeSet = regroup::reachable_members(cx, observer).iter().filter(heard_both).collect();
     let side = if is_disconnected { NodeSet::of(observer) } else { side };
-    cx.world.miss(side, node);
+    cx.world.record_missed_heartbeats(side, node);
     cx.world.queue.cancel_all(
         |event| matches!(event, Event::HeartbeatsMissed(by, of) if of == node && side.contains(by)),
     );
@@ -244,8 +260,8 @@ pub(super) fn notice_stopped_peer(cx: &mut StepContext<'_>, observer: NodeId, no
 /// Marks a running peer as unreachable for the observing node. Only the first node of the observer's
 /// partition to notice writes a trace record.
 fn mark_unreachable(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, side: NodeSet) {
-    let first = side.iter().all(|member| !cx.world.missed(member).contains(node));
-    cx.world.miss(
+    let first = side.iter().all(|member| !cx.world.peers_with_missed_heartbeats(member).contains(node));
+    cx.world.record_missed_heartbeats(
         if cx.world.nodes[node].cut_off { side.difference(NodeSet::of(node)) } else { NodeSet::of(observer) },
         node,
     );
@@ -265,14 +281,14 @@ pub(super) fn connected_peers(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
     let mut others = partition.nodes;
     others.remove(node);
-    cx.world.links.reached(&cx.estate.cluster, node, others)
+    cx.world.links.reachable_nodes(&cx.estate.cluster, node, others)
 }
 
 /// Resets the heartbeat state of a joining node, and starts its timeouts for members that are already silent.
 pub(super) fn start_monitoring_peers(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
     cancel_timeouts_between(cx, NodeSet::of(node), partition.nodes);
     cx.world.missed.take(node);
-    cx.world.hear(partition.nodes, NodeSet::of(node));
+    cx.world.clear_missed_heartbeats(partition.nodes, NodeSet::of(node));
     let silent = partition.view.difference(partition.nodes).difference(cx.world.leaving);
     for member in silent.iter() {
         note_threshold_assumption(cx);

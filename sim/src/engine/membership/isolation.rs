@@ -13,7 +13,7 @@ use crate::world::reason::Reason;
 use crate::world::{Machine, ResourceState, StartStage};
 
 /// Returns whether a group stays on an owner that loses membership, as running virtual machines do.
-pub(super) fn stays_on_lost_owner(cx: &StepContext<'_>, group: GroupId) -> bool {
+pub(super) fn group_stays_on_lost_owner(cx: &StepContext<'_>, group: GroupId) -> bool {
     let info = &cx.estate.groups[group];
     let owner = cx.world.groups[group].owner;
     let by_level = match cx.estate.cluster.resiliency_level {
@@ -31,7 +31,8 @@ pub(super) fn stays_on_lost_owner(cx: &StepContext<'_>, group: GroupId) -> bool 
 
 /// Marks a removed node as Isolated if it has virtual machines that may still be running.
 pub(super) fn isolate_node(cx: &mut StepContext<'_>, node: NodeId) {
-    let is_kept = |group: &GroupId| cx.world.groups[*group].owner == node && stays_on_lost_owner(cx, *group);
+    let is_kept =
+        |group: &GroupId| cx.world.groups[*group].owner == node && group_stays_on_lost_owner(cx, *group);
     let kept: Vec<GroupId> = cx.estate.virtual_machines.iter().copied().filter(is_kept).collect();
     if kept.is_empty() {
         return;
@@ -58,10 +59,10 @@ pub(crate) fn on_resiliency_period_ended(cx: &mut StepContext<'_>, group: GroupI
     if !cx.world.view.is_empty() {
         failover::assign_new_owner(cx, group);
     }
-    end_isolation_if_empty(cx, node);
+    end_isolation_if_no_vms_left(cx, node);
 }
 
-fn end_isolation_if_empty(cx: &mut StepContext<'_>, node: NodeId) {
+fn end_isolation_if_no_vms_left(cx: &mut StepContext<'_>, node: NodeId) {
     if unmonitored_groups_on(cx, node).is_empty() && cx.world.nodes[node].status == NodeStatus::Isolated {
         cx.set_node_status(node, NodeStatus::Normal, Reason::NothingUnmonitored);
     }
@@ -80,7 +81,7 @@ pub(super) fn on_node_rejoined(cx: &mut StepContext<'_>, node: NodeId) {
             cx.record(Some(node), RecordKind::MonitoredAgain { group }, Reason::Joined);
         }
     }
-    end_isolation_if_empty(cx, node);
+    end_isolation_if_no_vms_left(cx, node);
 }
 
 /// Records that the unmonitored virtual machines on a node have stopped with it.
@@ -108,7 +109,7 @@ pub(super) fn end_all_isolation(cx: &mut StepContext<'_>) {
             cx.world.queue.cancel_all(|event| event == Event::ResiliencyPeriodEnded(group));
             cx.world.groups[group].stopped_unseen = false;
             votes::mark_group_resources_offline(cx, group, Reason::NodeLost);
-            end_isolation_if_empty(cx, node);
+            end_isolation_if_no_vms_left(cx, node);
         }
     }
 }

@@ -12,12 +12,12 @@ use crate::world::reason::Reason;
 use crate::world::{ClusterService, NodeState, Partition};
 
 /// The time that a node takes to join the cluster, in ticks of the membership protocol (`wsfc:W-RG-06`).
-const JOIN_TICKS: u64 = 3;
+const JOIN_DURATION_IN_TICKS: u64 = 3;
 
 /// Starts a node's attempt to join a cluster.
 pub(super) fn begin_join(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.queue.cancel_all(|event| event == Event::JoinSettled(node));
-    cx.schedule_after(cx.estate.cluster.regroup_tick.times(JOIN_TICKS), Event::JoinSettled(node));
+    cx.schedule_after(cx.estate.cluster.regroup_tick.times(JOIN_DURATION_IN_TICKS), Event::JoinSettled(node));
 }
 
 /// Starts a new join attempt for each waiting node that can now reach an active node (`wsfc:W-NODE-05`).
@@ -38,14 +38,14 @@ pub(super) fn reachable_partition(cx: &StepContext<'_>, node: NodeId) -> Option<
     let second_clusters = cx.world.others.iter().copied().filter(Partition::is_second_cluster);
     let reached = |partition: &Partition| {
         let cluster = &cx.estate.cluster;
-        cx.world.links.reached(cluster, node, partition.nodes) == partition.nodes
+        cx.world.links.reachable_nodes(cluster, node, partition.nodes) == partition.nodes
     };
     running.into_iter().chain(second_clusters).find(reached)
 }
 
 /// Ends a join attempt: the node joins a reachable cluster, or tries to form one with the waiting nodes
 /// (`wsfc:W-NODE-03`).
-pub(crate) fn on_join_settled(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn on_join_attempt_ended(cx: &mut StepContext<'_>, node: NodeId) {
     let wants_to_join =
         matches!(cx.world.nodes[node].cluster, ClusterService::Joining | ClusterService::Waiting);
     if !wants_to_join || quarantine::refuse_join_if_quarantined(cx, node) {
@@ -55,7 +55,7 @@ pub(crate) fn on_join_settled(cx: &mut StepContext<'_>, node: NodeId) {
         return;
     }
     if cx.world.view.contains(node)
-        && !cx.world.working_members().difference(cx.world.links.frozen).is_empty()
+        && !cx.world.working_members().difference(cx.world.links.frozen_nodes).is_empty()
     {
         // The other members have not yet noticed that the node was gone.
         cx.schedule_after(cx.estate.cluster.regroup_tick, Event::JoinSettled(node));
@@ -101,7 +101,7 @@ fn admit_node(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
     cx.world.database.insert(node);
     cx.world.nodes[node].old_copies = None;
     cx.world.nodes[node].old_settings = None;
-    forced::mark_aware_of_forced_start(cx, node);
+    forced::mark_aware_of_forced_quorum(cx, node);
     cx.record(Some(node), what, Reason::Joined);
     votes::reassign_votes(cx, cx.world.view, Reason::MembershipChanged);
     isolation::on_node_rejoined(cx, node);

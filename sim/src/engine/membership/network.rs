@@ -60,7 +60,7 @@ pub(super) fn on_links_lost(cx: &mut StepContext<'_>, before: &Links, still_hear
         heartbeats::mark_all_peers_unreachable(cx, node);
     }
     fail_unplugged_interfaces(cx);
-    if cx.world.links.frozen == before.frozen {
+    if cx.world.links.frozen_nodes == before.frozen_nodes {
         votes::on_links_changed(cx);
     }
 }
@@ -71,7 +71,7 @@ fn update_cut_off_nodes(cx: &mut StepContext<'_>) -> NodeSet {
     let links = &cx.world.links;
     let has_changed = |node: &NodeId| {
         cx.world.nodes[*node].cut_off
-            != (links.frozen.contains(*node) || !links.has_adapter(&cx.estate.cluster, *node))
+            != (links.frozen_nodes.contains(*node) || !links.has_adapter(&cx.estate.cluster, *node))
     };
     let changed: NodeSet = cx.world.nodes.ids().filter(has_changed).collect();
     changed.iter().for_each(|node| cx.world.nodes[node].cut_off ^= true);
@@ -189,13 +189,13 @@ fn restart_regroups(cx: &mut StepContext<'_>) {
     }
 }
 
-/// Schedules the cluster's detection of each changed network: after a regroup, plus the heartbeat timeout if
-/// the network did not improve.
+/// Schedules when the cluster detects each network's change of state. That takes as long as a membership
+/// change (regroup), plus the heartbeat timeout unless connectivity has improved.
 fn schedule_network_detection(cx: &mut StepContext<'_>, before: &Links) {
     let cluster = &cx.estate.cluster;
-    let regroup = cluster.regroup_tick.times(regroup::REGROUP_TICKS);
+    let regroup = cluster.regroup_tick.times(regroup::REGROUP_DURATION_IN_TICKS);
     for network in cluster.networks.ids() {
-        if before.same_on(&cx.world.links, network) {
+        if before.has_same_cuts_in(&cx.world.links, network) {
             continue;
         }
         let (old, new) = (before.state(cluster, network), cx.world.links.state(cluster, network));
@@ -208,7 +208,7 @@ fn schedule_network_detection(cx: &mut StepContext<'_>, before: &Links) {
     }
 }
 
-pub(crate) fn on_network_noticed(cx: &mut StepContext<'_>, network: NetworkId) {
+pub(crate) fn on_network_change_detected(cx: &mut StepContext<'_>, network: NetworkId) {
     let to = cx.world.links.state(&cx.estate.cluster, network);
     let from = std::mem::replace(&mut cx.world.networks[network].state, to);
     if from != to {
@@ -220,8 +220,11 @@ pub(crate) fn on_network_noticed(cx: &mut StepContext<'_>, network: NetworkId) {
     report_interface_failures(cx, network, failed);
     for other in cx.world.networks.ids().filter(|other| *other != network) {
         let known = cx.world.networks[other].failed;
-        let isolated =
-            cx.world.links.isolated_sole_member(&cx.estate.cluster, other, cx.world.view).difference(known);
+        let isolated = cx
+            .world
+            .links
+            .isolated_only_node_in_network(&cx.estate.cluster, other, cx.world.view)
+            .difference(known);
         if !isolated.is_empty() {
             set_failed_interfaces(cx, other, known.union(isolated));
             report_interface_failures(cx, other, isolated);

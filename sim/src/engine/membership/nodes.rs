@@ -4,7 +4,7 @@
 use super::{cluster_service, freeze};
 use super::{forced, hangs, heartbeats, isolation, quarantine, votes};
 use crate::decisions::quorum;
-use crate::engine::context::Notification;
+use crate::engine::context::LayerNotification;
 use crate::engine::context::StepContext;
 use crate::engine::groups::drain;
 use crate::engine::resources::services;
@@ -46,8 +46,8 @@ fn stop_machine(cx: &mut StepContext<'_>, node: NodeId, machine: Machine) {
     cx.world.nodes[node].machine = machine;
     cx.world.set_cluster_service(node, ClusterService::Stopped);
     cx.world.missed.take(node);
-    hangs::end_hang(cx, node);
-    cx.world.leave_others(node);
+    hangs::end_cluster_service_hang(cx, node);
+    cx.world.remove_from_other_partitions(node);
     isolation::on_machine_stopped(cx, node);
     let ends_with_it = |event| matches!(event, Event::NodeBooted(of) | Event::JoinSettled(of) | Event::ClusterServiceRestartDue(of) | Event::ShutdownTimeoutExpired(of) if of == node);
     cx.world.queue.cancel_all(ends_with_it);
@@ -62,7 +62,7 @@ pub(super) fn cancel_timers_on(cx: &mut StepContext<'_>, node: NodeId) {
     let timed = cx.world.queue.events().filter_map(Event::timed_resource);
     let of_the_node = |resource: &ResourceId| cx.world.owner_of(cx.estate, *resource) == node;
     for resource in timed.filter(of_the_node).collect::<Vec<_>>() {
-        cx.cancel_timer(resource);
+        cx.cancel_resource_timer(resource);
     }
 }
 
@@ -119,7 +119,7 @@ pub(crate) fn finish_clean_stop(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.set_cluster_service(node, ClusterService::Stopped);
     cx.world.queue.cancel_all(|event| event == Event::ShutdownTimeoutExpired(node));
     let is_outside_cluster = !cx.world.view.contains(node);
-    cx.world.leave_others(node);
+    cx.world.remove_from_other_partitions(node);
     let mut remaining = cx.world.view.difference(cx.world.leaving);
     remaining.remove(node);
     if how == StopClass::ClusterService {
@@ -139,7 +139,7 @@ pub(crate) fn finish_clean_stop(cx: &mut StepContext<'_>, node: NodeId) {
     }
     cx.world.missed.take(node);
     if !cx.world.links.is_intact() {
-        cx.notify_upper_layers(Notification::HeartbeatsStopped);
+        cx.notify_upper_layers(LayerNotification::HeartbeatsStopped);
     }
     if notified.is_empty() {
         return; // No member gets its notice, so the others detect it like a crash.

@@ -16,7 +16,7 @@ pub(crate) const QUARANTINE_WINDOW: Millis = Millis::hours(1);
 /// Records an unclean membership loss for each removed node, and quarantines those that reach the threshold.
 pub(super) fn record_membership_losses(cx: &mut StepContext<'_>, removed: NodeSet) {
     let Some(threshold) = cx.estate.cluster.quarantine_threshold else { return };
-    cx.note_history_used(removed.iter().any(|node| !cx.world.nodes[node].losses.is_empty()));
+    cx.note_dependence_on_past_failures(removed.iter().any(|node| !cx.world.nodes[node].losses.is_empty()));
     let now = cx.world.now;
     for node in removed.iter() {
         let losses = &mut cx.world.nodes[node].losses;

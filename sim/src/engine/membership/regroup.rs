@@ -4,7 +4,7 @@
 use super::arbitration;
 use super::{cluster_service, hangs, isolation, network, quarantine, votes};
 use crate::decisions::quorum::VoteResult;
-use crate::engine::context::Notification;
+use crate::engine::context::LayerNotification;
 use crate::engine::context::StepContext;
 use crate::engine::groups::failover;
 use crate::engine::resources::services;
@@ -18,20 +18,20 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Partition};
 
-/// The duration, in ticks, of a run of Windows' membership protocol (a regroup) in which every member answers
-/// (`wsfc:W-RG-06`).
-pub(super) const REGROUP_TICKS: u64 = 2;
+/// The duration, in units of `ClusSvcRegroupTickInMilliseconds`, of a run of Windows' membership protocol (a
+/// regroup) in which every member answers (`wsfc:W-RG-06`).
+pub(super) const REGROUP_DURATION_IN_TICKS: u64 = 2;
 
 /// Returns the running cluster members that a member still reaches, directly or through others.
 pub(super) fn reachable_members(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
-    let members = partition.view.intersection(partition.nodes).difference(cx.world.links.frozen);
+    let members = partition.view.intersection(partition.nodes).difference(cx.world.links.frozen_nodes);
     if members.contains(node)
         && cx.world.missed.values().all(|missed| missed.intersection(members).is_empty())
     {
         return members;
     }
-    connectivity::component(node, members, |member| cx.world.missed(member))
+    connectivity::component(node, members, |member| cx.world.peers_with_missed_heartbeats(member))
 }
 
 /// Starts a regroup, in which the nodes agree on a new cluster membership. It takes two ticks if all
@@ -47,7 +47,7 @@ pub(super) fn begin_regroup(cx: &mut StepContext<'_>, node: NodeId) {
     let cluster = &cx.estate.cluster;
     let silent = silent_members(cx, leader);
     cx.world.waited_for = cx.world.waited_for.union(silent);
-    let mut wait = cluster.regroup_tick.times(REGROUP_TICKS);
+    let mut wait = cluster.regroup_tick.times(REGROUP_DURATION_IN_TICKS);
     let partial = !are_fully_connected(cx, component);
     if partial || !silent.is_empty() {
         wait = wait + cluster.regroup_stage_limits;
@@ -60,27 +60,27 @@ pub(super) fn begin_regroup(cx: &mut StepContext<'_>, node: NodeId) {
 
 /// Returns whether `member` has already removed `peer` and is arbitrating for the witness. Resumed heartbeats
 /// no longer help then.
-pub(super) fn has_removed_peer(cx: &StepContext<'_>, member: NodeId, peer: NodeId) -> bool {
-    cx.world.missed(member).contains(peer) && {
+pub(super) fn has_removed_peer_from_membership(cx: &StepContext<'_>, member: NodeId, peer: NodeId) -> bool {
+    cx.world.peers_with_missed_heartbeats(member).contains(peer) && {
         let side = reachable_members(cx, member);
         cx.world.queue.has(|event| matches!(event, Event::WitnessArbitrated(leader) if side.contains(leader)))
     }
 }
 
 fn are_fully_connected(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
-    nodes.iter().all(|node| cx.world.missed(node).intersection(nodes).is_empty())
+    nodes.iter().all(|node| cx.world.peers_with_missed_heartbeats(node).intersection(nodes).is_empty())
 }
 
 /// Returns the members that have stopped or frozen, but that `node` has not yet marked unreachable.
 fn silent_members(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
-    let working = partition.nodes.difference(cx.world.links.frozen).union(cx.world.leaving);
-    partition.view.difference(working).difference(cx.world.missed(node))
+    let working = partition.nodes.difference(cx.world.links.frozen_nodes).union(cx.world.leaving);
+    partition.view.difference(working).difference(cx.world.peers_with_missed_heartbeats(node))
 }
 
 /// Completes a regroup (Windows' membership protocol), or extends it by the stage timeouts if another member
 /// fell silent meanwhile.
-pub(crate) fn on_regroup_settled(cx: &mut StepContext<'_>, leader: NodeId) {
+pub(crate) fn on_regroup_timer_expired(cx: &mut StepContext<'_>, leader: NodeId) {
     let reached = reachable_members(cx, leader);
     if reached.is_empty() {
         return;
@@ -113,7 +113,8 @@ pub(crate) fn start_missing_regroups(cx: &mut StepContext<'_>) {
         let Some(partition) = cx.world.partition_of(node) else { continue };
         let reached = reachable_members(cx, node);
         remaining = remaining.difference(reached);
-        let misses_one = |member| !cx.world.missed(member).intersection(partition.view).is_empty();
+        let misses_one =
+            |member| !cx.world.peers_with_missed_heartbeats(member).intersection(partition.view).is_empty();
         let needs_regroup = missing.intersection(reached).iter().any(misses_one);
         let leaders = || cx.world.queue.events().filter_map(leader).collect();
         if needs_regroup && regroup_leaders.get_or_insert_with(leaders).intersection(reached).is_empty() {
@@ -128,7 +129,8 @@ fn prune_to_connected_members(cx: &mut StepContext<'_>, reached: NodeSet) -> Nod
         return reached;
     }
     cx.note_assumption(Assumption::PrunePolicy);
-    let kept = connectivity::largest_clique(reached, |a, b| !cx.world.missed(a).contains(b));
+    let kept =
+        connectivity::largest_clique(reached, |a, b| !cx.world.peers_with_missed_heartbeats(a).contains(b));
     for node in reached.difference(kept).iter() {
         cx.record(Some(node), RecordKind::NodePruned { node }, Reason::IncompleteConnectivity);
         stop_member(cx, node, Reason::IncompleteConnectivity);
@@ -147,9 +149,9 @@ pub(super) fn end_membership(cx: &mut StepContext<'_>, node: NodeId, reason: Rea
     cx.world.set_cluster_service(node, ClusterService::Stopped);
     cx.world.queue.cancel_all(|event| event == Event::ShutdownTimeoutExpired(node));
     cx.world.missed.take(node);
-    hangs::end_hang(cx, node);
-    cx.world.leave_others(node);
-    cx.notify_upper_layers(Notification::HeartbeatsStopped);
+    hangs::end_cluster_service_hang(cx, node);
+    cx.world.remove_from_other_partitions(node);
+    cx.notify_upper_layers(LayerNotification::HeartbeatsStopped);
     services::end_clustered_services(cx, node, reason);
 }
 
@@ -167,7 +169,7 @@ pub(super) fn decide_membership(cx: &mut StepContext<'_>, members: NodeSet, reas
         }
         // The node that held the witness released it when it left.
         VoteResult::OneShort if reason == Reason::LeftCleanly => {
-            commit_membership(cx, partition, members, reason)
+            commit_membership(cx, partition, members, reason);
         }
         VoteResult::OneShort => {
             record_removed_nodes(cx, partition, members);
@@ -180,7 +182,7 @@ pub(super) fn decide_membership(cx: &mut StepContext<'_>, members: NodeSet, reas
 /// members know whether they have quorum (`observed:O-001`).
 fn record_removed_nodes(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
     let others = partition.view.difference(members).difference(cx.world.leaving);
-    let is_only_side = cx.world.working_members().difference(cx.world.links.frozen) == members;
+    let is_only_side = cx.world.working_members().difference(cx.world.links.frozen_nodes) == members;
     let dead = if is_only_side { others.difference(cx.world.alive()) } else { NodeSet::EMPTY };
     for node in dead.iter() {
         mark_node_removed(cx, node, Reason::RemovedFromView);
@@ -192,7 +194,7 @@ fn record_removed_nodes(cx: &mut StepContext<'_>, partition: Partition, members:
             Reason::NoAnswerInRegroup,
         );
     }
-    cx.notify_upper_layers(Notification::HeartbeatsStopped);
+    cx.notify_upper_layers(LayerNotification::HeartbeatsStopped);
 }
 
 pub(super) fn mark_node_removed(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
@@ -215,12 +217,12 @@ pub(super) fn commit_membership(
     let removed = partition.view.difference(members);
     cx.world.waited_for = cx.world.waited_for.difference(removed);
     cx.world.leaving = cx.world.leaving.difference(removed);
-    cx.world.hear(members, removed);
+    cx.world.clear_missed_heartbeats(members, removed);
     if removed.is_empty() {
         return;
     }
     if !cx.world.view.contains(members.iter().next().expect("a view that is committed has members")) {
-        return commit_in_second_cluster(cx, partition, members);
+        return commit_second_cluster_membership(cx, partition, members);
     }
     split_off_removed_nodes(cx, partition, removed);
     cx.world.view = members;
@@ -267,8 +269,8 @@ fn split_off_removed_nodes(cx: &mut StepContext<'_>, partition: Partition, remov
         return;
     }
     cx.world.others.push(Partition { nodes, ..partition });
-    cx.notify_upper_layers(Notification::HeartbeatsStopped);
-    let soon = cx.world.now + cx.estate.cluster.regroup_tick.times(REGROUP_TICKS);
+    cx.notify_upper_layers(LayerNotification::HeartbeatsStopped);
+    let soon = cx.world.now + cx.estate.cluster.regroup_tick.times(REGROUP_DURATION_IN_TICKS);
     for node in nodes.iter() {
         // They were also waiting for members of the other side, which has now decided without them.
         let waits = |event| event == Event::RegroupSettled(node);
@@ -279,7 +281,7 @@ fn split_off_removed_nodes(cx: &mut StepContext<'_>, partition: Partition, remov
 }
 
 /// Commits the new membership of a second cluster, which runs beside the first, after it has lost a member.
-fn commit_in_second_cluster(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
+fn commit_second_cluster_membership(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
     if let Some(second_cluster) = cx.world.others.iter_mut().find(|other| other.nodes == partition.nodes) {
         second_cluster.view = members;
     }

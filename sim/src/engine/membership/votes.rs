@@ -2,7 +2,7 @@
 
 use super::{forced, isolation, regroup};
 use crate::decisions::quorum::{self, VoteResult};
-use crate::engine::context::Notification;
+use crate::engine::context::LayerNotification;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
@@ -37,7 +37,7 @@ pub(crate) fn reassign_votes(cx: &mut StepContext<'_>, members: NodeSet, reason:
         if !cx.estate.cluster.dynamic_quorum
             && !matches!(reason, Reason::InitialVotes | Reason::SettingChanged)
         {
-            cx.notify_upper_layers(Notification::WitnessChanged);
+            cx.notify_upper_layers(LayerNotification::WitnessUsabilityChanged);
         }
         let what = RecordKind::VotesCounted { votes, held: votes_held(cx, votes, members) };
         cx.record(members.iter().next(), what, reason);
@@ -81,8 +81,8 @@ pub(crate) fn recount_votes(cx: &mut StepContext<'_>, reason: Reason) {
     let members = cx.world.working_members();
     let Some(leader) = members.iter().next() else { return };
     let Some(partition) = cx.world.partition_of(leader) else { return };
-    let all_answer = cx.world.links.reached(&cx.estate.cluster, leader, members) == cx.world.view
-        && members.iter().all(|node| cx.world.missed(node).is_empty());
+    let all_answer = cx.world.links.reachable_nodes(&cx.estate.cluster, leader, members) == cx.world.view
+        && members.iter().all(|node| cx.world.peers_with_missed_heartbeats(node).is_empty());
     match quorum::count(cx.estate, cx.world, partition, cx.world.view) {
         VoteResult::Held if all_answer => reassign_votes(cx, cx.world.view, reason),
         VoteResult::OneShort if all_answer && !is_witness_moving(cx) => {
@@ -187,7 +187,7 @@ pub(super) fn mark_cluster_down(cx: &mut StepContext<'_>) {
 /// Marks the resources of a lost node as Offline, except virtual machines that stay on it (`wsfc:W-NODE-09`).
 pub(super) fn mark_node_resources_offline(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     for group in cx.world.groups_of(NodeSet::of(node)) {
-        let stays = !cx.world.view.is_empty() && isolation::stays_on_lost_owner(cx, group);
+        let stays = !cx.world.view.is_empty() && isolation::group_stays_on_lost_owner(cx, group);
         if !stays {
             mark_group_resources_offline(cx, group, reason);
         }
@@ -198,7 +198,7 @@ pub(super) fn mark_node_resources_offline(cx: &mut StepContext<'_>, node: NodeId
 pub(super) fn mark_group_resources_offline(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     for resource in &cx.estate.groups[group].resources {
         let resource = *resource;
-        cx.cancel_timer(resource);
+        cx.cancel_resource_timer(resource);
         cx.world.restarts.take(resource);
         let was_online = cx.world.resources[resource].state == ResourceState::Online;
         let is_disk = cx.estate.resources[resource].is_disk();

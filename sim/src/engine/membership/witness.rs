@@ -36,17 +36,17 @@ pub(crate) fn make_witness_reachable(cx: &mut StepContext<'_>) {
         let what = RecordKind::Refused { verb: Verb::WitnessReturn, object: Object::Cluster };
         return cx.record(None, what, Reason::AlreadyInThatState);
     }
-    sync_with_share_host(cx);
+    update_witness_from_share_host(cx);
 }
 
 /// Marks the witness as lost or available if the node or role that hosts its share has stopped or started.
 /// Returns whether that changed.
 #[inline]
-pub(crate) fn sync_with_share_host(cx: &mut StepContext<'_>) -> bool {
+pub(crate) fn update_witness_from_share_host(cx: &mut StepContext<'_>) -> bool {
     let Some(witness) = cx.estate.cluster.witness.filter(|_| cx.world.witness_reachable) else {
         return false;
     };
-    match (cx.world.witness_lost_at, quorum::is_share_host_down(cx.estate, cx.world)) {
+    match (cx.world.witness_lost_at, quorum::is_witness_share_host_down(cx.estate, cx.world)) {
         (None, true) => on_witness_lost(cx, witness),
         (Some(lost_at), false) => on_witness_available(cx, lost_at),
         (None, false) | (Some(_), true) => return false,
@@ -72,7 +72,7 @@ fn on_witness_lost(cx: &mut StepContext<'_>, witness: Witness) {
     }
     let fails = matches!(state, ResourceState::Online | ResourceState::OnlinePending);
     if fails {
-        cx.cancel_timer(witness.resource);
+        cx.cancel_resource_timer(witness.resource);
         cx.world.resources[witness.resource].parked = true;
         cx.set_resource_state(witness.resource, ResourceState::Failed, cause);
         failure::terminate_orphaned_dependents(cx, group);
@@ -110,7 +110,7 @@ pub(crate) fn on_witness_retry_due(cx: &mut StepContext<'_>) {
         && failed
         && ownership::is_owner_running(cx, cx.estate.resources[witness.resource].group)
     {
-        cx.cancel_timer(witness.resource);
+        cx.cancel_resource_timer(witness.resource);
         cx.world.resources[witness.resource].parked = false;
         online::start_resource(cx, witness.resource, Reason::WitnessRetry);
     }

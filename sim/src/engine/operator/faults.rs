@@ -13,21 +13,21 @@ use crate::world::reason::Reason;
 
 pub(crate) fn begin_fault(cx: &mut StepContext<'_>, fault: Fault) {
     match fault {
-        _ if !fits_resource_type(cx, fault) => record_refusal(cx, fault, Reason::WrongType),
+        _ if !fault_fits_resource_type(cx, fault) => record_refused_fault(cx, fault, Reason::WrongType),
         Fault::ServiceHang(target) => hang_service(cx, fault, target),
         Fault::ClusterServiceHang(node) => hangs::hang_cluster_service(cx, node),
         Fault::DllHang(_) | Fault::NodeHang(_) if is_fault_active(cx, fault) => {
-            record_refusal(cx, fault, Reason::AlreadyInThatState);
+            record_refused_fault(cx, fault, Reason::AlreadyInThatState);
         }
         Fault::NodeHang(node) if cx.world.nodes[node].machine != Machine::On => {
-            record_refusal(cx, fault, Reason::MachineIsOff);
+            record_refused_fault(cx, fault, Reason::MachineIsOff);
         }
         _ => set_fault_active(cx, fault, true),
     }
 }
 
 /// Returns whether the resource is of a type that can have the fault.
-fn fits_resource_type(cx: &StepContext<'_>, fault: Fault) -> bool {
+fn fault_fits_resource_type(cx: &StepContext<'_>, fault: Fault) -> bool {
     let kind = |resource: ResourceId| &cx.estate.resources[resource].kind;
     match fault {
         Fault::DiskPathLoss { disk, .. } | Fault::DiskCorrupt(disk) => {
@@ -44,11 +44,11 @@ pub(crate) fn end_fault(cx: &mut StepContext<'_>, fault: Fault) {
         return;
     }
     let (object, node) = fault.target();
-    let node = node.or_else(|| cx.node_of(object));
+    let node = node.or_else(|| cx.current_node_of_object(object));
     cx.record(node, RecordKind::FaultEnded { verb: fault.verb(), object }, Reason::Script);
     match fault {
         Fault::ServiceHang(target) => end_service_hang(cx, target),
-        Fault::ClusterServiceHang(node) => hangs::end_hang(cx, node),
+        Fault::ClusterServiceHang(node) => hangs::end_cluster_service_hang(cx, node),
         _ => set_fault_active(cx, fault, false),
     }
     // The fault may have kept waiting nodes from the witness.
@@ -70,15 +70,15 @@ fn is_fault_active(cx: &StepContext<'_>, fault: Fault) -> bool {
         Fault::DiskPathLoss { disk, node: None } => !faults(disk).no_path.is_empty(),
         Fault::DiskCorrupt(disk) => faults(disk).corrupt,
         Fault::IpConflict(address) => faults(address).address_in_use,
-        Fault::NodeHang(node) => cx.world.links.frozen.contains(node),
+        Fault::NodeHang(node) => cx.world.links.frozen_nodes.contains(node),
         Fault::DnsLoss => cx.world.dns_lost,
         Fault::AdLoss => cx.world.ad_lost,
     }
 }
 
-fn record_refusal(cx: &mut StepContext<'_>, fault: Fault, reason: Reason) {
+fn record_refused_fault(cx: &mut StepContext<'_>, fault: Fault, reason: Reason) {
     let (object, node) = fault.target();
-    let node = node.or_else(|| cx.node_of(object));
+    let node = node.or_else(|| cx.current_node_of_object(object));
     cx.record(node, RecordKind::Refused { verb: fault.verb(), object }, reason);
 }
 
@@ -115,7 +115,7 @@ fn hang_service(cx: &mut StepContext<'_>, fault: Fault, target: ServiceTarget) {
     match services::resolve_service_target(cx, target) {
         (Some(service), _) => match &mut cx.world.services[service] {
             Some(running) => running.hung = true,
-            None => record_refusal(cx, fault, Reason::ServiceDoesNotRun),
+            None => record_refused_fault(cx, fault, Reason::ServiceDoesNotRun),
         },
         (None, Some(resource)) if is_resource_running(cx, resource) => {
             let now = cx.world.now;
@@ -125,7 +125,7 @@ fn hang_service(cx: &mut StepContext<'_>, fault: Fault, target: ServiceTarget) {
             lease::stop_lease_renewal(cx, resource);
             health::reschedule_health_check(cx, resource);
         }
-        _ => record_refusal(cx, fault, Reason::ServiceDoesNotRun),
+        _ => record_refused_fault(cx, fault, Reason::ServiceDoesNotRun),
     }
 }
 

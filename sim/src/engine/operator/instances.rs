@@ -1,6 +1,6 @@
-//! Applies service verbs to availability groups. A verb on a group applies to the instance of its primary.
-//! For groups without listed replicas, a verb on a node's SQL Server instance applies to the groups on that
-//! node.
+//! Applies script commands that kill, hang or start a service to availability groups. A command on a group
+//! applies to the SQL Server instance of its primary. If the estate lists no replicas, a command on a node's
+//! SQL Server instance applies to the groups on that node.
 
 use super::faults;
 use crate::engine::context::StepContext;
@@ -24,13 +24,13 @@ fn instance_of_replica(cx: &StepContext<'_>, replica: ReplicaId) -> ServiceTarge
 }
 
 /// Returns the primary replica, if a command's target is an availability group with listed replicas.
-fn primary_of_target(cx: &StepContext<'_>, target: ServiceTarget) -> Option<ReplicaId> {
+fn targeted_primary_replica(cx: &StepContext<'_>, target: ServiceTarget) -> Option<ReplicaId> {
     let ServiceTarget::Resource(resource) = target else { return None };
     cx.estate.availability_group(resource).map(|group| availability_group_view(cx, group).primary())
 }
 
 /// Returns the availability groups without listed replicas that a SQL Server service may host.
-fn groups_without_replicas(cx: &StepContext<'_>, service: ServiceId) -> Vec<ResourceId> {
+fn groups_with_unlisted_replicas(cx: &StepContext<'_>, service: ServiceId) -> Vec<ResourceId> {
     let (estate, info) = (cx.estate, &cx.estate.services[service]);
     if !matches!(info.kind, ServiceKind::SqlServer { .. })
         || !estate.stand_alone_instances_on(info.node).any(|one| one == service)
@@ -54,7 +54,7 @@ fn is_resource_active_on(cx: &StepContext<'_>, resource: ResourceId, node: NodeI
 /// Crashes the process of a service or resource. The cluster never restarts the SQL Server instance of a
 /// replica (`ag:AG-31`).
 pub(crate) fn kill_process(cx: &mut StepContext<'_>, target: ServiceTarget) {
-    match primary_of_target(cx, target).map_or(target, |primary| instance_of_replica(cx, primary)) {
+    match targeted_primary_replica(cx, target).map_or(target, |primary| instance_of_replica(cx, primary)) {
         ServiceTarget::Resource(resource) if cx.estate.resources[resource].is_availability_group() => {
             let node = cx.world.owner_of(cx.estate, resource);
             let is_online = cx.world.resources[resource].state == ResourceState::Online;
@@ -75,7 +75,7 @@ pub(crate) fn kill_process(cx: &mut StepContext<'_>, target: ServiceTarget) {
         ServiceTarget::Service(service) if cx.world.services[service].is_some() => {
             services::kill_service(cx, ServiceTarget::Service(service));
             let node = cx.estate.services[service].node;
-            for resource in groups_without_replicas(cx, service) {
+            for resource in groups_with_unlisted_replicas(cx, service) {
                 cx.world.replication.stopped_instances.entry(resource).insert(node);
                 if is_resource_active_on(cx, resource, node) {
                     cx.world.resources[resource].diagnostics.hung = false;
@@ -118,7 +118,11 @@ pub(crate) fn start_service(cx: &mut StepContext<'_>, target: ServiceTarget) {
         });
     }
     if let Err(reason) = result {
-        cx.record(cx.node_of(object), RecordKind::Refused { verb: Verb::ServiceStart, object }, reason);
+        cx.record(
+            cx.current_node_of_object(object),
+            RecordKind::Refused { verb: Verb::ServiceStart, object },
+            reason,
+        );
     }
 }
 
@@ -139,7 +143,7 @@ fn stand_alone_instances_of(cx: &StepContext<'_>, resource: ResourceId) -> Vec<S
 /// Makes the process of a service or resource stop responding. For an availability group, that is the SQL
 /// Server instance of its primary.
 pub(crate) fn hang_process(cx: &mut StepContext<'_>, target: ServiceTarget) {
-    if let Some(primary) = primary_of_target(cx, target) {
+    if let Some(primary) = targeted_primary_replica(cx, target) {
         faults::begin_fault(cx, Fault::ServiceHang(instance_of_replica(cx, primary)));
         let group = group_of_replica(cx, primary);
         cx.world.replica_mut(primary).hung_as_primary =
@@ -147,14 +151,14 @@ pub(crate) fn hang_process(cx: &mut StepContext<'_>, target: ServiceTarget) {
         return;
     }
     faults::begin_fault(cx, Fault::ServiceHang(target));
-    for resource in active_groups_without_replicas(cx, target) {
+    for resource in active_groups_with_unlisted_replicas(cx, target) {
         faults::begin_fault(cx, Fault::ServiceHang(ServiceTarget::Resource(resource)));
     }
 }
 
 /// Ends the hang of a process. The instance that hung as the primary may be a secondary by now.
 pub(crate) fn end_process_hang(cx: &mut StepContext<'_>, target: ServiceTarget) {
-    if let Some(primary) = primary_of_target(cx, target) {
+    if let Some(primary) = targeted_primary_replica(cx, target) {
         let group = group_of_replica(cx, primary);
         let hung =
             group.replicas.iter().copied().filter(|replica| cx.world.replica(*replica).hung_as_primary);
@@ -165,14 +169,14 @@ pub(crate) fn end_process_hang(cx: &mut StepContext<'_>, target: ServiceTarget) 
         return;
     }
     faults::end_fault(cx, Fault::ServiceHang(target));
-    for resource in active_groups_without_replicas(cx, target) {
+    for resource in active_groups_with_unlisted_replicas(cx, target) {
         faults::end_fault(cx, Fault::ServiceHang(ServiceTarget::Resource(resource)));
     }
 }
 
-fn active_groups_without_replicas(cx: &StepContext<'_>, target: ServiceTarget) -> Vec<ResourceId> {
+fn active_groups_with_unlisted_replicas(cx: &StepContext<'_>, target: ServiceTarget) -> Vec<ResourceId> {
     let ServiceTarget::Service(service) = target else { return Vec::new() };
-    let mut groups = groups_without_replicas(cx, service);
+    let mut groups = groups_with_unlisted_replicas(cx, service);
     let (node, runs) = (cx.estate.services[service].node, cx.world.services[service].is_some());
     groups.retain(|resource| runs && is_resource_active_on(cx, *resource, node));
     groups
@@ -186,7 +190,7 @@ pub(crate) fn run_package(
     package: PackageId,
     lasts: Millis,
 ) {
-    let catalog = primary_of_target(cx, target).filter(|primary| {
+    let catalog = targeted_primary_replica(cx, target).filter(|primary| {
         let group = group_of_replica(cx, *primary);
         group.has_ssisdb() && cx.world.serving(cx.estate, group.resource)
     });

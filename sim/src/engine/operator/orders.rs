@@ -1,7 +1,7 @@
 //! An administrator's commands for resources and groups. They are refused where Windows would refuse them.
 
 use crate::decisions::placement;
-use crate::engine::context::Notification;
+use crate::engine::context::LayerNotification;
 use crate::engine::context::StepContext;
 use crate::engine::groups::ownership::is_owner_running;
 use crate::engine::groups::{
@@ -15,7 +15,7 @@ use crate::model::verb::Verb;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, ResourceState, StartStage};
 
-fn record_refusal(cx: &mut StepContext<'_>, verb: Verb, object: Object, reason: Reason) {
+fn record_refused_command(cx: &mut StepContext<'_>, verb: Verb, object: Object, reason: Reason) {
     let node = match object {
         Object::Group(group) => Some(cx.world.groups[group].owner),
         Object::Resource(resource) => Some(cx.world.owner_of(cx.estate, resource)),
@@ -35,8 +35,8 @@ fn online_refusal_reason(cx: &StepContext<'_>, group: GroupId) -> Option<Reason>
 
 /// Sets a group's DefaultOwner and PersistentState, as an explicit online command does (`wsfc:W-START-06`,
 /// `W-START-07`).
-fn persist_placement(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::dequeue_group(cx, group);
+fn persist_owner_and_online_state(cx: &mut StepContext<'_>, group: GroupId) {
+    start_order::remove_from_start_queue(cx, group);
     cx.world.blocked.take(group);
     let state = &mut cx.world.groups[group];
     state.default_owner = Some(state.owner);
@@ -48,25 +48,25 @@ pub(crate) fn bring_resource_online(cx: &mut StepContext<'_>, resource: Resource
     let group = cx.estate.resources[resource].group;
     let object = Object::Resource(resource);
     if let Some(reason) = online_refusal_reason(cx, group) {
-        return record_refusal(cx, Verb::Online, object, reason);
+        return record_refused_command(cx, Verb::Online, object, reason);
     }
     let state = &cx.world.resources[resource];
     if state.state == ResourceState::Online && !state.going_down {
-        return record_refusal(cx, Verb::Online, object, Reason::AlreadyInThatState);
+        return record_refused_command(cx, Verb::Online, object, Reason::AlreadyInThatState);
     }
     if !cx.estate.resources[resource].possible_owners.contains(cx.world.groups[group].owner) {
-        return record_refusal(cx, Verb::Online, object, Reason::TargetNotEligible);
+        return record_refused_command(cx, Verb::Online, object, Reason::TargetNotEligible);
     }
     let needed = resources_to_start(cx, resource);
     if needed.iter().any(|needed| cx.estate.resources[*needed].locked) {
-        return record_refusal(cx, Verb::Online, object, Reason::Locked);
+        return record_refused_command(cx, Verb::Online, object, Reason::Locked);
     }
-    persist_placement(cx, group);
+    persist_owner_and_online_state(cx, group);
     for resource in needed {
-        allow_online(cx, resource);
+        set_desired_state_online(cx, resource);
     }
-    if anti_affinity::forbids_online(cx, group) {
-        return anti_affinity::block_on_owner(cx, group);
+    if anti_affinity::forbids_group_start(cx, group) {
+        return anti_affinity::keep_offline_on_owner(cx, group);
     }
     online::start_group_resources(cx, group, Reason::OperatorOnline);
 }
@@ -96,21 +96,21 @@ fn has_locked_resource(cx: &StepContext<'_>, group: GroupId) -> bool {
 /// Brings every resource of a group online, as an administrator's command.
 pub(crate) fn bring_group_online(cx: &mut StepContext<'_>, group: GroupId) {
     if let Some(reason) = online_refusal_reason(cx, group) {
-        return record_refusal(cx, Verb::Online, Object::Group(group), reason);
+        return record_refused_command(cx, Verb::Online, Object::Group(group), reason);
     }
     if has_locked_resource(cx, group) {
-        return record_refusal(cx, Verb::Online, Object::Group(group), Reason::Locked);
+        return record_refused_command(cx, Verb::Online, Object::Group(group), Reason::Locked);
     }
     let may_own =
         placement::possible_owners_now(cx.estate, cx.world, group).contains(cx.world.groups[group].owner);
     if !may_own && !availability::request_return_to_primary(cx, group) {
-        return record_refusal(cx, Verb::Online, Object::Group(group), Reason::TargetNotEligible);
+        return record_refused_command(cx, Verb::Online, Object::Group(group), Reason::TargetNotEligible);
     }
-    persist_placement(cx, group);
+    persist_owner_and_online_state(cx, group);
     for resource in &cx.estate.groups[group].resources {
-        allow_online(cx, *resource);
+        set_desired_state_online(cx, *resource);
     }
-    match group_sets::are_provider_sets_ready(cx, group) {
+    match group_sets::are_prerequisite_sets_ready(cx, group) {
         _ if !may_own => {}
         true => attempts::attempt_group_online(cx, group, Reason::OperatorOnline),
         false => start_order::enter_start_stage(cx, group, StartStage::Sets),
@@ -120,7 +120,7 @@ pub(crate) fn bring_group_online(cx: &mut StepContext<'_>, group: GroupId) {
 /// Marks a resource as meant to be online, and lets a failed one start again (`wsfc:W-RES-11`, `W-RST-12`).
 /// If it was queued to go offline, it stays online unless the group is moving. If it is already going
 /// offline, it restarts afterwards.
-fn allow_online(cx: &mut StepContext<'_>, resource: ResourceId) {
+fn set_desired_state_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     let moving = cx.world.groups[cx.estate.resources[resource].group].moving.is_some();
     let state = &mut cx.world.resources[resource];
     state.wanted = true;
@@ -129,7 +129,7 @@ fn allow_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     let stays = state.state == ResourceState::Offline || (state.state == ResourceState::Online && !moving);
     state.going_down &= !stays;
     if state.state == ResourceState::Failed {
-        cx.cancel_timer(resource);
+        cx.cancel_resource_timer(resource);
         if cx.world.restarts.has(resource) && cx.assumption_is(Assumption::ManualOnlineResetsCounter, "true")
         {
             cx.world.restarts.take(resource);
@@ -140,12 +140,17 @@ fn allow_online(cx: &mut StepContext<'_>, resource: ResourceId) {
 /// Takes a resource offline, its dependents first (`wsfc:W-RES-10`).
 pub(crate) fn take_resource_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
     if !is_owner_running(cx, cx.estate.resources[resource].group) {
-        return record_refusal(cx, Verb::Offline, Object::Resource(resource), Reason::OwnerDoesNotWork);
+        return record_refused_command(
+            cx,
+            Verb::Offline,
+            Object::Resource(resource),
+            Reason::OwnerDoesNotWork,
+        );
     }
     if offline::resource_and_dependents(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
-        return record_refusal(cx, Verb::Offline, Object::Resource(resource), Reason::Locked);
+        return record_refused_command(cx, Verb::Offline, Object::Resource(resource), Reason::Locked);
     }
-    mark_meant_offline(cx, resource);
+    set_desired_state_offline(cx, resource);
     if cx.world.resources[resource].state == ResourceState::Offline {
         return; // It succeeds, and keeps the resource offline from now on.
     }
@@ -154,13 +159,13 @@ pub(crate) fn take_resource_offline(cx: &mut StepContext<'_>, resource: Resource
 
 /// Marks a resource as meant to be offline. A witness that is already offline keeps its state, but loses its
 /// vote.
-fn mark_meant_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
+fn set_desired_state_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
     let was_wanted = std::mem::take(&mut cx.world.resources[resource].wanted);
     if was_wanted
         && cx.world.resources[resource].state == ResourceState::Offline
         && online::is_witness(cx, resource)
     {
-        cx.notify_upper_layers(Notification::WitnessChanged);
+        cx.notify_upper_layers(LayerNotification::WitnessUsabilityChanged);
     }
 }
 
@@ -178,15 +183,15 @@ fn stop_with_dependents(cx: &mut StepContext<'_>, resource: ResourceId) {
 /// Takes every resource of a group offline, as an administrator's command.
 pub(crate) fn take_group_offline(cx: &mut StepContext<'_>, group: GroupId) {
     if !is_owner_running(cx, group) {
-        return record_refusal(cx, Verb::Offline, Object::Group(group), Reason::OwnerDoesNotWork);
+        return record_refused_command(cx, Verb::Offline, Object::Group(group), Reason::OwnerDoesNotWork);
     }
     if has_locked_resource(cx, group) {
-        return record_refusal(cx, Verb::Offline, Object::Group(group), Reason::Locked);
+        return record_refused_command(cx, Verb::Offline, Object::Group(group), Reason::Locked);
     }
     for resource in &cx.estate.groups[group].resources {
-        mark_meant_offline(cx, *resource);
+        set_desired_state_offline(cx, *resource);
     }
-    start_order::dequeue_group(cx, group);
+    start_order::remove_from_start_queue(cx, group);
     cx.world.groups[group].persistent = false;
     cx.world.blocked.take(group);
     attempts::attempt_group_offline(cx, group, Reason::OperatorOffline);
@@ -197,10 +202,10 @@ pub(crate) fn take_group_offline(cx: &mut StepContext<'_>, group: GroupId) {
 pub(crate) fn restart_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
     if let Some(reason) = online_refusal_reason(cx, group) {
-        return record_refusal(cx, Verb::Restart, Object::Resource(resource), reason);
+        return record_refused_command(cx, Verb::Restart, Object::Resource(resource), reason);
     }
     if offline::resource_and_dependents(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
-        return record_refusal(cx, Verb::Restart, Object::Resource(resource), Reason::Locked);
+        return record_refused_command(cx, Verb::Restart, Object::Resource(resource), Reason::Locked);
     }
     match cx.world.resources[resource].state {
         ResourceState::Offline | ResourceState::Failed => bring_resource_online(cx, resource),
@@ -217,7 +222,7 @@ pub(crate) fn fail_resource_now(cx: &mut StepContext<'_>, resource: ResourceId) 
         ResourceState::Online if is_owner_running(cx, cx.estate.resources[resource].group) => {
             failure::fail_resource(cx, resource, Reason::FailedByScript);
         }
-        _ => record_refusal(cx, Verb::Fail, Object::Resource(resource), Reason::NothingRuns),
+        _ => record_refused_command(cx, Verb::Fail, Object::Resource(resource), Reason::NothingRuns),
     }
 }
 
@@ -225,31 +230,31 @@ pub(crate) fn fail_resource_now(cx: &mut StepContext<'_>, resource: ResourceId) 
 pub(crate) fn move_group(cx: &mut StepContext<'_>, group: GroupId, to: Option<NodeId>) {
     let object = Object::Group(group);
     if !is_owner_running(cx, group) {
-        return record_refusal(cx, Verb::Move, object, Reason::OwnerDoesNotWork);
+        return record_refused_command(cx, Verb::Move, object, Reason::OwnerDoesNotWork);
     }
     if has_locked_resource(cx, group) {
-        return record_refusal(cx, Verb::Move, object, Reason::Locked);
+        return record_refused_command(cx, Verb::Move, object, Reason::Locked);
     }
     if cx.world.groups[group].moving.is_some() {
-        return record_refusal(cx, Verb::Move, object, Reason::AlreadyMoving);
+        return record_refused_command(cx, Verb::Move, object, Reason::AlreadyMoving);
     }
     if to == Some(cx.world.groups[group].owner) {
-        return record_refusal(cx, Verb::Move, object, Reason::AlreadyInThatState);
+        return record_refused_command(cx, Verb::Move, object, Reason::AlreadyInThatState);
     }
     if ownership::has_move_veto(cx, group) {
-        return record_refusal(cx, Verb::Move, object, Reason::Vetoed { targeted: to.is_some() });
+        return record_refused_command(cx, Verb::Move, object, Reason::Vetoed { targeted: to.is_some() });
     }
     let eligible = placement::eligible(cx.estate, cx.world, group);
     match to.or_else(|| ownership::choose_best_possible_node(cx, group)) {
         Some(to) if eligible.contains(to) => {
             moves::begin_move(cx, group, to, MoveCause::Operator, Reason::OperatorMove);
         }
-        Some(_) => record_refusal(cx, Verb::Move, object, Reason::TargetNotEligible),
-        None => record_refusal(
+        Some(_) => record_refused_command(cx, Verb::Move, object, Reason::TargetNotEligible),
+        None => record_refused_command(
             cx,
             Verb::Move,
             object,
-            placement::reason_for_no_target(cx.estate, cx.world, group),
+            placement::reason_for_no_candidate(cx.estate, cx.world, group),
         ),
     }
 }
@@ -257,7 +262,7 @@ pub(crate) fn move_group(cx: &mut StepContext<'_>, group: GroupId, to: Option<No
 /// Brings a group online by an administrator's command, after it did not fail over by itself. If the command
 /// is refused, for example because the owner is lost but not yet detected, the group still starts at its next
 /// failover or resume.
-pub(crate) fn on_administrator_arrived(cx: &mut StepContext<'_>, group: GroupId) {
+pub(crate) fn on_manual_recovery_due(cx: &mut StepContext<'_>, group: GroupId) {
     start_order::enable_auto_start(cx, group);
     bring_group_online(cx, group);
 }

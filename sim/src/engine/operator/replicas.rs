@@ -10,12 +10,18 @@ use crate::model::availability_group::{
 use crate::model::effect::RuntimeProperty;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, ReplicaId, ResourceId};
-use crate::model::scenario::Settable;
+use crate::model::scenario::SettingTarget;
 use crate::model::verb::Verb;
 use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
 
-fn record_refusal(cx: &mut StepContext<'_>, verb: Verb, resource: ResourceId, node: NodeId, reason: Reason) {
+fn record_refused_replica_command(
+    cx: &mut StepContext<'_>,
+    verb: Verb,
+    resource: ResourceId,
+    node: NodeId,
+    reason: Reason,
+) {
     cx.record(Some(node), RecordKind::Refused { verb, object: Object::Resource(resource) }, reason);
 }
 
@@ -25,14 +31,14 @@ fn expect_availability_group<'a>(cx: &StepContext<'a>, resource: ResourceId) -> 
 
 /// Returns the replica that a command names by its node: the one that is there, or else a failover cluster
 /// instance that can run there.
-fn replica_named_by_node(
+fn replica_for_node(
     cx: &StepContext<'_>,
     group: &AvailabilityGroup,
     node: NodeId,
 ) -> Result<ReplicaId, Reason> {
     availability_group_view(cx, group)
         .replica_on_node(node)
-        .or_else(|| cx.estate.possible_replica_on(group, node))
+        .or_else(|| cx.estate.replica_able_to_run_on(group, node))
         .ok_or(Reason::NoReplica)
 }
 
@@ -46,7 +52,7 @@ pub(crate) fn fail_over_manually(
     let (group, role) = (expect_availability_group(cx, resource), cx.estate.resources[resource].group);
     let view = availability_group_view(cx, group);
     let target = match to {
-        Some(node) => replica_named_by_node(cx, group, node)
+        Some(node) => replica_for_node(cx, group, node)
             .and_then(|replica| view.check_manual_failover(replica, is_forced).map(|()| replica)),
         None if cx.world.availability_group(resource).needs_forced_failover => Err(Reason::QuorumWasForced),
         None => view.default_failover_target().ok_or(Reason::NoReadySecondary),
@@ -55,7 +61,7 @@ pub(crate) fn fail_over_manually(
     let to = match target {
         Ok(replica) if !is_locked => replica,
         _ => {
-            return record_refusal(
+            return record_refused_replica_command(
                 cx,
                 Verb::Failover,
                 resource,
@@ -73,15 +79,15 @@ pub(crate) fn fail_over_manually(
             cx.world.nodes[node].stale_roles.push(role);
         }
     }
-    cx.world.availability_group_mut(resource).request =
-        Some(FailoverRequest { to, is_forced, has_begun: false });
+    cx.world.availability_group_mut(resource).failover_request =
+        Some(FailoverRequest { target_replica: to, is_forced, has_begun: false });
 }
 
 /// Runs `ALTER DATABASE ... SET HADR RESUME` for every database of a replica.
 pub(crate) fn resume_data_movement(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
     let group = expect_availability_group(cx, resource);
     let checked =
-        replica_named_by_node(cx, group, node).and_then(|replica| match availability_group_view(cx, group) {
+        replica_for_node(cx, group, node).and_then(|replica| match availability_group_view(cx, group) {
             view if !view.is_instance_responding(replica) => Err(Reason::InstanceDoesNotRun),
             view if !view.is_replica_up(replica) => Err(Reason::ReplicaLacksQuorum),
             _ if !cx.world.replica(replica).is_suspended => Err(Reason::AlreadyInThatState),
@@ -89,7 +95,7 @@ pub(crate) fn resume_data_movement(cx: &mut StepContext<'_>, resource: ResourceI
         });
     let replica = match checked {
         Ok(replica) => replica,
-        Err(reason) => return record_refusal(cx, Verb::Resume, resource, node, reason),
+        Err(reason) => return record_refused_replica_command(cx, Verb::Resume, resource, node, reason),
     };
     let state = cx.world.replica_mut(replica);
     state.is_suspended = false;
@@ -106,11 +112,11 @@ pub(crate) fn modify_replica(
     change: ModeChange,
 ) {
     let group = expect_availability_group(cx, resource);
-    let replica = match replica_named_by_node(cx, group, node)
+    let replica = match replica_for_node(cx, group, node)
         .and_then(|replica| check_mode_change(cx, group, replica, change))
     {
         Ok(replica) => replica,
-        Err(reason) => return record_refusal(cx, Verb::Set, resource, node, reason),
+        Err(reason) => return record_refused_replica_command(cx, Verb::Set, resource, node, reason),
     };
     let (property, value) = change.key_and_value();
     let property = format!("{property} of {}", cx.estate.replicas[replica].server_name);
@@ -132,10 +138,12 @@ fn check_mode_change(
     let limits = ReplicaLimits::for_release(cx.estate.sql_server);
     let is_too_many = match change {
         ModeChange::Availability(_) => {
-            modes.is_synchronous() && all.filter(|one| one.is_synchronous()).count() > limits.synchronous
+            modes.is_synchronous()
+                && all.filter(|one| one.is_synchronous()).count() > limits.max_synchronous_replicas
         }
         ModeChange::Failover(_) => {
-            modes.is_automatic() && all.filter(|one| one.is_automatic()).count() > limits.automatic
+            modes.is_automatic()
+                && all.filter(|one| one.is_automatic()).count() > limits.max_automatic_failover_replicas
         }
     };
     if !availability_group_view(cx, group).has_active_primary() {
@@ -173,15 +181,15 @@ pub(crate) fn apply_mode_change(cx: &mut StepContext<'_>, replica: ReplicaId, ch
 
 /// Makes the owner lists that an administrator has set apply until SQL Server overwrites them again
 /// (`ag:AG-41`).
-pub(super) fn on_owner_list_set(cx: &mut StepContext<'_>, object: Settable, property: RuntimeProperty) {
+pub(super) fn on_owner_list_set(cx: &mut StepContext<'_>, object: SettingTarget, property: RuntimeProperty) {
     let estate: &Estate = cx.estate;
     match (object, property) {
-        (Settable::Resource(resource), RuntimeProperty::PossibleOwners)
+        (SettingTarget::Resource(resource), RuntimeProperty::PossibleOwners)
             if estate.availability_group(resource).is_some() =>
         {
             cx.world.availability_group_mut(resource).keeps_stated_possible_owners = true;
         }
-        (Settable::Group(role), RuntimeProperty::PreferredOwners) => {
+        (SettingTarget::Group(role), RuntimeProperty::PreferredOwners) => {
             if let Some(group) = estate.availability_group_in_role(role) {
                 let is_stated = !estate.groups[role].preferred_owners.is_empty();
                 cx.world.availability_group_mut(group.resource).keeps_stated_preferred_owners = is_stated;

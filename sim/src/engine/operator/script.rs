@@ -25,19 +25,19 @@ pub(crate) fn on_script_step_due(cx: &mut StepContext<'_>, line: u16) {
     if let Action::Interruption { lasts, .. } = action {
         cx.schedule_after(*lasts, Event::InterruptionEnded(line));
     }
-    perform(cx, action);
+    perform_script_action(cx, action);
 }
 
-pub(crate) fn on_interruption_ended(cx: &mut StepContext<'_>, line: u16) {
+pub(crate) fn on_temporary_fault_ended(cx: &mut StepContext<'_>, line: u16) {
     if let Some(end) = cx.scenario.script[usize::from(line)].action.end() {
-        perform(cx, &end);
+        perform_script_action(cx, &end);
     }
 }
 
-pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
-    if has_generic_record(action) {
+pub(crate) fn perform_script_action(cx: &mut StepContext<'_>, action: &Action) {
+    if uses_default_trace_record(action) {
         let (object, node) = action.target();
-        let node = node.or_else(|| cx.node_of(object));
+        let node = node.or_else(|| cx.current_node_of_object(object));
         cx.record(node, RecordKind::Injected { verb: action.verb(), object }, Reason::Script);
     }
     match *action {
@@ -50,11 +50,11 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
         Action::NetworkHeal(ref reach) => network::reconnect_links(cx, reach),
         Action::OneWayCut(ref reach) => network::cut_links_one_way(cx, reach),
         Action::ClusterServiceKill(node) => cluster_service::kill_cluster_service(cx, node),
-        Action::Interruption { ref fault, .. } => perform(cx, fault),
+        Action::Interruption { ref fault, .. } => perform_script_action(cx, fault),
         Action::Pause(node) => drain::pause_node(cx, node),
         Action::Resume { node, failback } => drain::resume_node(cx, node, failback),
         Action::Drain { node, to, force } => drain::drain_node(cx, node, to, force),
-        Action::Clock { time_of_day } => failback::set_clock(cx, time_of_day),
+        Action::Clock { time_of_day } => failback::set_local_time_of_day(cx, time_of_day),
         Action::WitnessLoss => witness::make_witness_unreachable(cx),
         Action::WitnessReturn => witness::make_witness_reachable(cx),
         Action::ServiceKill(target) => instances::kill_process(cx, target),
@@ -76,7 +76,7 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
         Action::CheckpointRemove(checkpoint) => checkpoints::remove_checkpoint(cx, checkpoint),
         Action::PackageRun { service, package, lasts } => instances::run_package(cx, service, package, lasts),
         Action::Client { client, request } => {
-            let answer = clients::ask(cx.estate, cx.world, client, request);
+            let answer = clients::evaluate_client_request(cx.estate, cx.world, client, request);
             record_client_answer(cx, answer);
         }
         Action::Set(ref setting) => settings::set_property(cx, setting),
@@ -84,7 +84,7 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
             replicas::fail_over_manually(cx, availability_group, to, allow_data_loss);
         }
         Action::ResumeReplica { availability_group, node } => {
-            replicas::resume_data_movement(cx, availability_group, node)
+            replicas::resume_data_movement(cx, availability_group, node);
         }
         Action::ModifyReplica { availability_group, node, change } => {
             replicas::modify_replica(cx, availability_group, node, change);
@@ -98,16 +98,16 @@ fn power_off_site(cx: &mut StepContext<'_>, site: SiteId) {
     let site = &cx.estate.cluster.sites[site];
     for node in site.nodes.iter() {
         if cx.world.nodes[node].machine != Machine::Off {
-            perform(cx, &Action::NodePowerOff(node));
+            perform_script_action(cx, &Action::NodePowerOff(node));
         }
     }
     if site.hosts_witness_share == Some(true) && cx.world.witness_reachable {
-        perform(cx, &Action::WitnessLoss);
+        perform_script_action(cx, &Action::WitnessLoss);
     }
 }
 
 /// Returns whether a script action gets a generic trace record. Edits and client requests write their own.
-fn has_generic_record(action: &Action) -> bool {
+fn uses_default_trace_record(action: &Action) -> bool {
     match action {
         Action::NodePowerOff(_)
         | Action::NodeStop { .. }

@@ -9,7 +9,7 @@ use crate::model::dependency::DependencyExpression;
 use crate::model::effect::{RuntimeProperty, SettingEffect, SettingSideEffects};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
-use crate::model::scenario::{Settable, Setting};
+use crate::model::scenario::{Setting, SettingTarget};
 use crate::model::verb::Verb;
 use crate::world::ResourceState;
 use crate::world::World;
@@ -24,7 +24,7 @@ pub(crate) fn set_property(cx: &mut StepContext<'_>, setting: &Setting) {
     if let Some(reason) = setting_refusal_reason(cx, setting.of, member, after) {
         return cx.record(member, RecordKind::Refused { verb: Verb::Set, object }, reason);
     }
-    cx.switch_estate(next);
+    cx.switch_estate_version(next);
     let (property, value) = (setting.property.clone(), setting.value.clone());
     let reason = match heartbeat_settings(&before.cluster) == heartbeat_settings(&after.cluster) {
         true => Reason::Script,
@@ -39,14 +39,16 @@ pub(crate) fn set_property(cx: &mut StepContext<'_>, setting: &Setting) {
 /// all use it.
 pub(crate) fn apply_side_effects(
     cx: &mut StepContext<'_>,
-    object: Settable,
+    object: SettingTarget,
     consequence: SettingSideEffects,
 ) {
     if let Some(property) = consequence.overwritten_property {
         reset_runtime_property(cx, object, property);
         super::replicas::on_owner_list_set(cx, object, property);
     }
-    if let (Settable::Resource(resource), SettingEffect::StopsResource) = (object, consequence.effect) {
+    if let (SettingTarget::Resource(resource), SettingEffect::StopsResource) =
+        (object, consequence.when_applied)
+    {
         super::orders::take_resource_offline(cx, resource);
     }
 }
@@ -54,18 +56,18 @@ pub(crate) fn apply_side_effects(
 /// Returns the reason, if any, why the cluster refuses a property change now.
 fn setting_refusal_reason(
     cx: &StepContext<'_>,
-    object: Settable,
+    object: SettingTarget,
     member: Option<NodeId>,
     after: &Estate,
 ) -> Option<Reason> {
     if member.is_none() {
         return Some(Reason::ClusterIsDown);
     }
-    let Settable::Resource(resource) = object else { return None };
+    let SettingTarget::Resource(resource) = object else { return None };
     let new = &after.resources[resource];
-    let stated = after.availability_group(resource).and_then(|group| group.stated_possible_owners);
+    let stated = after.availability_group(resource).and_then(|group| group.initial_possible_owners);
     let is_new =
-        stated != cx.estate.availability_group(resource).and_then(|group| group.stated_possible_owners);
+        stated != cx.estate.availability_group(resource).and_then(|group| group.initial_possible_owners);
     let owners = stated.filter(|_| is_new).unwrap_or(new.possible_owners);
     resource_change_refusal_reason(cx.estate, cx.world, resource, &new.depends_on, owners)
 }
@@ -124,17 +126,18 @@ pub(crate) fn vote_settings(cluster: &Cluster) -> impl PartialEq {
     (cluster.weighted_nodes(), witness, cluster.disk_only, cluster.dynamic_quorum, breaker)
 }
 
-/// Resets a runtime property to the estate's value. Commands change these properties only in the simulation
-/// state, so setting the value that the estate already has is a change too.
-fn reset_runtime_property(cx: &mut StepContext<'_>, object: Settable, property: RuntimeProperty) {
+/// Resets a property that the cluster also overwrites at runtime, such as DefaultOwner, to the estate's
+/// value. Such overwrites exist only in the simulation state, so setting the value that the estate already
+/// has is a change too.
+fn reset_runtime_property(cx: &mut StepContext<'_>, object: SettingTarget, property: RuntimeProperty) {
     match (object, property) {
-        (Settable::Group(group), RuntimeProperty::PersistentState) => {
+        (SettingTarget::Group(group), RuntimeProperty::PersistentState) => {
             cx.world.groups[group].persistent = cx.estate.groups[group].persistent_state;
         }
-        (Settable::Group(group), RuntimeProperty::DefaultOwner) => {
+        (SettingTarget::Group(group), RuntimeProperty::DefaultOwner) => {
             cx.world.groups[group].default_owner = cx.estate.groups[group].default_owner;
         }
-        (Settable::Resource(resource), RuntimeProperty::PersistentState) => {
+        (SettingTarget::Resource(resource), RuntimeProperty::PersistentState) => {
             cx.world.resources[resource].wanted = cx.estate.resources[resource].persistent_state;
         }
         _ => {}

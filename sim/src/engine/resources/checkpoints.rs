@@ -17,7 +17,7 @@ use crate::world::reason::Reason;
 pub(crate) fn restore_checkpoints(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
     for checkpoint in registered_checkpoints(cx, resource) {
         let Some(saved) = cx.world.checkpoints[checkpoint].clone() else { continue };
-        if is_key_open(cx, checkpoint, node) {
+        if is_registry_key_open(cx, checkpoint, node) {
             cx.record(Some(node), RecordKind::CheckpointNotRestored { checkpoint }, Reason::KeyInUse);
             continue;
         }
@@ -26,7 +26,7 @@ pub(crate) fn restore_checkpoints(cx: &mut StepContext<'_>, resource: ResourceId
             if from != to {
                 let what = RecordKind::CheckpointRestored { checkpoint, entry: *entry, from, to };
                 cx.record(Some(node), what, Reason::CheckpointBeforeOnline);
-                save_to_other_checkpoints(cx, resource, node, *entry);
+                save_to_overlapping_checkpoints(cx, resource, node, *entry);
             }
         }
     }
@@ -34,8 +34,13 @@ pub(crate) fn restore_checkpoints(cx: &mut StepContext<'_>, resource: ResourceId
 
 /// Saves a restored value to the checkpoints of other resources that cover the same key and are online on
 /// that node (`wsfc:W-CHK-02`, `W-CHK-10`).
-fn save_to_other_checkpoints(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId, entry: EntryId) {
-    for checkpoint in checkpoints_covering(cx, entry) {
+fn save_to_overlapping_checkpoints(
+    cx: &mut StepContext<'_>,
+    resource: ResourceId,
+    node: NodeId,
+    entry: EntryId,
+) {
+    for checkpoint in checkpoints_covering_value(cx, entry) {
         if cx.estate.checkpoints[checkpoint].resource != resource
             && is_resource_online_on(cx, checkpoint, node)
         {
@@ -45,7 +50,7 @@ fn save_to_other_checkpoints(cx: &mut StepContext<'_>, resource: ResourceId, nod
 }
 
 /// Returns the registered checkpoints that cover a registry value.
-fn checkpoints_covering(cx: &StepContext<'_>, entry: EntryId) -> Vec<CheckpointId> {
+fn checkpoints_covering_value(cx: &StepContext<'_>, entry: EntryId) -> Vec<CheckpointId> {
     let registered = |checkpoint: &CheckpointId| cx.world.checkpoints[*checkpoint].is_some();
     let holds = |checkpoint: &CheckpointId| cx.estate.checkpoints[*checkpoint].covers.contains(&entry);
     cx.world.checkpoints.ids().filter(registered).filter(holds).collect()
@@ -53,7 +58,7 @@ fn checkpoints_covering(cx: &StepContext<'_>, entry: EntryId) -> Vec<CheckpointI
 
 /// Returns whether a process on the node has a checkpoint's registry key, or one below it, open
 /// (`wsfc:W-CHK-07`).
-fn is_key_open(cx: &StepContext<'_>, checkpoint: CheckpointId, node: NodeId) -> bool {
+fn is_registry_key_open(cx: &StepContext<'_>, checkpoint: CheckpointId, node: NodeId) -> bool {
     let key = &cx.estate.checkpoints[checkpoint].key;
     cx.estate.cluster.nodes[node].open_keys.iter().any(|open| is_at_or_below(open, key))
 }
@@ -72,7 +77,7 @@ pub(crate) fn edit_registry_value(
     to: Option<DataId>,
 ) {
     let from = std::mem::replace(&mut cx.world.nodes[node].registry[entry], to);
-    let covering = checkpoints_covering(cx, entry);
+    let covering = checkpoints_covering_value(cx, entry);
     let saving: Vec<CheckpointId> =
         covering.iter().copied().filter(|checkpoint| is_resource_online_on(cx, *checkpoint, node)).collect();
     let reason = match (covering.is_empty(), saving.is_empty()) {
@@ -123,10 +128,16 @@ pub(crate) fn add_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId)
     let resource = cx.estate.checkpoints[checkpoint].resource;
     let owner = cx.world.owner_of(cx.estate, resource);
     if is_cluster_down(cx) {
-        return record_refusal(cx, Verb::CheckpointAdd, checkpoint, None, Reason::ClusterIsDown);
+        return record_refused_checkpoint_command(
+            cx,
+            Verb::CheckpointAdd,
+            checkpoint,
+            None,
+            Reason::ClusterIsDown,
+        );
     }
     if cx.world.checkpoints[checkpoint].is_some() {
-        return record_refusal(
+        return record_refused_checkpoint_command(
             cx,
             Verb::CheckpointAdd,
             checkpoint,
@@ -135,7 +146,7 @@ pub(crate) fn add_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId)
         );
     }
     if cx.estate.checkpoints[checkpoint].key.starts_with('\\') {
-        return record_refusal(
+        return record_refused_checkpoint_command(
             cx,
             Verb::CheckpointAdd,
             checkpoint,
@@ -152,7 +163,13 @@ pub(crate) fn add_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId)
 pub(crate) fn remove_checkpoint(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     let owner = cx.world.owner_of(cx.estate, cx.estate.checkpoints[checkpoint].resource);
     if is_cluster_down(cx) {
-        return record_refusal(cx, Verb::CheckpointRemove, checkpoint, None, Reason::ClusterIsDown);
+        return record_refused_checkpoint_command(
+            cx,
+            Verb::CheckpointRemove,
+            checkpoint,
+            None,
+            Reason::ClusterIsDown,
+        );
     }
     match cx.world.checkpoints[checkpoint].take() {
         Some(_) => {
@@ -162,7 +179,13 @@ pub(crate) fn remove_checkpoint(cx: &mut StepContext<'_>, checkpoint: Checkpoint
                 Reason::Deregistered,
             );
         }
-        None => record_refusal(cx, Verb::CheckpointRemove, checkpoint, Some(owner), Reason::KeyNotRegistered),
+        None => record_refused_checkpoint_command(
+            cx,
+            Verb::CheckpointRemove,
+            checkpoint,
+            Some(owner),
+            Reason::KeyNotRegistered,
+        ),
     }
 }
 
@@ -170,7 +193,7 @@ fn is_cluster_down(cx: &StepContext<'_>) -> bool {
     cx.world.view.intersection(cx.world.alive()).is_empty()
 }
 
-fn record_refusal(
+fn record_refused_checkpoint_command(
     cx: &mut StepContext<'_>,
     verb: Verb,
     checkpoint: CheckpointId,

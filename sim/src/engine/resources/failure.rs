@@ -2,7 +2,7 @@
 //! `W-HP-06`).
 
 use super::{offline, online, pending, restart, services};
-use crate::engine::context::Notification;
+use crate::engine::context::LayerNotification;
 use crate::engine::context::StepContext;
 use crate::model::ids::*;
 use crate::world::ResourceState;
@@ -10,24 +10,24 @@ use crate::world::reason::Reason;
 
 /// Fails a resource, then starts the resources that were waiting for it to come online or fail.
 pub(crate) fn fail_resource(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
-    fail_without_starting_others(cx, resource, reason);
+    fail_and_apply_restart_policy(cx, resource, reason);
     online::start_group_resources(cx, cx.estate.resources[resource].group, Reason::ProvidersOnline);
 }
 
 /// Fails a resource, terminates its dependents, and applies its restart policy (`wsfc:W-RST-02`).
-pub(super) fn fail_without_starting_others(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+pub(super) fn fail_and_apply_restart_policy(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     mark_resource_failed(cx, resource, reason);
     terminate_orphaned_dependents(cx, cx.estate.resources[resource].group);
     restart_unless_stopping(cx, resource);
 }
 
 pub(super) fn mark_resource_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
-    cx.cancel_timer(resource);
+    cx.cancel_resource_timer(resource);
     cx.world.resources[resource].process_is_gone();
     services::terminate_service_of_resource(cx, resource);
     cx.set_resource_state(resource, ResourceState::Failed, reason);
     if online::is_witness(cx, resource) {
-        cx.notify_upper_layers(Notification::WitnessFailed);
+        cx.notify_upper_layers(LayerNotification::WitnessFailed);
     }
 }
 
@@ -45,7 +45,7 @@ fn restart_unless_stopping(cx: &mut StepContext<'_>, resource: ResourceId) {
 
 /// Handles the end of a resource monitor process (RHS). Resources that were going offline are offline; the
 /// others fail, each under its own restart policy (`wsfc:W-HP-06`).
-pub(crate) fn on_monitor_ended(cx: &mut StepContext<'_>, hosted: Vec<ResourceId>) {
+pub(crate) fn on_resource_monitor_ended(cx: &mut StepContext<'_>, hosted: Vec<ResourceId>) {
     let stopping = |cx: &StepContext<'_>, resource: &ResourceId| {
         cx.world.resources[*resource].state == ResourceState::OfflinePending
     };
@@ -69,7 +69,7 @@ pub(crate) fn on_monitor_ended(cx: &mut StepContext<'_>, hosted: Vec<ResourceId>
     }
     for resource in stopping {
         if cx.world.resources[resource].state == ResourceState::OfflinePending {
-            cx.cancel_timer(resource);
+            cx.cancel_resource_timer(resource);
             pending::force_offline(cx, resource, Reason::MonitorEnded);
         }
     }
@@ -88,7 +88,7 @@ pub(crate) fn terminate_orphaned_dependents(cx: &mut StepContext<'_>, group: Gro
                 && !cx.world.providers_online(cx.estate, *resource)
         });
         let Some(orphan) = orphan else { return };
-        cx.cancel_timer(orphan);
+        cx.cancel_resource_timer(orphan);
         cx.world.resources[orphan].process_is_gone();
         services::terminate_service_of_resource(cx, orphan);
         cx.set_resource_state(orphan, ResourceState::Offline, Reason::ProviderLost);

@@ -3,7 +3,7 @@
 //! computed (`wsfc:W-HP-01`, `W-HP-04`).
 
 use super::{failure, monitors};
-use crate::decisions::polls::{self, PollResults, Polls};
+use crate::decisions::polls::{self, HealthCheckMode, HealthCheckResults};
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::estate::Estate;
@@ -24,8 +24,8 @@ pub(crate) fn schedule_next_check(estate: &Estate, world: &mut World, resource: 
         world.resources[resource].timer = None;
     }
     let due = match world.polls {
-        Polls::Skipped => polls::next_detection_time(estate, world, resource),
-        Polls::Every(_) => polls::next_poll_of_any_kind(estate, world, resource),
+        HealthCheckMode::Skipped => polls::next_detection_time(estate, world, resource),
+        HealthCheckMode::Every(_) => polls::next_poll_of_any_kind(estate, world, resource),
     };
     let mut schedule = |due| world.queue.schedule(due, Event::HealthCheckDue(resource));
     if let Some(due) = due {
@@ -63,8 +63,9 @@ pub(crate) fn begin_health_checks(cx: &mut StepContext<'_>, resource: ResourceId
     if health.is_some() || cx.world.resources[resource].diagnostics.hung {
         cx.world.resources[resource].diagnostics = Diagnostics::started(now, components);
     }
-    if let Polls::Every(seen) = &mut cx.world.polls {
-        seen[resource] = PollResults { result: ServerResult { at: now, components }, stuck_since: None };
+    if let HealthCheckMode::Every(seen) = &mut cx.world.polls {
+        seen[resource] =
+            HealthCheckResults { result: ServerResult { at: now, components }, stuck_since: None };
     }
     schedule_next_check(cx.estate, cx.world, resource);
 }
@@ -95,9 +96,9 @@ pub(crate) fn clear_crash(cx: &mut StepContext<'_>, resource: ResourceId) {
 
 pub(crate) fn on_health_check_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].timer = None;
-    if let Polls::Every(seen) = &cx.world.polls {
+    if let HealthCheckMode::Every(seen) = &cx.world.polls {
         let results = polls::update_poll_results(cx.estate, cx.world, resource, seen[resource]);
-        let Polls::Every(seen) = &mut cx.world.polls else { unreachable!("it was a moment ago") };
+        let HealthCheckMode::Every(seen) = &mut cx.world.polls else { unreachable!("it was a moment ago") };
         seen[resource] = results;
     }
     match polls::failure_detected_at(cx.estate, cx.world, resource, cx.world.now) {

@@ -35,7 +35,7 @@ pub(crate) fn resume_lease_renewal(cx: &mut StepContext<'_>, resource: ResourceI
 }
 
 fn is_owner_frozen(cx: &StepContext<'_>, resource: ResourceId) -> bool {
-    cx.world.links.frozen.contains(cx.world.owner_of(cx.estate, resource))
+    cx.world.links.frozen_nodes.contains(cx.world.owner_of(cx.estate, resource))
 }
 
 fn is_online_on_member(cx: &StepContext<'_>, resource: ResourceId) -> bool {
@@ -62,12 +62,12 @@ pub(crate) fn on_lease_expired(cx: &mut StepContext<'_>, resource: ResourceId) {
             failure::mark_resource_failed(cx, resource, Reason::LeaseExpired);
             failure::terminate_orphaned_dependents(cx, cx.estate.resources[resource].group);
             let wait = cx.assumed_duration(Assumption::FrozenFailoverDelay);
-            cx.set_timer(resource, wait, Event::TerminateEnded(resource));
+            cx.set_resource_timer(resource, wait, Event::TerminateEnded(resource));
         }
     }
 }
 
-pub(crate) fn on_terminate_ended(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn on_terminate_call_completed(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].timer = None;
     if cx.world.resources[resource].state == ResourceState::Failed {
         restart::fail_over_or_leave_failed(cx, resource);

@@ -29,7 +29,7 @@ pub(crate) fn restart_deadlocked_monitor(cx: &mut StepContext<'_>, culprit: Reso
         cx.world.resources[*resource].faults.dll_hangs = None;
     }
     let active = hosted.into_iter().filter(|resource| is_resource_active(cx, *resource)).collect();
-    failure::on_monitor_ended(cx, active);
+    failure::on_resource_monitor_ended(cx, active);
 }
 
 fn is_resource_active(cx: &StepContext<'_>, resource: ResourceId) -> bool {
@@ -37,28 +37,28 @@ fn is_resource_active(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     state == ResourceState::Online || state.is_pending()
 }
 
-/// Returns the resources in the same monitor process as the deadlocked resource `culprit`. An assumption is
-/// noted if it changes which resources fail.
+/// Returns the resources in the same monitor process as the deadlocked resource `culprit`. Which resources
+/// share a process is assumed, and that assumption is reported if it changes which of them fail.
 fn resources_in_same_monitor(cx: &mut StepContext<'_>, culprit: ResourceId) -> Vec<ResourceId> {
     let shared = cx.estate.assumptions.is(Assumption::RhsLayout, "shared");
     let isolate = cx.estate.assumptions.is(Assumption::IsolateAfterDeadlock, "true");
-    let hosted = monitor_resources_assuming(cx, culprit, shared, isolate);
+    let hosted = same_monitor_resources_under_assumptions(cx, culprit, shared, isolate);
     let differs = |cx: &StepContext<'_>, other: Vec<ResourceId>| {
         let active = |all: &[ResourceId]| -> Vec<ResourceId> {
             all.iter().copied().filter(|resource| is_resource_active(cx, *resource)).collect()
         };
         active(&other) != active(&hosted)
     };
-    if differs(cx, monitor_resources_assuming(cx, culprit, !shared, isolate)) {
+    if differs(cx, same_monitor_resources_under_assumptions(cx, culprit, !shared, isolate)) {
         cx.note_assumption(Assumption::RhsLayout);
     }
-    if differs(cx, monitor_resources_assuming(cx, culprit, shared, !isolate)) {
+    if differs(cx, same_monitor_resources_under_assumptions(cx, culprit, shared, !isolate)) {
         cx.note_assumption(Assumption::IsolateAfterDeadlock);
     }
     hosted
 }
 
-fn monitor_resources_assuming(
+fn same_monitor_resources_under_assumptions(
     cx: &StepContext<'_>,
     culprit: ResourceId,
     shared: bool,

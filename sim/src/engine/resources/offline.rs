@@ -3,7 +3,7 @@
 
 use super::{online, pending, services};
 use crate::decisions::polls;
-use crate::engine::context::{Notification, StepContext};
+use crate::engine::context::{LayerNotification, StepContext};
 use crate::model::ids::*;
 use crate::world::ResourceState;
 use crate::world::choices::ChoicePoint;
@@ -78,7 +78,7 @@ pub(super) fn continue_going_offline(cx: &mut StepContext<'_>, group: GroupId, r
     let any_remaining =
         cx.estate.groups[group].resources.iter().any(|resource| cx.world.resources[*resource].going_down);
     if !any_remaining {
-        cx.notify_upper_layers(Notification::GroupDown(group));
+        cx.notify_upper_layers(LayerNotification::GroupWentOffline(group));
     }
 }
 
@@ -93,11 +93,11 @@ fn begin_offline_call(cx: &mut StepContext<'_>, resource: ResourceId, reason: Re
     match cx.world.resources[resource].state {
         ResourceState::OfflinePending => {}
         ResourceState::Offline => {
-            cx.cancel_timer(resource);
+            cx.cancel_resource_timer(resource);
             cx.world.resources[resource].going_down = false;
         }
         ResourceState::Failed => {
-            cx.cancel_timer(resource);
+            cx.cancel_resource_timer(resource);
             cx.world.resources[resource].going_down = false;
             cx.set_resource_state(resource, ResourceState::Offline, reason);
         }
@@ -140,7 +140,7 @@ pub(crate) fn complete_offline(
     state.process_is_gone();
     cx.set_resource_state(resource, to, reason);
     if online::is_witness(cx, resource) && !cx.world.resources[resource].wanted {
-        cx.notify_upper_layers(Notification::WitnessChanged);
+        cx.notify_upper_layers(LayerNotification::WitnessUsabilityChanged);
     }
     continue_going_offline(cx, group, Reason::DependentsOffline);
     online::start_group_resources(cx, group, Reason::ProvidersOnline);

@@ -3,7 +3,7 @@
 
 use super::{checkpoints, failure, health, offline, pending, restart, services};
 use crate::decisions::{quorum, start_failures};
-use crate::engine::context::{Notification, StepContext};
+use crate::engine::context::{LayerNotification, StepContext};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::ids::*;
@@ -39,10 +39,10 @@ fn start_ready_resources(
     let owner = cx.world.groups[group].owner;
     let mut settled = false;
     for resource in resources {
-        let can_start = wants_to_start(cx, *resource)
+        let can_start = is_resource_waiting_to_start(cx, *resource)
             && offline::dependencies_stay_online(cx, *resource)
             && may_run_on_owner(cx, *resource)
-            && is_or_dependency_settled(cx, *resource);
+            && are_dependency_alternatives_settled(cx, *resource);
         if can_start {
             start_resource(cx, *resource, reason);
             if cx.world.groups[group].owner != owner {
@@ -55,13 +55,13 @@ fn start_ready_resources(
 }
 
 /// Returns whether a resource could start on its group's owner, ignoring its dependencies.
-pub(crate) fn may_start(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
-    wants_to_start(cx, resource) && may_run_on_owner(cx, resource)
+pub(crate) fn may_resource_start(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+    is_resource_waiting_to_start(cx, resource) && may_run_on_owner(cx, resource)
 }
 
-/// Returns whether a resource is Offline or Failed without a pending restart, and its own flags allow it to
-/// start.
-fn wants_to_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+/// Returns whether a resource is Offline (or Failed without a pending restart), is meant to be online, and is
+/// neither left Failed, held back nor marked to go offline.
+fn is_resource_waiting_to_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let state = &cx.world.resources[resource];
     let failed_and_released = state.state == ResourceState::Failed && state.timer.is_none();
     (state.state == ResourceState::Offline || failed_and_released)
@@ -89,7 +89,7 @@ fn may_run_on_owner(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
 
 /// Returns whether a resource need not wait for the other alternatives of an OR dependency that are still
 /// starting (`wsfc:W-DEP-04`).
-fn is_or_dependency_settled(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+fn are_dependency_alternatives_settled(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let is_starting =
         |provider: &ResourceId| cx.world.resources[*provider].state == ResourceState::OnlinePending;
     let unsettled = cx.estate.resources[resource]
@@ -109,7 +109,7 @@ pub(crate) fn start_resource(cx: &mut StepContext<'_>, resource: ResourceId, rea
     checkpoints::restore_checkpoints(cx, resource, owner);
     cx.set_resource_state(resource, ResourceState::OnlinePending, reason);
     if is_witness(cx, resource) && cx.world.witness_is_lost() {
-        cx.notify_upper_layers(Notification::WitnessFailed);
+        cx.notify_upper_layers(LayerNotification::WitnessFailed);
         cx.world.resources[resource].parked = true;
         return cx.set_resource_state(resource, ResourceState::Failed, quorum::witness_loss_reason(cx.world));
     }
@@ -119,16 +119,16 @@ pub(crate) fn start_resource(cx: &mut StepContext<'_>, resource: ResourceId, rea
     }
     let call_returns = cx.world.resources[resource].faults.dll_hangs.is_none();
     if call_returns && let Err(refusal) = check_online_call(cx, resource, owner) {
-        return failure::fail_without_starting_others(cx, resource, refusal);
+        return failure::fail_and_apply_restart_policy(cx, resource, refusal);
     }
-    let (arbitration_time, time) = online_time(cx, resource);
+    let (arbitration_time, time) = arbitration_and_online_times(cx, resource);
     pending::begin_dll_call(cx, resource, None, arbitration_time + time, Event::OnlineCompleted(resource));
 }
 
 /// Runs the checks that make an Online call fail immediately, and starts the service of a Generic Service
 /// (`wsfc:W-GS-02`, `W-DISK-03`).
 fn check_online_call(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> Result<(), Reason> {
-    if let Some(defect) = start_failures::defect_reason(cx.estate, resource) {
+    if let Some(defect) = start_failures::misconfiguration_reason(cx.estate, resource) {
         return Err(defect);
     }
     match cx.estate.resources[resource].kind {
@@ -157,7 +157,9 @@ fn check_address_network(cx: &StepContext<'_>, network: NetworkId, owner: NodeId
     match &cluster.networks[network] {
         info if info.role != NetworkRole::ClusterAndClient => Err(Reason::NetworkNotForClients),
         info if !info.nodes.contains(owner) => Err(Reason::NoInterface),
-        _ if cx.world.networks[network].failed.contains(owner) && !is_regrouping_alone(cx, owner) => {
+        _ if cx.world.networks[network].failed.contains(owner)
+            && !is_regrouping_without_network(cx, owner) =>
+        {
             Err(Reason::InterfaceFailed)
         }
         _ => Ok(()),
@@ -167,7 +169,7 @@ fn check_address_network(cx: &StepContext<'_>, network: NetworkId, owner: NodeId
 /// Returns whether a node has just lost its last adapter and is still regrouping, so that its interface
 /// states are not agreed yet. An Online call then takes its normal time, and fails only if the adapter is
 /// still missing at the end (assumed).
-fn is_regrouping_alone(cx: &StepContext<'_>, node: NodeId) -> bool {
+fn is_regrouping_without_network(cx: &StepContext<'_>, node: NodeId) -> bool {
     let mut own = cx.estate.cluster.networks.pairs().filter(|(_, network)| network.nodes.contains(node));
     own.all(|(network, _)| cx.world.networks[network].failed.contains(node))
         && cx.world.queue.has(|event| matches!(event, Event::RegroupSettled(_) | Event::WitnessArbitrated(_)))
@@ -190,7 +192,7 @@ fn skip_standby_address(cx: &mut StepContext<'_>, resource: ResourceId, owner: N
 
 /// Returns the reason, if any, why an Online call fails when it would have completed (`wsfc:W-DISK-03`,
 /// `W-IP-01`, `W-NN-01`).
-fn failure_at_completion(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reason> {
+fn online_call_failure_reason(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reason> {
     let faults = &cx.world.resources[resource].faults;
     match cx.estate.resources[resource].kind {
         _ if cx.world.resources[resource].broken => Some(Reason::ServiceEndedWhileStarting),
@@ -202,9 +204,8 @@ fn failure_at_completion(cx: &StepContext<'_>, resource: ResourceId) -> Option<R
         }
         ResourceKind::IpAddress { .. } if faults.address_in_use => Some(Reason::AddressInUse),
         ResourceKind::NetworkName { .. } if cx.world.ad_lost => Some(Reason::NoDomainController),
-        _ => {
-            start_failures::find_identifier_conflict(cx.estate, cx.world, resource).map(|(_, reason)| reason)
-        }
+        _ => start_failures::find_address_name_or_volume_conflict(cx.estate, cx.world, resource)
+            .map(|(_, reason)| reason),
     }
 }
 
@@ -213,7 +214,7 @@ pub(crate) fn is_witness(cx: &StepContext<'_>, resource: ResourceId) -> bool {
 }
 
 /// Returns the arbitration time for a disk taken from a lost owner, and the resource's own online time.
-fn online_time(cx: &mut StepContext<'_>, resource: ResourceId) -> (Millis, Millis) {
+fn arbitration_and_online_times(cx: &mut StepContext<'_>, resource: ResourceId) -> (Millis, Millis) {
     let info = &cx.estate.resources[resource];
     let arbitration_time = match cx.world.resources[resource].seized && !is_witness(cx, resource) {
         true => cx.assumed_duration(Assumption::DiskChallengeWait),
@@ -227,7 +228,7 @@ pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId
     if cx.world.is_hung(cx.estate, resource) {
         return pending::stall_pending_call(cx, resource);
     }
-    if let Some(refusal) = failure_at_completion(cx, resource) {
+    if let Some(refusal) = online_call_failure_reason(cx, resource) {
         return failure::fail_resource(cx, resource, refusal);
     }
     let challenge = match cx.world.resources[resource].seized {
@@ -247,7 +248,7 @@ pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId
     }
     health::begin_health_checks(cx, resource);
     if is_witness(cx, resource) {
-        cx.notify_upper_layers(Notification::WitnessChanged);
+        cx.notify_upper_layers(LayerNotification::WitnessUsabilityChanged);
     }
     bring_dependents_online(cx, resource);
 }

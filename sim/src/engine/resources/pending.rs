@@ -24,8 +24,8 @@ pub(crate) fn begin_dll_call(
         return schedule_deadlock_timeout(cx, resource, stuck);
     }
     match info.completes_in_time(time) {
-        true => cx.set_timer(resource, time, completed),
-        false => cx.set_timer(resource, info.pending_limit(), Event::PendingExpired(resource)),
+        true => cx.set_resource_timer(resource, time, completed),
+        false => cx.set_resource_timer(resource, info.pending_limit(), Event::PendingExpired(resource)),
     }
 }
 
@@ -38,7 +38,7 @@ fn schedule_deadlock_timeout(cx: &mut StepContext<'_>, resource: ResourceId, stu
     }
     let waited = stuck.map_or(Millis::ZERO, |since| cx.world.since(since));
     let limit = cx.estate.resources[resource].deadlock_timeout;
-    cx.set_timer(resource, Millis(limit.0.saturating_sub(waited.0)), awaited);
+    cx.set_resource_timer(resource, Millis(limit.0.saturating_sub(waited.0)), awaited);
 }
 
 /// Schedules the timeout of an online or offline call whose process is not responding, counted from the last
@@ -53,7 +53,7 @@ pub(crate) fn stall_pending_call(cx: &mut StepContext<'_>, resource: ResourceId)
     };
     let remaining = Millis((reported + limit).0.saturating_sub(pending_for.0));
     cx.world.resources[resource].stalled = true;
-    cx.set_timer(resource, remaining, Event::PendingExpired(resource));
+    cx.set_resource_timer(resource, remaining, Event::PendingExpired(resource));
 }
 
 /// Returns the timeout of a pending online or offline call whose process is not responding.
@@ -71,12 +71,12 @@ pub(crate) fn complete_stalled_call(cx: &mut StepContext<'_>, resource: Resource
         ResourceState::OnlinePending => Event::OnlineCompleted(resource),
         _ => Event::OfflineCompleted(resource),
     };
-    cx.set_timer(resource, Millis::ZERO, completed);
+    cx.set_resource_timer(resource, Millis::ZERO, completed);
 }
 
 /// Terminates a pending online or offline call that has timed out. Terminate is a DLL call too, so it does
 /// not return from a hung DLL either.
-pub(crate) fn on_pending_expired(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn on_pending_timeout_expired(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     cx.world.resources[resource].timer = None;
     if cx.world.resources[resource].faults.dll_hangs.is_some() {

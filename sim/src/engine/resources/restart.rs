@@ -2,7 +2,7 @@
 
 use super::online;
 use crate::decisions::quorum;
-use crate::engine::context::{Notification, StepContext};
+use crate::engine::context::{LayerNotification, StepContext};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::cluster::WitnessKind;
@@ -27,12 +27,12 @@ pub(crate) fn apply_restart_policy(cx: &mut StepContext<'_>, resource: ResourceI
         return;
     }
     if has_used_its_only_retry(cx, resource) {
-        return leave_failed(cx, resource, Reason::RetryUsedUp);
+        return leave_resource_failed(cx, resource, Reason::RetryUsedUp);
     }
     if has_restarts_left(cx, resource) && !is_blocked_by_pause(cx, resource) {
         let now = cx.world.now;
         cx.world.restarts.entry(resource).record(now, info.restart_period);
-        return cx.set_timer(resource, info.restart_delay, Event::RestartDue(resource));
+        return cx.set_resource_timer(resource, info.restart_delay, Event::RestartDue(resource));
     }
     fail_over_or_leave_failed(cx, resource);
 }
@@ -41,21 +41,21 @@ fn has_used_its_only_retry(cx: &mut StepContext<'_>, resource: ResourceId) -> bo
     cx.world.resources[resource].retried && cx.assumption_is(Assumption::RetryMode, "once")
 }
 
-/// Requests a failover for a resource that can't restart on its node, or leaves it Failed. An OR alternative
-/// that no dependent needs causes no failover (`wsfc:W-DEP-06`).
+/// Requests a failover for a resource that can't restart on its node, or leaves it Failed. A resource whose
+/// dependents all have another online resource in their OR dependency causes no failover (`wsfc:W-DEP-06`).
 pub(super) fn fail_over_or_leave_failed(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     match info.restart_action {
-        RestartAction::RestartNotify if is_unneeded_alternative(cx, resource) => {
-            leave_failed(cx, resource, Reason::AlternativeNotNeeded);
+        RestartAction::RestartNotify if is_unneeded_by_dependents(cx, resource) => {
+            leave_resource_failed(cx, resource, Reason::AlternativeNotNeeded);
         }
         RestartAction::RestartNotify => {
             cx.world.resources[resource].parked = true;
-            cx.notify_upper_layers(Notification::RestartThresholdReached(resource));
+            cx.notify_upper_layers(LayerNotification::RestartThresholdReached(resource));
         }
         _ => {
             let reason = no_restart_reason(cx, resource);
-            leave_failed(cx, resource, reason);
+            leave_resource_failed(cx, resource, reason);
         }
     }
 }
@@ -100,7 +100,7 @@ fn no_restart_reason(cx: &mut StepContext<'_>, resource: ResourceId) -> Reason {
 }
 
 /// Returns whether a resource has dependents, and all of them have their dependencies met without it.
-fn is_unneeded_alternative(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn is_unneeded_by_dependents(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let dependents = &cx.estate.resources[resource].dependents;
     !dependents.is_empty()
         && dependents.iter().all(|dependent| cx.world.providers_online(cx.estate, *dependent))
@@ -113,12 +113,14 @@ pub(super) fn is_blocked_by_pause(cx: &mut StepContext<'_>, resource: ResourceId
     cx.world.nodes[owner].paused && cx.assumption_is(Assumption::PausedNodeAllowsRestart, "false")
 }
 
-/// Returns a resource's current restart count under both values of the assumption `restart-window`: sliding
-/// and anchored.
+/// Returns a resource's current restart count in two ways, between which the assumption `restart-window`
+/// chooses: in a sliding window, and in a window that begins with its first restart.
 fn count_restarts_in_window(cx: &mut StepContext<'_>, resource: ResourceId) -> (u32, u32) {
     let (now, period) = (cx.world.now, cx.estate.resources[resource].restart_period);
     match cx.world.restarts.get_mut(resource) {
-        Some(restarts) => (restarts.sliding(now, period), restarts.anchored(now, period)),
+        Some(restarts) => {
+            (restarts.count_in_sliding_window(now, period), restarts.count_in_fixed_window(now, period))
+        }
         None => (0, 0),
     }
 }
@@ -129,14 +131,14 @@ fn is_restart_window_sliding(cx: &StepContext<'_>) -> bool {
 
 /// Leaves a resource Failed until RetryPeriodOnFailure has passed or an administrator acts (`wsfc:W-RST-05`,
 /// `W-RST-09`).
-pub(crate) fn leave_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+pub(crate) fn leave_resource_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let owner = cx.world.owner_of(cx.estate, resource);
     cx.world.resources[resource].parked = true;
     let period = retry_period(cx, resource).filter(|_| !has_used_its_only_retry(cx, resource));
     let retry_at = period.map(|period| cx.world.now + period);
     cx.record(Some(owner), RecordKind::RestartsExhausted { resource, retry_at }, reason);
     if let Some(period) = period {
-        cx.set_timer(resource, period, Event::RetryDue(resource));
+        cx.set_resource_timer(resource, period, Event::RetryDue(resource));
     }
 }
 
@@ -146,7 +148,8 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     let number = if is_restart_window_sliding(cx) { sliding } else { anchored };
     restart_failed_resource(cx, resource, Reason::Restart { number, threshold: info.restart_threshold });
     let starts = cx.world.resources[resource].state == ResourceState::OnlinePending;
-    if starts && !cx.draw_success(info.group, ChoicePoint::Restart, cx.estate.rates.restart_success) {
+    if starts && !cx.draw_whether_succeeds(info.group, ChoicePoint::Restart, cx.estate.rates.restart_success)
+    {
         cx.world.resources[resource].broken = true;
     }
 }

@@ -47,7 +47,7 @@ fn start_service_process(
     let node = cx.estate.services[service].node;
     cx.record(Some(node), RecordKind::ServiceStarted { service }, reason);
     let loaded = cx.estate.is_ssis(service).then(|| {
-        let (loaded, read_reason) = ssis::would_read(cx.estate, cx.world, service);
+        let (loaded, read_reason) = ssis::config_if_started_now(cx.estate, cx.world, service);
         cx.record(Some(node), RecordKind::ConfigurationRead { service, loaded }, read_reason);
         loaded
     });

@@ -27,17 +27,17 @@ pub(super) struct StateId(u32);
 
 /// The event that takes the cluster out of a settled state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Trigger {
+pub(super) enum OutcomeTrigger {
     /// The script step with this index: a failure or a repair.
     ScriptStep(u16),
     /// A pending event whose time was drawn at random.
     PendingEvent(Event),
 }
 
-/// A settled state, with the cached outcomes of each trigger.
+/// A settled cluster state, with the cached outcomes of each failure, repair or timed event in that state.
 struct CachedState {
     state_key: World,
-    outcomes: BTreeMap<Trigger, OutcomeTree>,
+    outcomes_by_trigger: BTreeMap<OutcomeTrigger, OutcomeTree>,
 }
 
 /// A cache of settled cluster states, and of the outcome of each failure or repair in them.
@@ -76,7 +76,7 @@ impl OutcomeMemo {
         self.used_bytes += size;
         let id = StateId(u32::try_from(self.states.len()).expect("states are few"));
         self.states_by_hash.entry(hash).or_default().push(id);
-        self.states.push(CachedState { state_key, outcomes: BTreeMap::new() });
+        self.states.push(CachedState { state_key, outcomes_by_trigger: BTreeMap::new() });
         Some(id)
     }
 
@@ -93,22 +93,26 @@ impl OutcomeMemo {
         &self.states[state.0 as usize].state_key
     }
 
-    /// Returns the cached outcomes of a trigger in a state, if any.
-    pub(super) fn outcomes(&self, state: StateId, trigger: Trigger) -> Option<&OutcomeTree> {
-        self.states[state.0 as usize].outcomes.get(&trigger)
+    /// Returns the cached outcomes of a failure, repair or timed event in a settled cluster state, if any.
+    pub(super) fn outcomes(&self, state: StateId, trigger: OutcomeTrigger) -> Option<&OutcomeTree> {
+        self.states[state.0 as usize].outcomes_by_trigger.get(&trigger)
     }
 
-    /// Stores the outcome of a trigger for one sequence of draws, unless the cache is full.
+    /// Caches the outcome of a failure, repair or timed event for one sequence of random draws, unless the
+    /// cache is full.
     pub(super) fn insert_outcome(
         &mut self,
         state: StateId,
-        trigger: Trigger,
+        trigger: OutcomeTrigger,
         draws: &[tree::RecordedDraw],
         outcome: tree::CachedOutcome,
     ) {
         if self.used_bytes < MAX_CACHE_BYTES {
-            self.used_bytes +=
-                self.states[state.0 as usize].outcomes.entry(trigger).or_default().insert(draws, outcome);
+            self.used_bytes += self.states[state.0 as usize]
+                .outcomes_by_trigger
+                .entry(trigger)
+                .or_default()
+                .insert(draws, outcome);
         }
     }
 

@@ -5,14 +5,14 @@ use std::ops::RangeInclusive;
 use rand_chacha::ChaCha12Rng;
 
 use crate::engine::step::step_into;
-use crate::history::record::{Detail, StepOutput};
+use crate::history::record::{StepOutput, TraceDetailLevel};
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
 use crate::sample::memo::state_key::{self, PendingEvent};
 use crate::sample::memo::timestamps::TimestampOffsets;
-use crate::sample::memo::tree::{CachedOutcome, DrawDistribution, DrawnEvent, RecordedDraw};
-use crate::sample::memo::{StateId, Trigger};
-use crate::sample::package_runs::PackageChange;
+use crate::sample::memo::tree::{CachedOutcome, DrawDistribution, RandomlyTimedEvent, RecordedDraw};
+use crate::sample::memo::{OutcomeTrigger, StateId};
+use crate::sample::package_runs::PackageServiceChange;
 use crate::sample::watch::Level;
 use crate::world::World;
 use crate::world::choices::{ChoicePoint, Choices};
@@ -22,35 +22,35 @@ use crate::world::event::Event;
 #[derive(Clone)]
 pub(in crate::sample) struct OutcomeRecorder {
     pub(in crate::sample) start_state: StateId,
-    pub(in crate::sample) trigger: Trigger,
+    pub(in crate::sample) trigger: OutcomeTrigger,
     pub(in crate::sample) trigger_time: SimTime,
-    draws: Vec<RecordedDraw>,
-    level_changes: Vec<(Millis, Level)>,
-    package_changes: Vec<(Millis, PackageChange)>,
-    drawn_events: Vec<(DrawnEvent, PendingEvent)>,
-    steps: u64,
-    used_history: bool,
+    random_draws: Vec<RecordedDraw>,
+    availability_changes: Vec<(Millis, Level)>,
+    package_changes: Vec<(Millis, PackageServiceChange)>,
+    randomly_timed_events: Vec<(RandomlyTimedEvent, PendingEvent)>,
+    step_count: u64,
+    used_failure_history: bool,
 }
 
 impl OutcomeRecorder {
-    /// Starts recording the effects of a trigger at time `at`.
-    pub(in crate::sample) fn new(state: StateId, trigger: Trigger, at: SimTime) -> OutcomeRecorder {
+    /// Starts recording the effects of a failure, repair or timed event that happens at `at`.
+    pub(in crate::sample) fn new(state: StateId, trigger: OutcomeTrigger, at: SimTime) -> OutcomeRecorder {
         OutcomeRecorder {
             start_state: state,
             trigger,
             trigger_time: at,
-            draws: Vec::new(),
-            level_changes: Vec::new(),
+            random_draws: Vec::new(),
+            availability_changes: Vec::new(),
             package_changes: Vec::new(),
-            drawn_events: Vec::new(),
-            steps: 0,
-            used_history: false,
+            randomly_timed_events: Vec::new(),
+            step_count: 0,
+            used_failure_history: false,
         }
     }
 
     /// Returns the randomly timed events that were scheduled since recording began.
     pub(in crate::sample) fn pending_events(&self) -> impl ExactSizeIterator<Item = PendingEvent> {
-        self.drawn_events.iter().map(|(_, open)| *open)
+        self.randomly_timed_events.iter().map(|(_, open)| *open)
     }
 
     /// Simulates and records the next engine step. Returns `None` if the outcome cannot be cached: a draw
@@ -63,34 +63,40 @@ impl OutcomeRecorder {
         output: &mut StepOutput,
     ) -> Option<OutcomeRecorder> {
         let before = world.clone();
-        let mut recording = RecordingChoices { random, recorded: Vec::new() };
+        let mut recording = RecordingChoices { rng: random, recorded_draws: Vec::new() };
         step_into(scenario, world, &mut recording, output);
-        let recorded = recording.recorded;
-        self.steps += 1;
-        self.used_history |= output.used_history;
-        let wide: Vec<usize> =
-            (0..recorded.len()).filter(|index| recorded[*index].distribution.is_wide()).collect();
+        let recorded = recording.recorded_draws;
+        self.step_count += 1;
+        self.used_failure_history |= output.read_failure_history;
+        let wide: Vec<usize> = (0..recorded.len())
+            .filter(|index| recorded[*index].distribution.is_too_wide_to_branch())
+            .collect();
         if let [index] = wide[..] {
             let event = event_timed_by_draw(scenario, &before, &recorded, index)?;
             let due = world.queue.find(|other| other == event).first()?.0;
             let drawn = recorded[index].distribution.to_duration(recorded[index].value);
             let from = SimTime(due.0.checked_sub(drawn.0)?);
-            let draw = self.draws.iter().filter(|choice| choice.distribution.is_wide()).count();
-            let opened = DrawnEvent { event, start_offset: from.since(self.trigger_time), draw_index: draw };
-            self.drawn_events.push((opened, PendingEvent { event, due }));
+            let draw =
+                self.random_draws.iter().filter(|choice| choice.distribution.is_too_wide_to_branch()).count();
+            let opened = RandomlyTimedEvent {
+                event,
+                delay_start_offset: from.since(self.trigger_time),
+                draw_index: draw,
+            };
+            self.randomly_timed_events.push((opened, PendingEvent { event, due_at: due }));
         }
-        self.draws.extend(recorded);
+        self.random_draws.extend(recorded);
         let is_checked = world.queue.events().any(|event| matches!(event, Event::HealthCheckDue(_)));
         (wide.len() < 2 && !is_checked).then_some(self)
     }
 
     /// Records a change of the availability level.
-    pub(in crate::sample) fn record_level(&mut self, now: SimTime, level: Level) {
-        self.level_changes.push((now.since(self.trigger_time), level));
+    pub(in crate::sample) fn record_availability(&mut self, now: SimTime, level: Level) {
+        self.availability_changes.push((now.since(self.trigger_time), level));
     }
 
-    /// Records a change that affects running packages.
-    pub(in crate::sample) fn record_package_change(&mut self, now: SimTime, change: PackageChange) {
+    /// Records the stop or start of an SSIS service that affects running packages.
+    pub(in crate::sample) fn record_package_change(&mut self, now: SimTime, change: PackageServiceChange) {
         self.package_changes.push((now.since(self.trigger_time), change));
     }
 
@@ -102,21 +108,21 @@ impl OutcomeRecorder {
         world: &World,
         cancelled_events: Vec<Event>,
     ) -> (Vec<RecordedDraw>, CachedOutcome) {
-        let offsets = TimestampOffsets { world, origin: self.trigger_time };
+        let offsets = TimestampOffsets { world, origin_time: self.trigger_time };
         let outcome = CachedOutcome {
             end_state: to,
             duration: world.now.since(self.trigger_time),
-            level_changes: self.level_changes.into(),
+            availability_changes: self.availability_changes.into(),
             package_changes: self.package_changes.into(),
-            state_changes: offsets.state_changes(),
+            resource_state_changes: offsets.resource_state_changes(),
             failovers: offsets.failovers(),
             membership_losses: offsets.membership_losses(),
-            drawn_events: self.drawn_events.into_iter().map(|(opened, _)| opened).collect(),
+            randomly_timed_events: self.randomly_timed_events.into_iter().map(|(opened, _)| opened).collect(),
             cancelled_events: cancelled_events.into(),
-            steps: self.steps,
-            used_history: self.used_history,
+            step_count: self.step_count,
+            used_failure_history: self.used_failure_history,
         };
-        (self.draws, outcome)
+        (self.random_draws, outcome)
     }
 }
 
@@ -135,7 +141,7 @@ fn event_timed_by_draw(
         choices[wide].value = value;
         let mut world = before.clone();
         let mut again = ReplayedChoices(choices.into_iter());
-        step_into(scenario, &mut world, &mut again, &mut StepOutput::with_detail(Detail::Nothing));
+        step_into(scenario, &mut world, &mut again, &mut StepOutput::with_detail(TraceDetailLevel::Nothing));
         world
     };
     let (soon, late) = (world_after_draw(low), world_after_draw(high));
@@ -159,14 +165,14 @@ fn only_shifted_event(soon: &World, late: &World, by: Millis) -> Option<Event> {
 
 /// A [`Choices`] that draws at random and records each draw.
 struct RecordingChoices<'a> {
-    random: &'a mut ChaCha12Rng,
-    recorded: Vec<RecordedDraw>,
+    rng: &'a mut ChaCha12Rng,
+    recorded_draws: Vec<RecordedDraw>,
 }
 
 impl RecordingChoices<'_> {
     fn draw_and_record(&mut self, draw: DrawDistribution) -> u64 {
-        let value = draw.sample(self.random);
-        self.recorded.push(RecordedDraw { distribution: draw, value });
+        let value = draw.sample(self.rng);
+        self.recorded_draws.push(RecordedDraw { distribution: draw, value });
         value
     }
 }

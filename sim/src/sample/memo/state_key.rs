@@ -4,7 +4,7 @@ use crate::engine::canonical::{self, NOW, canonical};
 use crate::model::estate::Estate;
 use crate::model::states::ResourceState;
 use crate::model::time::SimTime;
-use crate::sample::memo::timestamps::Timestamps;
+use crate::sample::memo::timestamps::RunTimestamps;
 use crate::world::World;
 use crate::world::event::Event;
 use crate::world::queue::Queue;
@@ -13,11 +13,11 @@ use crate::world::queue::Queue;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::sample) struct PendingEvent {
     pub(in crate::sample) event: Event,
-    pub(in crate::sample) due: SimTime,
+    pub(in crate::sample) due_at: SimTime,
 }
 
 /// Returns whether a world can be cached: only the `pending` events are scheduled, and its future depends on
-/// no times other than those in [`Timestamps`].
+/// no times other than those in [`RunTimestamps`].
 pub(in crate::sample) fn is_cacheable(estate: &Estate, world: &World, pending: &[PendingEvent]) -> bool {
     let is_pending = |event: Event| pending.iter().any(|pending| pending.event == event);
     world.queue.events().all(is_pending)
@@ -33,7 +33,7 @@ pub(in crate::sample) fn is_cacheable(estate: &Estate, world: &World, pending: &
         && world.nodes.iter().all(|node| node.quarantined_until.is_none())
         && world.resources.ids().all(|resource| {
             world.resources[resource].state != ResourceState::Online
-                || canonical::are_checks_on_schedule(estate, world, resource)
+                || canonical::are_health_checks_on_schedule(estate, world, resource)
         })
 }
 
@@ -66,7 +66,7 @@ pub(in crate::sample) fn from_world(estate: &Estate, world: &World, pending: &[P
 pub(in crate::sample) fn restore_world(
     estate: &Estate,
     state_key: &World,
-    history: &Timestamps,
+    history: &RunTimestamps,
     pending: &[PendingEvent],
     now: SimTime,
 ) -> World {
@@ -75,8 +75,8 @@ pub(in crate::sample) fn restore_world(
     world.queue = Queue::default();
     history.write_to_world(estate, &mut world);
     for pending in pending {
-        let timer = world.queue.schedule(pending.due, pending.event);
-        if let Some(owned) = canonical::timer_field(&mut world, pending.event) {
+        let timer = world.queue.schedule(pending.due_at, pending.event);
+        if let Some(owned) = canonical::stored_timer_of_event(&mut world, pending.event) {
             *owned = Some(timer);
         }
     }

@@ -9,20 +9,20 @@ use crate::world::{MoveCause, World};
 
 /// The times of resource state changes, failovers and membership losses in a run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(in crate::sample) struct Timestamps {
+pub(in crate::sample) struct RunTimestamps {
     state_change_times: Vec<SimTime>,
     failovers: Vec<(GroupId, SimTime, MoveCause)>,
     membership_losses: Vec<(NodeId, SimTime)>,
     /// The time from which no recorded failover or membership loss counts toward a threshold.
-    expires_at: SimTime,
+    history_expires_at: SimTime,
 }
 
-impl Timestamps {
+impl RunTimestamps {
     /// Copies the timestamps from a world.
     pub(in crate::sample) fn copy_from_world(&mut self, estate: &Estate, world: &World) {
-        *self = Timestamps {
+        *self = RunTimestamps {
             state_change_times: std::mem::take(&mut self.state_change_times),
-            ..Timestamps::default()
+            ..RunTimestamps::default()
         };
         self.state_change_times.clear();
         self.state_change_times.extend(world.resources.iter().map(|resource| resource.since));
@@ -59,13 +59,13 @@ impl Timestamps {
         }
     }
 
-    /// Applies the timestamps of a cached outcome whose trigger happened at `at`.
+    /// Records the state changes, failovers and membership losses of a cached outcome that begins at `at`.
     pub(in crate::sample) fn apply_outcome(&mut self, estate: &Estate, at: SimTime, outcome: &CachedOutcome) {
-        if at >= self.expires_at {
+        if at >= self.history_expires_at {
             self.failovers.clear();
             self.membership_losses.clear();
         }
-        for (resource, offset) in &outcome.state_changes {
+        for (resource, offset) in &outcome.resource_state_changes {
             self.state_change_times[resource.index()] = at + *offset;
         }
         for (group, offset, cause) in &outcome.failovers {
@@ -78,7 +78,7 @@ impl Timestamps {
 
     /// Returns whether all recorded failovers and membership losses have expired by `at`.
     pub(in crate::sample) fn has_expired(&self, at: SimTime) -> bool {
-        at >= self.expires_at
+        at >= self.history_expires_at
     }
 
     fn add_failover(&mut self, estate: &Estate, group: GroupId, at: SimTime, cause: MoveCause) {
@@ -92,23 +92,23 @@ impl Timestamps {
     }
 
     fn extend_expiry(&mut self, at: SimTime) {
-        self.expires_at = self.expires_at.max(at);
+        self.history_expires_at = self.history_expires_at.max(at);
     }
 }
 
 /// Extracts the timestamps of a world that are at or after `origin`, as offsets from that time.
 pub(in crate::sample) struct TimestampOffsets<'a> {
     pub(in crate::sample) world: &'a World,
-    pub(in crate::sample) origin: SimTime,
+    pub(in crate::sample) origin_time: SimTime,
 }
 
 impl TimestampOffsets<'_> {
     fn offset_of(&self, at: SimTime) -> Option<Millis> {
-        (at >= self.origin).then(|| at.since(self.origin))
+        (at >= self.origin_time).then(|| at.since(self.origin_time))
     }
 
     /// Returns the time offset at which each changed resource entered its state.
-    pub(in crate::sample) fn state_changes(&self) -> Box<[(ResourceId, Millis)]> {
+    pub(in crate::sample) fn resource_state_changes(&self) -> Box<[(ResourceId, Millis)]> {
         let each = self.world.resources.pairs();
         each.filter_map(|(resource, state)| Some((resource, self.offset_of(state.since)?))).collect()
     }

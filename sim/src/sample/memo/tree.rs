@@ -6,7 +6,7 @@ use rand_chacha::ChaCha12Rng;
 use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::time::Millis;
 use crate::sample::memo::StateId;
-use crate::sample::package_runs::PackageChange;
+use crate::sample::package_runs::PackageServiceChange;
 use crate::sample::watch::Level;
 use crate::world::MoveCause;
 use crate::world::choices::{QUANTILES, exponential};
@@ -14,7 +14,7 @@ use crate::world::event::Event;
 
 /// The most values that a random draw can have and still branch the outcome tree. A draw from more is *wide*:
 /// it may only set the time of one event.
-pub(super) const MAX_BRANCHING_VALUES: u64 = 4096;
+pub(super) const MAX_BRANCHES_PER_DRAW: u64 = 4096;
 
 /// A random draw and the value that it gave.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,10 +72,10 @@ impl DrawDistribution {
     }
 
     /// Returns whether the distribution has too many values to give each a branch in the outcome tree.
-    pub(in crate::sample) fn is_wide(&self) -> bool {
+    pub(in crate::sample) fn is_too_wide_to_branch(&self) -> bool {
         match self {
             DrawDistribution::WeightedChoice(_) => false,
-            DrawDistribution::UniformDuration(low, high) => high - low >= MAX_BRANCHING_VALUES,
+            DrawDistribution::UniformDuration(low, high) => high - low >= MAX_BRANCHES_PER_DRAW,
             DrawDistribution::Exponential(_) => true,
         }
     }
@@ -83,7 +83,7 @@ impl DrawDistribution {
     /// Returns the index of the outcome tree's branch for a drawn value.
     fn branch_index(&self, value: u64) -> usize {
         match self {
-            _ if self.is_wide() => 0,
+            _ if self.is_too_wide_to_branch() => 0,
             DrawDistribution::WeightedChoice(_) => value as usize,
             DrawDistribution::UniformDuration(low, _) => (value - low) as usize,
             DrawDistribution::Exponential(_) => 0,
@@ -92,7 +92,7 @@ impl DrawDistribution {
 
     fn branch_count(&self) -> usize {
         match self {
-            _ if self.is_wide() => 1,
+            _ if self.is_too_wide_to_branch() => 1,
             DrawDistribution::WeightedChoice(weights) => weights.len(),
             DrawDistribution::UniformDuration(low, high) => (high - low) as usize + 1,
             DrawDistribution::Exponential(_) => 1,
@@ -102,11 +102,12 @@ impl DrawDistribution {
 
 /// An event in a cached outcome whose time is drawn from a wide range, and so differs with each use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::sample) struct DrawnEvent {
+pub(in crate::sample) struct RandomlyTimedEvent {
     pub(in crate::sample) event: Event,
-    /// The time from the failure or repair to the start of the drawn duration.
-    pub(in crate::sample) start_offset: Millis,
-    /// The index of the event's random draw among the wide-range draws of the cached outcome.
+    /// The time from the failure or repair to the start of the random delay after which the event happens.
+    pub(in crate::sample) delay_start_offset: Millis,
+    /// The position of the event's random delay among the delays that are drawn anew for each use of a cached
+    /// outcome.
     pub(in crate::sample) draw_index: usize,
 }
 
@@ -116,44 +117,44 @@ pub(in crate::sample) struct DrawnEvent {
 pub(in crate::sample) struct CachedOutcome {
     /// The state in which the cluster settles.
     pub(in crate::sample) end_state: StateId,
-    /// The time from the trigger to the last event of the outcome.
+    /// The time from the failure, repair or timed event to the last event that it causes.
     pub(in crate::sample) duration: Millis,
     /// The changes of the cluster's availability, each with its time offset.
-    pub(in crate::sample) level_changes: Box<[(Millis, Level)]>,
+    pub(in crate::sample) availability_changes: Box<[(Millis, Level)]>,
     /// The service changes that affect running SSIS packages, each with its time offset.
-    pub(in crate::sample) package_changes: Box<[(Millis, PackageChange)]>,
+    pub(in crate::sample) package_changes: Box<[(Millis, PackageServiceChange)]>,
     /// The time offset at which each changed resource entered its state.
-    pub(in crate::sample) state_changes: Box<[(ResourceId, Millis)]>,
+    pub(in crate::sample) resource_state_changes: Box<[(ResourceId, Millis)]>,
     /// The changes of a role's owner node, each with its time offset and cause.
     pub(in crate::sample) failovers: Box<[(GroupId, Millis, MoveCause)]>,
     /// The nodes that lost cluster membership, each with the time offset.
     pub(in crate::sample) membership_losses: Box<[(NodeId, Millis)]>,
     /// The randomly timed events that the outcome schedules.
-    pub(in crate::sample) drawn_events: Box<[DrawnEvent]>,
-    /// The previously pending events that the outcome cancels.
+    pub(in crate::sample) randomly_timed_events: Box<[RandomlyTimedEvent]>,
+    /// The events that were scheduled before a failure or repair, and that its effects cancel.
     pub(in crate::sample) cancelled_events: Box<[Event]>,
-    /// The number of engine steps that the outcome took.
-    pub(in crate::sample) steps: u64,
+    /// The number of simulation steps from the failure or repair until the cluster settled.
+    pub(in crate::sample) step_count: u64,
     /// Whether the outcome consulted earlier failovers or membership losses. If so, it applies only to runs
     /// in which all of those have expired.
-    pub(in crate::sample) used_history: bool,
+    pub(in crate::sample) used_failure_history: bool,
 }
 
 impl CachedOutcome {
     fn memory_bytes(&self) -> usize {
         size_of::<CachedOutcome>()
-            + size_of_val(&*self.level_changes)
+            + size_of_val(&*self.availability_changes)
             + size_of_val(&*self.package_changes)
-            + size_of_val(&*self.state_changes)
+            + size_of_val(&*self.resource_state_changes)
             + size_of_val(&*self.failovers)
             + size_of_val(&*self.membership_losses)
-            + size_of_val(&*self.drawn_events)
+            + size_of_val(&*self.randomly_timed_events)
             + size_of_val(&*self.cancelled_events)
     }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-enum TreeNode {
+enum OutcomeTreeNode {
     #[default]
     Unexplored,
     Branch(DrawDistribution, Box<[u32]>),
@@ -162,11 +163,11 @@ enum TreeNode {
 
 /// A decision tree from random draws to cached outcomes, stored in a vector with the root at index 0.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::sample) struct OutcomeTree(Vec<TreeNode>);
+pub(in crate::sample) struct OutcomeTree(Vec<OutcomeTreeNode>);
 
 impl Default for OutcomeTree {
     fn default() -> Self {
-        OutcomeTree(vec![TreeNode::Unexplored])
+        OutcomeTree(vec![OutcomeTreeNode::Unexplored])
     }
 }
 
@@ -181,11 +182,11 @@ impl OutcomeTree {
         let mut node = &self.0[0];
         loop {
             match node {
-                TreeNode::Unexplored => return None,
-                TreeNode::CachedOutcome(outcome) => return Some(outcome),
-                TreeNode::Branch(draw, branches) => {
+                OutcomeTreeNode::Unexplored => return None,
+                OutcomeTreeNode::CachedOutcome(outcome) => return Some(outcome),
+                OutcomeTreeNode::Branch(draw, branches) => {
                     let value = draw.sample(random);
-                    if draw.is_wide() {
+                    if draw.is_too_wide_to_branch() {
                         wide_draws.push(draw.to_duration(value));
                     }
                     node = match branches[draw.branch_index(value)] {
@@ -201,25 +202,25 @@ impl OutcomeTree {
     pub(in crate::sample) fn insert(&mut self, path: &[RecordedDraw], outcome: CachedOutcome) -> usize {
         let (mut node, mut bytes) = (0, outcome.memory_bytes());
         for choice in path {
-            if let TreeNode::Unexplored = self.0[node] {
+            if let OutcomeTreeNode::Unexplored = self.0[node] {
                 let branches = choice.distribution.branch_count();
                 bytes += branches * size_of::<u32>();
-                self.0[node] = TreeNode::Branch(choice.distribution.clone(), vec![0; branches].into());
+                self.0[node] = OutcomeTreeNode::Branch(choice.distribution.clone(), vec![0; branches].into());
             }
             let next = self.0.len() as u32;
-            let TreeNode::Branch(draw, branches) = &mut self.0[node] else { return bytes };
+            let OutcomeTreeNode::Branch(draw, branches) = &mut self.0[node] else { return bytes };
             assert_eq!(*draw, choice.distribution, "the same is drawn after the same");
             let branch = &mut branches[choice.distribution.branch_index(choice.value)];
             if *branch == 0 {
                 *branch = next;
                 node = next as usize;
-                self.0.push(TreeNode::Unexplored);
-                bytes += size_of::<TreeNode>();
+                self.0.push(OutcomeTreeNode::Unexplored);
+                bytes += size_of::<OutcomeTreeNode>();
             } else {
                 node = *branch as usize;
             }
         }
-        self.0[node] = TreeNode::CachedOutcome(Box::new(outcome));
+        self.0[node] = OutcomeTreeNode::CachedOutcome(Box::new(outcome));
         bytes
     }
 }
@@ -234,14 +235,14 @@ mod tests {
         for draw in [
             DrawDistribution::WeightedChoice([3, 1, 2].into()),
             DrawDistribution::UniformDuration(5, 9),
-            DrawDistribution::UniformDuration(7, 7 + MAX_BRANCHING_VALUES - 1),
+            DrawDistribution::UniformDuration(7, 7 + MAX_BRANCHES_PER_DRAW - 1),
         ] {
             let (low, high) = draw.bounds();
             let branches: Vec<usize> = (low..=high).map(|value| draw.branch_index(value)).collect();
             assert_eq!(branches, (0..draw.branch_count()).collect::<Vec<_>>(), "{draw:?}");
         }
         for wide in [
-            DrawDistribution::UniformDuration(7, 7 + MAX_BRANCHING_VALUES),
+            DrawDistribution::UniformDuration(7, 7 + MAX_BRANCHES_PER_DRAW),
             DrawDistribution::Exponential(Millis(1)),
         ] {
             assert_eq!((wide.branch_index(9), wide.branch_count()), (0, 1), "{wide:?}");

@@ -8,17 +8,17 @@ use crate::model::ids::*;
 use crate::model::promise::Condition;
 use crate::model::resource::{Resource, ResourceKind};
 use crate::model::storage::Volume;
-use crate::sweep::coupling::Coupling;
+use crate::sweep::coupling::RoleCoupling;
 use crate::world::event::Event;
 use crate::world::{ResourceWorld, World};
 
 /// Returns, for each group, the first group that is interchangeable with it.
-pub(super) fn representatives(estate: &Estate) -> Vec<GroupId> {
-    let coupling = Coupling::from_estate(estate);
+pub(super) fn group_representatives(estate: &Estate) -> Vec<GroupId> {
+    let coupling = RoleCoupling::from_estate(estate);
     let is_unreferenced: IdVec<GroupId, bool> = estate
         .groups
         .ids()
-        .map(|group| coupling.is_independent(group) && is_unreferenced(estate, group))
+        .map(|group| coupling.is_independent(group) && is_group_unreferenced(estate, group))
         .collect();
     let owner_and_size =
         |group: GroupId| (estate.groups[group].owner_node, estate.groups[group].resources.len());
@@ -29,7 +29,7 @@ pub(super) fn representatives(estate: &Estate) -> Vec<GroupId> {
 
 /// Returns whether a group can be interchangeable: no promise, client or file refers to it, and it has no
 /// special resources or policies.
-fn is_unreferenced(estate: &Estate, group: GroupId) -> bool {
+fn is_group_unreferenced(estate: &Estate, group: GroupId) -> bool {
     let info = &estate.groups[group];
     let own = |resource: ResourceId| estate.resources[resource].group == group;
     let named_by_promise =

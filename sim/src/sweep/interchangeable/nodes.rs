@@ -12,11 +12,12 @@ use crate::world::World;
 use crate::world::event::Event;
 
 /// Returns, for each node, the first node that is interchangeable with it.
-pub(super) fn representatives(estate: &Estate) -> Vec<NodeId> {
+pub(super) fn node_representatives(estate: &Estate) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
     for node in estate.cluster.nodes.ids() {
         let before = firsts.last().copied();
-        let first = before.filter(|first| is_unreferenced(estate, node) && is_unreferenced(estate, *first));
+        let first =
+            before.filter(|first| is_node_unreferenced(estate, node) && is_node_unreferenced(estate, *first));
         firsts.push(first.filter(|first| have_equal_settings(estate, *first, node)).unwrap_or(node));
     }
     firsts
@@ -24,7 +25,7 @@ pub(super) fn representatives(estate: &Estate) -> Vec<NodeId> {
 
 /// Returns whether a node can be interchangeable: no setting refers to it, and it holds nothing that others
 /// lack.
-fn is_unreferenced(estate: &Estate, node: NodeId) -> bool {
+fn is_node_unreferenced(estate: &Estate, node: NodeId) -> bool {
     let named_by_group = estate.groups.iter().any(|group| {
         group.owner_node == node
             || group.preferred_owners.contains(&node)
@@ -71,7 +72,7 @@ fn have_equal_settings(estate: &Estate, one: NodeId, other: NodeId) -> bool {
         && estate.resources.iter().all(|resource| both(resource.possible_owners))
         && estate.cluster.networks.iter().all(|network| both(network.nodes))
         && describe_services(estate, one) == describe_services(estate, other)
-        && estate.contents.iter().all(|content| resolves_equally(content, one, other))
+        && estate.contents.iter().all(|content| resolves_to_same_instances(content, one, other))
 }
 
 /// Describes the services of a node without the node's name, for comparison.
@@ -91,7 +92,7 @@ fn describe_services(estate: &Estate, node: NodeId) -> Vec<String> {
 }
 
 /// Returns whether an SSIS configuration resolves to the same instances on both nodes.
-fn resolves_equally(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool {
+fn resolves_to_same_instances(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool {
     let ServiceConfig::Valid(configuration) = content else { return true };
     configuration.folders.iter().all(|folder| match &folder.store {
         FolderStore::SqlServer { on_node, .. } => on_node[one] == on_node[other],
@@ -99,8 +100,8 @@ fn resolves_equally(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool
     })
 }
 
-/// Returns, for each node, the first interchangeable node with the same runtime state and no node in another
-/// state between them.
+/// Returns, for each node, the first node that is interchangeable with it and has the same runtime state. No
+/// node in another state may lie between the two in node order.
 pub(super) fn representatives_in_state(representatives: &[NodeId], world: &World) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
     for (index, representative) in representatives.iter().enumerate() {

@@ -9,11 +9,11 @@ mod upgrade;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub use obstacles::{FailoverObstacle, UnfitReplica};
-pub use orders::ReplicaRefusal;
+pub use obstacles::{FailoverObstacle, IneligibleReplica};
+pub use orders::ReplicaCommandFailure;
 pub(super) use orders::{check_failover_target, explain_failed_command};
-pub use outage::{GroupCause, GroupOutage};
-pub use sweep::{FaultSequence, GroupDowntime, GroupSweep};
+pub use outage::{AvailabilityGroupOutage, GroupOutageCause};
+pub use sweep::{AvailabilityGroupDowntime, AvailabilityGroupSweep, FaultSequence};
 pub use upgrade::{RollingUpgrade, UpgradeFailover};
 
 use super::effects::CompletedRun;
@@ -26,33 +26,33 @@ use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ResourceId};
 use crate::model::object::Object;
 use crate::model::unknown::UnknownFact;
-use crate::run::{Failover, ListenerChange, MissingFact, Run};
+use crate::run::{Failover, ListenerChange, MissingFailoverInput, Run};
 use crate::world::World;
 
 /// The estate file key for a replica's synchronization state, which can be unknown.
-pub const SYNCHRONIZATION_STATE: &str = "synchronization-state";
+pub const SYNCHRONIZATION_STATE_KEY: &str = "synchronization-state";
 
 /// The effects of one run on the availability groups. Each group is identified by its cluster resource.
 #[derive(Debug, Clone, Default)]
-pub struct AvailabilityEffects {
+pub struct AvailabilityGroupEffects {
     /// For each availability group, the failover with the worst data loss; see [`worst_failovers`].
     pub failovers: Vec<Failover>,
     /// The availability groups that change their node although the estate states neither replicas nor
     /// possible owners.
-    pub moved_without_replicas: BTreeSet<ResourceId>,
+    pub groups_moved_without_known_replicas: BTreeSet<ResourceId>,
     /// The availability groups that are Online for some time without being able to commit (`ag:AG-09`).
-    pub commits_blocked: BTreeSet<ResourceId>,
+    pub groups_with_blocked_commits: BTreeSet<ResourceId>,
     /// The secondary replicas of online availability groups whose instances stopped or hung during the run,
     /// on nodes that are up.
-    pub stopped_secondaries: Vec<UnfitReplica>,
+    pub stopped_secondaries: Vec<IneligibleReplica>,
     /// The replicas that a forced failover leaves suspended.
     pub suspended_replicas: Vec<SuspendedReplicas>,
     /// The listeners that end online with other addresses, or with other addresses in DNS.
     pub changed_listeners: Vec<ListenerChange>,
     /// The manual SSISDB tasks that the failovers and updates require, by availability group.
-    pub catalog_duties: Vec<(ResourceId, SsisdbTask)>,
+    pub ssisdb_tasks: Vec<(ResourceId, SsisdbTask)>,
     /// The rolling upgrade that the steps perform; `None` unless they patch a cluster that has replicas.
-    pub upgrade: Option<RollingUpgrade>,
+    pub rolling_upgrade: Option<RollingUpgrade>,
 }
 
 /// The replicas of one availability group to which data movement is suspended at the end of a run, and was
@@ -67,12 +67,12 @@ pub struct SuspendedReplicas {
     pub diverged_nodes: NodeSet,
 }
 
-impl AvailabilityEffects {
-    pub(super) fn from_run(run: &CompletedRun<'_>) -> AvailabilityEffects {
-        let (estate, world, all) = (run.estate(), run.final_world(), &run.simulated.run.failovers);
+impl AvailabilityGroupEffects {
+    pub(super) fn from_run(run: &CompletedRun<'_>) -> AvailabilityGroupEffects {
+        let (estate, world, all) = (run.estate(), run.final_world(), &run.simulation_result.run.failovers);
         let upgrade = RollingUpgrade::from_steps(estate, run.steps());
         let is_changed = |change: &&ListenerChange| {
-            let (first, last) = (&change.first, &change.last);
+            let (first, last) = (&change.initial_registration, &change.latest_registration);
             world.serving(estate, last.listener.resource)
                 && !first.online_addresses.is_empty()
                 && (first.online_addresses != last.online_addresses
@@ -82,20 +82,30 @@ impl AvailabilityEffects {
             RecordKind::CommitsBlocked { resource, blocked: true } => Some(resource),
             _ => None,
         });
-        let unplaced = all.iter().filter(|failover| failover.missing_fact == Some(MissingFact::Replicas));
-        AvailabilityEffects {
-            failovers: worst_failovers(&run.simulated.run),
-            moved_without_replicas: unplaced.map(|failover| failover.availability_group).collect(),
-            commits_blocked: blocked.collect(),
+        let unplaced =
+            all.iter().filter(|failover| failover.missing_fact == Some(MissingFailoverInput::Replicas));
+        AvailabilityGroupEffects {
+            failovers: worst_failovers(&run.simulation_result.run),
+            groups_moved_without_known_replicas: unplaced
+                .map(|failover| failover.availability_group)
+                .collect(),
+            groups_with_blocked_commits: blocked.collect(),
             stopped_secondaries: AvailabilityGroupView::all(estate, world)
                 .flat_map(|view| newly_stopped_secondaries(view, run.initial_world()))
                 .collect(),
             suspended_replicas: AvailabilityGroupView::all(estate, world)
                 .filter_map(|view| newly_suspended_replicas(view, run.initial_world()))
                 .collect(),
-            changed_listeners: run.simulated.run.listeners.iter().filter(is_changed).cloned().collect(),
-            catalog_duties: catalog_duties(run, upgrade.as_ref()),
-            upgrade,
+            changed_listeners: run
+                .simulation_result
+                .run
+                .listener_changes
+                .iter()
+                .filter(is_changed)
+                .cloned()
+                .collect(),
+            ssisdb_tasks: required_ssisdb_tasks(run, upgrade.as_ref()),
+            rolling_upgrade: upgrade,
         }
     }
 
@@ -106,13 +116,13 @@ impl AvailabilityEffects {
 }
 
 fn has_lost_data(failover: &Failover) -> bool {
-    failover.at.is_some() && matches!(failover.loss, DataLoss::Possible { .. })
+    failover.at.is_some() && matches!(failover.data_loss, DataLoss::Possible { .. })
 }
 
 /// Returns, for each availability group that fails over in a run or needs to, the failover with the worst
 /// data loss. Ties go to the last.
 pub fn worst_failovers(run: &Run) -> Vec<Failover> {
-    let rank = |failover: &Failover| (has_lost_data(failover), failover.loss);
+    let rank = |failover: &Failover| (has_lost_data(failover), failover.data_loss);
     // A group that is still changing may not need the failover that it seems to wait for.
     let is_stable = !run.given_up && quiescence::of(&run.last) != Quiescence::UnderWay;
     let all = run.failovers.iter().filter(|failover| failover.at.is_some() || is_stable);
@@ -126,7 +136,7 @@ pub fn worst_failovers(run: &Run) -> Vec<Failover> {
     worst.into_values().collect()
 }
 
-fn newly_stopped_secondaries(view: AvailabilityGroupView<'_>, before: &World) -> Vec<UnfitReplica> {
+fn newly_stopped_secondaries(view: AvailabilityGroupView<'_>, before: &World) -> Vec<IneligibleReplica> {
     let is_new = |replica: &_| {
         view.world.serving(view.estate, view.group.resource)
             && AvailabilityGroupView { world: before, ..view }.is_instance_responding(*replica)
@@ -135,7 +145,7 @@ fn newly_stopped_secondaries(view: AvailabilityGroupView<'_>, before: &World) ->
         .secondaries()
         .filter(is_new)
         .filter_map(|one| obstacles::find_obstacle(view, one, obstacles::FailoverInitiator::SqlServer));
-    let is_stand_alone = |one: &UnfitReplica| {
+    let is_stand_alone = |one: &IneligibleReplica| {
         matches!(view.estate.replicas[one.replica].instance, ReplicaInstance::StandAlone(_))
     };
     unfit
@@ -153,8 +163,8 @@ pub fn worst_data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataL
         .map(|group| (group, DataLoss::Possible { estimate: None }));
     let mut losses: BTreeMap<ResourceId, DataLoss> = at_risk.collect();
     for failover in worst_failovers(run) {
-        let loss = losses.entry(failover.availability_group).or_insert(failover.loss);
-        *loss = failover.loss.max(*loss);
+        let loss = losses.entry(failover.availability_group).or_insert(failover.data_loss);
+        *loss = failover.data_loss.max(*loss);
     }
     losses
 }
@@ -172,15 +182,18 @@ fn newly_suspended_replicas(view: AvailabilityGroupView<'_>, before: &World) -> 
     })
 }
 
-fn catalog_duties(run: &CompletedRun<'_>, upgrade: Option<&RollingUpgrade>) -> Vec<(ResourceId, SsisdbTask)> {
+fn required_ssisdb_tasks(
+    run: &CompletedRun<'_>,
+    upgrade: Option<&RollingUpgrade>,
+) -> Vec<(ResourceId, SsisdbTask)> {
     let (estate, mut duties) = (run.estate(), Vec::new());
     let patched = upgrade.map_or(NodeSet::EMPTY, |upgrade| upgrade.patched_nodes);
     for group in &estate.availability_groups {
         let is_patched =
             group.replicas.iter().any(|one| !estate.replica_nodes(*one).intersection(patched).is_empty());
         let fails_over =
-            run.simulated.run.failovers.iter().any(|one| one.availability_group == group.resource);
-        let at_update = catalog::task_before_update(group).filter(|_| is_patched);
+            run.simulation_result.run.failovers.iter().any(|one| one.availability_group == group.resource);
+        let at_update = catalog::task_before_sql_update(group).filter(|_| is_patched);
         let at_failover = catalog::tasks_after_failover(estate, group).into_iter().filter(|_| fails_over);
         duties.extend(at_update.into_iter().chain(at_failover).map(|duty| (group.resource, duty)));
     }
@@ -201,13 +214,16 @@ pub(super) fn groups_with_data_at_risk<'a>(
 
 /// Returns the unknown settings of an estate, plus one for each availability group that has a synchronous
 /// secondary of unknown state.
-pub(super) fn unknown_facts(estate: &Estate) -> Vec<UnknownFact> {
+pub(super) fn unknown_settings_with_replica_states(estate: &Estate) -> Vec<UnknownFact> {
     let groups = estate.availability_groups.iter().filter(|group| {
-        let mut secondaries =
-            group.replicas.iter().filter(|one| **one != group.primary).map(|one| &estate.replicas[*one]);
-        secondaries.any(|replica| replica.state_is_unknown && replica.modes.is_synchronous())
+        let mut secondaries = group
+            .replicas
+            .iter()
+            .filter(|one| **one != group.initial_primary)
+            .map(|one| &estate.replicas[*one]);
+        secondaries.any(|replica| replica.synchronization_state_is_unknown && replica.modes.is_synchronous())
     });
-    let states =
-        groups.map(|group| UnknownFact { of: Object::Resource(group.resource), key: SYNCHRONIZATION_STATE });
+    let states = groups
+        .map(|group| UnknownFact { of: Object::Resource(group.resource), key: SYNCHRONIZATION_STATE_KEY });
     estate.unknown.iter().copied().chain(states).collect()
 }

@@ -8,7 +8,7 @@ use crate::world::Machine;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FailoverObstacle {
     /// `NT AUTHORITY\SYSTEM` lacks permissions on the replica's instance (`ag:AG-90`).
-    SystemLacksPermissions,
+    SystemAccountLacksPermissions,
     /// The listener has no address in the replica's subnet (`ag:AG-80`).
     NoListenerAddress,
     /// The replica's node is paused.
@@ -16,13 +16,13 @@ pub enum FailoverObstacle {
     /// The possible owners were set by hand, and lack the replica's node (`ag:AG-41`).
     NotAPossibleOwner,
     /// The replica's failover mode is `MANUAL` (`ag:AG-04`).
-    ManualFailover,
+    ManualFailoverMode,
     /// The failover mode of the primary replica is `MANUAL` (`ag:AG-04`).
-    ManualPrimary,
+    ManualFailoverModeOnPrimary,
     /// The replica has not caught up with the primary (`ag:AG-05`, `AG-12`).
     NotSynchronized,
     /// Data movement to the replica is suspended (`ag:AG-07`).
-    Suspended,
+    DataMovementSuspended,
     /// The replica's SQL Server instance does not run.
     InstanceStopped,
     /// The replica's SQL Server instance does not respond.
@@ -32,25 +32,29 @@ pub enum FailoverObstacle {
     /// The replica's node is down.
     NodeDown,
     /// The primary replica uses asynchronous commit (`ag:AG-03`).
-    AsynchronousPrimary,
+    AsynchronousCommitOnPrimary,
     /// The replica uses asynchronous commit (`ag:AG-05`).
-    Asynchronous,
+    AsynchronousCommit,
 }
 
 impl FailoverObstacle {
     /// Returns the kebab-case name of the failover obstacle, for output.
     pub fn name(self) -> &'static str {
         match self {
-            FailoverObstacle::SystemLacksPermissions => "system-lacks-permissions",
+            FailoverObstacle::SystemAccountLacksPermissions => "system-lacks-permissions",
             FailoverObstacle::NoListenerAddress => "no-address-in-subnet",
             FailoverObstacle::NodePaused => "nodes-paused",
             FailoverObstacle::NotAPossibleOwner => "no-possible-owner",
-            FailoverObstacle::ManualFailover | FailoverObstacle::ManualPrimary => "manual-failover",
+            FailoverObstacle::ManualFailoverMode | FailoverObstacle::ManualFailoverModeOnPrimary => {
+                "manual-failover"
+            }
             FailoverObstacle::NotSynchronized => "not-synchronized",
-            FailoverObstacle::Suspended => "suspended",
+            FailoverObstacle::DataMovementSuspended => "suspended",
             FailoverObstacle::InstanceStopped | FailoverObstacle::InstanceHangs => "instance-not-running",
             FailoverObstacle::NotInCluster | FailoverObstacle::NodeDown => "replica-down",
-            FailoverObstacle::AsynchronousPrimary | FailoverObstacle::Asynchronous => "asynchronous",
+            FailoverObstacle::AsynchronousCommitOnPrimary | FailoverObstacle::AsynchronousCommit => {
+                "asynchronous"
+            }
         }
     }
 
@@ -62,7 +66,7 @@ impl FailoverObstacle {
 
 /// A replica that can't take over its availability group, with the reason.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct UnfitReplica {
+pub struct IneligibleReplica {
     /// The first reason why the replica can't take over.
     pub obstacle: FailoverObstacle,
     /// The replica that can't take over its availability group.
@@ -85,7 +89,7 @@ pub(super) fn find_obstacle(
     view: AvailabilityGroupView<'_>,
     replica: ReplicaId,
     initiator: FailoverInitiator,
-) -> Option<UnfitReplica> {
+) -> Option<IneligibleReplica> {
     let (node, state) = (view.replica_node(replica), view.world.replica(replica));
     let is_behind = !view.has_all_commits(replica);
     let needs_partner = initiator == FailoverInitiator::Cluster && replica != view.primary();
@@ -94,24 +98,27 @@ pub(super) fn find_obstacle(
         (!view.is_instance_running(replica), FailoverObstacle::InstanceStopped),
         (!view.is_instance_responding(replica), FailoverObstacle::InstanceHangs),
         (!view.is_replica_up(replica), FailoverObstacle::NotInCluster),
-        (is_behind && !state.modes.is_synchronous(), FailoverObstacle::Asynchronous),
-        (is_behind && !view.is_synchronous(replica), FailoverObstacle::AsynchronousPrimary),
-        (is_behind && state.is_suspended, FailoverObstacle::Suspended),
+        (is_behind && !state.modes.is_synchronous(), FailoverObstacle::AsynchronousCommit),
+        (is_behind && !view.is_synchronous(replica), FailoverObstacle::AsynchronousCommitOnPrimary),
+        (is_behind && state.is_suspended, FailoverObstacle::DataMovementSuspended),
         (is_behind, FailoverObstacle::NotSynchronized),
         (
             !view.estate.replicas[replica].grants_cluster_permissions(&view.estate.assumptions),
-            FailoverObstacle::SystemLacksPermissions,
+            FailoverObstacle::SystemAccountLacksPermissions,
         ),
         (
             !listener::has_listener_address_on(view.estate, view.group.resource, node),
             FailoverObstacle::NoListenerAddress,
         ),
         (view.world.nodes[node].paused && node != view.owner_node(), FailoverObstacle::NodePaused),
-        (needs_partner && !state.modes.is_automatic(), FailoverObstacle::ManualFailover),
-        (needs_partner && !view.is_automatic_partner(replica), FailoverObstacle::ManualPrimary),
+        (needs_partner && !state.modes.is_automatic(), FailoverObstacle::ManualFailoverMode),
+        (
+            needs_partner && !view.is_automatic_failover_partner(replica),
+            FailoverObstacle::ManualFailoverModeOnPrimary,
+        ),
         (needs_partner && !view.possible_owners().contains(node), FailoverObstacle::NotAPossibleOwner),
     ];
-    checks.into_iter().find(|(applies, _)| *applies).map(|(_, obstacle)| UnfitReplica {
+    checks.into_iter().find(|(applies, _)| *applies).map(|(_, obstacle)| IneligibleReplica {
         obstacle,
         replica,
         node,
@@ -119,11 +126,11 @@ pub(super) fn find_obstacle(
 }
 
 /// Returns why each secondary replica cannot take over, the easiest to fix first; `None` if one of them can.
-pub(super) fn find_for_all_secondaries(
+pub(super) fn obstacles_of_all_secondaries(
     view: AvailabilityGroupView<'_>,
     initiator: FailoverInitiator,
-) -> Option<Vec<UnfitReplica>> {
-    let mut all: Vec<UnfitReplica> =
+) -> Option<Vec<IneligibleReplica>> {
+    let mut all: Vec<IneligibleReplica> =
         view.secondaries().map(|one| find_obstacle(view, one, initiator)).collect::<Option<_>>()?;
     all.sort_unstable();
     Some(all)

@@ -1,7 +1,7 @@
 //! Explains failed commands for an availability group with replicas: those of SQL Server, and moves with the
 //! cluster's tools.
 
-use super::obstacles::{self, FailoverInitiator, UnfitReplica};
+use super::obstacles::{self, FailoverInitiator, IneligibleReplica};
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::history::record::{Record, RecordKind};
 use crate::model::availability_group::FailoverKind;
@@ -17,21 +17,21 @@ use crate::world::{ResourceState, World};
 
 /// The reason why a command for an availability group fails, and what works instead.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ReplicaRefusal {
+pub struct ReplicaCommandFailure {
     /// The cluster resource of the availability group.
     pub availability_group: ResourceId,
     /// The reason that SQL Server gives; `None` if the command went to the cluster, or was accepted.
-    pub reason: Option<Reason>,
+    pub sql_server_reason: Option<Reason>,
     /// The node that the failed command names, if any.
-    pub target: Option<NodeId>,
+    pub target_node: Option<NodeId>,
     /// The replicas that the command could have failed over to, each with the reason why it could not at that
     /// time.
-    pub unfit_replicas: Vec<UnfitReplica>,
+    pub ineligible_replicas: Vec<IneligibleReplica>,
     /// The node of the primary replica; `None` unless the availability group stays online from the command
     /// on.
-    pub online_primary: Option<NodeId>,
+    pub online_primary_node: Option<NodeId>,
     /// The node to which a planned failover would work after the command, if any.
-    pub alternative_target: Option<NodeId>,
+    pub working_failover_target: Option<NodeId>,
 }
 
 /// Explains a failed command by the state of the replicas; `None` if they are not the cause. `recorded` is
@@ -41,9 +41,9 @@ pub(in crate::verdict) fn explain_failed_command(
     states: &[World],
     (failure, at): (CommandFailure, SimTime),
     recorded: Option<Reason>,
-) -> Option<ReplicaRefusal> {
+) -> Option<ReplicaCommandFailure> {
     let estate = run.estate();
-    let role = role_of_failure(estate, failure)?;
+    let role = role_of_failed_command(estate, failure)?;
     let group = estate.availability_group_in_role(role)?;
     let command_target = |action: &Action| match *action {
         Action::Failover { availability_group, to, .. } if availability_group == group.resource => {
@@ -83,7 +83,7 @@ pub(in crate::verdict) fn explain_failed_command(
             .and_then(|one| obstacles::find_obstacle(at_command, one, initiator))
             .into_iter()
             .collect(),
-        None => obstacles::find_for_all_secondaries(at_command, initiator).unwrap_or_default(),
+        None => obstacles::obstacles_of_all_secondaries(at_command, initiator).unwrap_or_default(),
     };
     let reason = recorded.filter(|_| is_refused && initiator == FailoverInitiator::SqlServer);
     let lacks_replica = target.is_some_and(|node| at_command.replica_on_node(node).is_none());
@@ -98,26 +98,26 @@ pub(in crate::verdict) fn explain_failed_command(
         .outages()
         .iter()
         .any(|one| one.resource == group.resource && one.to.is_none_or(|end| end > step.at));
-    (reason.is_some() || !unfit.is_empty() || lacks_replica).then(|| ReplicaRefusal {
+    (reason.is_some() || !unfit.is_empty() || lacks_replica).then(|| ReplicaCommandFailure {
         availability_group: group.resource,
-        reason,
-        target,
-        unfit_replicas: unfit,
-        online_primary: (now.has_active_primary() && !is_interrupted).then(|| now.owner_node()),
-        alternative_target: alternative
+        sql_server_reason: reason,
+        target_node: target,
+        ineligible_replicas: unfit,
+        online_primary_node: (now.has_active_primary() && !is_interrupted).then(|| now.owner_node()),
+        working_failover_target: alternative
             .min_by_key(|one| Some(*one) != now.default_failover_target())
             .map(|one| now.replica_node(one)),
     })
 }
 
 /// Returns the role that a failed command concerns; `None` if replicas cannot explain such a failure.
-fn role_of_failure(estate: &Estate, failure: CommandFailure) -> Option<GroupId> {
+fn role_of_failed_command(estate: &Estate, failure: CommandFailure) -> Option<GroupId> {
     match failure {
         CommandFailure::Refused(_, Object::Resource(resource)) => Some(estate.resources[resource].group),
         CommandFailure::Refused(Verb::Move, Object::Group(role))
         | CommandFailure::DrainFailed(role)
-        | CommandFailure::NotOnlineOn(role, _)
-        | CommandFailure::DoesNotStay(role, _) => Some(role),
+        | CommandFailure::NotOnlineOnTarget(role, _)
+        | CommandFailure::RoleLeavesTarget(role, _) => Some(role),
         _ => None,
     }
 }
@@ -138,7 +138,7 @@ pub(in crate::verdict) fn check_failover_target(
         _ => None,
     };
     let target = to.or_else(|| since().find_map(moved_to)).unwrap_or(world.groups[role].owner);
-    let replica = estate.possible_replica_on(group, target)?;
+    let replica = estate.replica_able_to_run_on(group, target)?;
     let reaches_target = |record: &Record| match record.what {
         RecordKind::PrimaryChanged { to, kind, .. } => to == replica && kind != FailoverKind::Automatic,
         // The old primary continues without a change of roles.
@@ -149,8 +149,8 @@ pub(in crate::verdict) fn check_failover_target(
     };
     let state = world.availability_group(resource);
     if !since().any(reaches_target) {
-        return Some(CommandFailure::NotOnlineOn(role, target));
+        return Some(CommandFailure::NotOnlineOnTarget(role, target));
     }
-    (is_last && state.request.is_none() && state.primary != replica)
-        .then_some(CommandFailure::DoesNotStay(role, target))
+    (is_last && state.failover_request.is_none() && state.primary != replica)
+        .then_some(CommandFailure::RoleLeavesTarget(role, target))
 }

@@ -7,9 +7,11 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::{worst_data_loss, worst_failovers};
-use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
+use crate::chain::{
+    self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
+};
 use crate::history::record::RecordKind;
-use crate::impact::{self, Aftermath};
+use crate::impact::{self, RunConsequences};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::fault_class::FaultClass;
@@ -23,26 +25,26 @@ use crate::sweep::{Mode, Settings};
 use crate::verdict::causes::{self, OfflineCause};
 use crate::verdict::effects::CompletedRun;
 use crate::verdict::outcomes::OutcomeEnumerator;
-use crate::verdict::trial::with_script;
+use crate::verdict::trial::with_temporary_script;
 
 /// The work budget of the search for availability group outages, in runs times resources.
 const WORK_BUDGET: usize = 500_000;
 /// The most random outcomes that are tried for one fault sequence.
-const MAX_OUTCOMES: usize = 16;
+const MAX_OUTCOMES_PER_SEQUENCE: usize = 16;
 /// The simulated time that the cluster gets to become stable after a fault.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The effects of permanent faults on the availability groups with replicas.
 #[derive(Debug, Clone, Default)]
-pub struct GroupSweep {
+pub struct AvailabilityGroupSweep {
     /// The distinct ways in which an availability group stays down, the worst first.
-    pub downtimes: Vec<GroupDowntime>,
+    pub downtimes: Vec<AvailabilityGroupDowntime>,
     /// The longest interruption of an availability group that a failover or a restart ends.
     pub longest_outage: Option<Millis>,
     /// The number of fault sequences that were simulated.
-    pub tried_sequences: usize,
+    pub tried_sequence_count: usize,
     /// The number of fault sequences that were skipped, for lack of budget or because the search was stopped.
-    pub skipped_sequences: usize,
+    pub skipped_sequence_count: usize,
 }
 
 /// A sequence of one or two faults.
@@ -56,19 +58,19 @@ pub struct FaultSequence {
 
 /// One way in which an availability group stays down, with the faults that cause it.
 #[derive(Debug, Clone)]
-pub struct GroupDowntime {
+pub struct AvailabilityGroupDowntime {
     /// The cluster resource of the availability group.
     pub availability_group: ResourceId,
     /// The fault sequences that leave the availability group down. A pair is listed only if it is worse than
     /// each of its faults alone.
-    pub sequences: Vec<FaultSequence>,
+    pub fault_sequences: Vec<FaultSequence>,
     /// The longest time until the cluster's own retry brings the availability group back; `None` if a person
     /// must act.
     pub recovers_after: Option<Millis>,
     /// The reason why the availability group stays down.
     pub cause: OfflineCause,
     /// The manual failover that the availability group needs, if any.
-    pub failover: Option<Failover>,
+    pub required_failover: Option<Failover>,
     /// The data lost by continuing without the failed replica.
     pub data_loss: DataLoss,
     /// Whether the same faults end better under another random choice.
@@ -78,26 +80,26 @@ pub struct GroupDowntime {
 /// The severity of an availability group staying down. Greater is worse.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum DowntimeSeverity {
-    UntilRetry,
-    NeedsPerson,
+    DownUntilRetry,
+    NeedsManualRecovery,
     DataAtRisk,
 }
 
-impl GroupDowntime {
+impl AvailabilityGroupDowntime {
     fn severity(&self) -> DowntimeSeverity {
         match (self.recovers_after, self.data_loss) {
-            (Some(_), _) => DowntimeSeverity::UntilRetry,
-            (None, DataLoss::None) => DowntimeSeverity::NeedsPerson,
+            (Some(_), _) => DowntimeSeverity::DownUntilRetry,
+            (None, DataLoss::None) => DowntimeSeverity::NeedsManualRecovery,
             (None, _) => DowntimeSeverity::DataAtRisk,
         }
     }
 
     /// Returns whether two downtimes concern the same availability group and need the same remedy.
-    fn has_same_remedy(&self, other: &GroupDowntime) -> bool {
+    fn has_same_remedy(&self, other: &AvailabilityGroupDowntime) -> bool {
         let is_same_recovery = match (&self.cause, &other.cause) {
-            (OfflineCause::AvailabilityGroup(a), OfflineCause::AvailabilityGroup(b)) => {
-                (a.cause_name(), a.recovery, &a.unavailable_replicas)
-                    == (b.cause_name(), b.recovery, &b.unavailable_replicas)
+            (OfflineCause::AvailabilityGroupDown(a), OfflineCause::AvailabilityGroupDown(b)) => {
+                (a.cause_name(), a.recovery_procedure, &a.unavailable_replicas)
+                    == (b.cause_name(), b.recovery_procedure, &b.unavailable_replicas)
             }
             (a, b) => a == b,
         };
@@ -107,26 +109,26 @@ impl GroupDowntime {
     }
 }
 
-impl GroupSweep {
+impl AvailabilityGroupSweep {
     /// Simulates the sweep's permanent faults that concern an availability group, and their pairs if the
     /// sweep allows more than one fault.
-    pub fn run(fault_list: &Scenario, settings: &Settings, stop: &AtomicBool) -> GroupSweep {
+    pub fn run(fault_list: &Scenario, settings: &Settings, stop: &AtomicBool) -> AvailabilityGroupSweep {
         let estate = &fault_list.estate;
         if estate.availability_groups.is_empty() {
-            return GroupSweep::default();
+            return AvailabilityGroupSweep::default();
         }
-        let faults = relevant_faults(fault_list);
+        let faults = faults_affecting_replicas(fault_list);
         let scenario =
             Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate.clone()) };
         let mut search = DowntimeSearch {
-            chain: Chain { scenario, turns: Vec::new(), ends: Ends::AtRest },
-            max_outcomes: if settings.textbook { 1 } else { MAX_OUTCOMES },
+            step_chain: WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest },
+            max_outcomes: if settings.textbook { 1 } else { MAX_OUTCOMES_PER_SEQUENCE },
             runs_left: WORK_BUDGET / estate.resources.len(),
             stop_flag: stop,
-            result: GroupSweep::default(),
+            result: AvailabilityGroupSweep::default(),
         };
         let single_fault_results: Vec<_> =
-            faults.iter().map(|fault| search.try_sequence(&[fault], false, &[])).collect();
+            faults.iter().map(|fault| search.try_fault_sequence(&[fault], false, &[])).collect();
         // Pairs of early faults come first, so that the budget goes to nodes and sites.
         for second in (0..faults.len()).filter(|_| settings.faults > 1) {
             for first in 0..=second {
@@ -138,18 +140,20 @@ impl GroupSweep {
                     ([second, first], false, settings.mode != Mode::Stormy && !is_repeated),
                 ];
                 for (pair, at_once, _) in orders.into_iter().filter(|(.., is_wanted)| *is_wanted) {
-                    search.try_sequence(&pair.map(|one| faults[one]), at_once, &known);
+                    search.try_fault_sequence(&pair.map(|one| faults[one]), at_once, &known);
                 }
             }
         }
         let mut found = search.result;
-        found.downtimes.sort_by_key(|one| (one.sequences[0].faults.len(), std::cmp::Reverse(one.severity())));
+        found
+            .downtimes
+            .sort_by_key(|one| (one.fault_sequences[0].faults.len(), std::cmp::Reverse(one.severity())));
         found
     }
 }
 
 /// Returns the permanent faults that can affect an availability group. Losses of nodes and sites come first.
-fn relevant_faults(fault_list: &Scenario) -> Vec<&Action> {
+fn faults_affecting_replicas(fault_list: &Scenario) -> Vec<&Action> {
     let estate = &fault_list.estate;
     let is_relevant = |fault: &&Action| match (fault, fault.target().0) {
         (Action::Interruption { .. }, _) => false,
@@ -179,39 +183,39 @@ fn hosts_replicas(estate: &Estate, role: GroupId) -> bool {
 type SeverityByGroup = BTreeMap<ResourceId, DowntimeSeverity>;
 
 struct DowntimeSearch<'a> {
-    chain: Chain,
+    step_chain: WhatIfSequence,
     max_outcomes: usize,
     runs_left: usize,
     stop_flag: &'a AtomicBool,
-    result: GroupSweep,
+    result: AvailabilityGroupSweep,
 }
 
 impl DowntimeSearch<'_> {
-    /// Simulates a fault sequence, and records each availability group that its worst outcome leaves worse
-    /// off than its faults do `alone`. Returns the worst severity of each group.
-    fn try_sequence(
+    /// Simulates a fault sequence, and records each availability group that it can leave worse off than each
+    /// of its faults does by itself (given in `alone`). Returns the worst severity for each group.
+    fn try_fault_sequence(
         &mut self,
         faults: &[&Action],
         at_once: bool,
         alone: &[&SeverityByGroup],
     ) -> SeverityByGroup {
         if self.runs_left == 0 || self.stop_flag.load(Ordering::Relaxed) {
-            self.result.skipped_sequences += 1;
+            self.result.skipped_sequence_count += 1;
             return SeverityByGroup::new();
         }
-        self.result.tried_sequences += 1;
+        self.result.tried_sequence_count += 1;
         self.set_script(faults, at_once);
-        let mut outcomes: Vec<Vec<GroupDowntime>> = Vec::new();
+        let mut outcomes: Vec<Vec<AvailabilityGroupDowntime>> = Vec::new();
         let max_outcomes = self.max_outcomes;
-        OutcomeEnumerator::new(&self.chain.scenario, true).for_each(max_outcomes, |choices| {
+        OutcomeEnumerator::new(&self.step_chain.scenario, true).for_each(max_outcomes, |choices| {
             if outcomes.len() < max_outcomes {
                 self.runs_left = self.runs_left.saturating_sub(1);
-                let simulated = chain::simulate(&self.chain, choices)
+                let simulated = chain::simulate(&self.step_chain, choices)
                     .expect("no turn has a moment that another could pass");
                 outcomes.push(self.find_downtimes(&simulated));
             }
         });
-        let mut worst: BTreeMap<ResourceId, &GroupDowntime> = BTreeMap::new();
+        let mut worst: BTreeMap<ResourceId, &AvailabilityGroupDowntime> = BTreeMap::new();
         for downtime in outcomes.iter().flatten() {
             let known = worst.entry(downtime.availability_group).or_insert(downtime);
             if downtime.severity() > known.severity() {
@@ -220,7 +224,7 @@ impl DowntimeSearch<'_> {
         }
         for (group, downtime) in &worst {
             if alone.iter().all(|known| known.get(group).copied() < Some(downtime.severity())) {
-                let is_as_bad = |one: &GroupDowntime| {
+                let is_as_bad = |one: &AvailabilityGroupDowntime| {
                     one.availability_group == *group && one.severity() == downtime.severity()
                 };
                 let by_chance = !outcomes.iter().all(|outcome| outcome.iter().any(is_as_bad));
@@ -228,10 +232,10 @@ impl DowntimeSearch<'_> {
                     faults: faults.iter().copied().cloned().collect(),
                     is_simultaneous: at_once,
                 };
-                self.record_downtime(GroupDowntime {
+                self.record_downtime(AvailabilityGroupDowntime {
                     depends_on_chance: by_chance,
-                    sequences: vec![sequence],
-                    ..GroupDowntime::clone(downtime)
+                    fault_sequences: vec![sequence],
+                    ..AvailabilityGroupDowntime::clone(downtime)
                 });
             }
         }
@@ -240,22 +244,22 @@ impl DowntimeSearch<'_> {
 
     fn set_script(&mut self, faults: &[&Action], at_once: bool) {
         let step = |fault: &&Action| ScriptStep { at: SimTime::START, action: Action::clone(fault) };
-        self.chain.scenario.script = faults.iter().map(step).collect();
-        let first = |lines| Turn { start: Start::At(SimTime::START), lines };
-        self.chain.turns = match faults.len() {
+        self.step_chain.scenario.script = faults.iter().map(step).collect();
+        let first = |lines| ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines };
+        self.step_chain.turns = match faults.len() {
             1 => vec![first(vec![0])],
             _ if at_once => vec![first(vec![0, 1])],
-            _ => vec![first(vec![0]), Turn { start: Start::Settled, lines: vec![1] }],
+            _ => vec![first(vec![0]), ScriptStepBatch { start: BatchStartTime::Settled, lines: vec![1] }],
         };
     }
 
     /// Returns the availability groups that one run leaves down; empty if one of its faults can't happen.
-    fn find_downtimes(&mut self, simulated: &ChainOutcome) -> Vec<GroupDowntime> {
+    fn find_downtimes(&mut self, simulated: &WhatIfSequenceOutcome) -> Vec<AvailabilityGroupDowntime> {
         let run = &simulated.run;
         if run.trace.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
             return Vec::new();
         }
-        let estate = &self.chain.scenario.estate;
+        let estate = &self.step_chain.scenario.estate;
         let mut down = Vec::new();
         for hit in impact::roles(estate, run) {
             let group = estate
@@ -270,11 +274,12 @@ impl DowntimeSearch<'_> {
         if down.is_empty() {
             return Vec::new();
         }
-        let script = self.chain.script(&simulated.starts);
-        with_script(&mut self.chain.scenario, script, |scenario| {
-            let mut aftermath = Aftermath::default();
+        let script = self.step_chain.script(&simulated.starts);
+        with_temporary_script(&mut self.step_chain.scenario, script, |scenario| {
+            let mut aftermath = RunConsequences::default();
             aftermath.observe_later_recovery(scenario, run);
-            let (observed, failovers) = (CompletedRun { scenario, simulated }, worst_failovers(run));
+            let (observed, failovers) =
+                (CompletedRun { scenario, simulation_result: simulated }, worst_failovers(run));
             let losses = worst_data_loss(&scenario.estate, run);
             let downtime = |(group, hit): (ResourceId, impact::RoleImpact)| {
                 let failover =
@@ -284,9 +289,9 @@ impl DowntimeSearch<'_> {
                     .iter()
                     .find(|one| one.resource == group && one.to.is_none())
                     .map(|one| one.from);
-                GroupDowntime {
+                AvailabilityGroupDowntime {
                     availability_group: group,
-                    sequences: Vec::new(),
+                    fault_sequences: Vec::new(),
                     recovers_after: aftermath
                         .back_later
                         .get(&group)
@@ -294,7 +299,7 @@ impl DowntimeSearch<'_> {
                         .map(|(back, began)| back.since(began)),
                     cause: causes::find_offline_cause(&observed, &hit),
                     data_loss: losses.get(&group).copied().unwrap_or(DataLoss::None),
-                    failover,
+                    required_failover: failover,
                     depends_on_chance: false,
                 }
             };
@@ -302,13 +307,13 @@ impl DowntimeSearch<'_> {
         })
     }
 
-    fn record_downtime(&mut self, new: GroupDowntime) {
+    fn record_downtime(&mut self, new: AvailabilityGroupDowntime) {
         match self.result.downtimes.iter_mut().find(|known| known.has_same_remedy(&new)) {
             Some(known) => {
-                known.sequences.extend(new.sequences);
+                known.fault_sequences.extend(new.fault_sequences);
                 known.recovers_after = known.recovers_after.max(new.recovers_after);
                 if new.data_loss > known.data_loss {
-                    (known.data_loss, known.failover) = (new.data_loss, new.failover);
+                    (known.data_loss, known.required_failover) = (new.data_loss, new.required_failover);
                 }
             }
             None => self.result.downtimes.push(new),

@@ -14,16 +14,17 @@ pub struct RollingUpgrade {
     pub patched_nodes: NodeSet,
     /// The steps that only serve the patching: changes of modes that are undone afterwards, failovers, and
     /// moves of instances.
-    pub supporting_steps: Vec<ScriptStep>,
+    pub steps_around_patching: Vec<ScriptStep>,
     /// The planned failovers that only serve the patching, in order.
     pub failovers: Vec<UpgradeFailover>,
     /// The availability groups whose automatic failover is turned off during the upgrade, each with the node
     /// of such a replica.
-    pub made_manual: Vec<(ResourceId, NodeId)>,
+    pub replicas_set_to_manual_failover: Vec<(ResourceId, NodeId)>,
     /// The availability groups with a replica that is made synchronous only for the upgrade, each with that
     /// replica's node.
-    pub made_synchronous: Vec<(ResourceId, NodeId)>,
-    /// Whether every failover follows a wait for synchronization, because nothing fails in the run.
+    pub replicas_made_synchronous: Vec<(ResourceId, NodeId)>,
+    /// Whether the upgrade waits for the replicas to synchronize before each failover, which is assumed if
+    /// the script has no fault.
     pub waits_for_synchronization: bool,
 }
 
@@ -33,7 +34,7 @@ pub struct UpgradeFailover {
     /// The cluster resource of the availability group.
     pub availability_group: ResourceId,
     /// The node of the new primary replica.
-    pub to: NodeId,
+    pub target_node: NodeId,
     /// The node that is patched after this failover; `None` for the failback at the end.
     pub next_patched_node: Option<NodeId>,
 }
@@ -59,10 +60,10 @@ impl RollingUpgrade {
                     match change {
                         _ if !is_undone => {}
                         ModeChange::Failover(FailoverMode::Manual) => {
-                            upgrade.made_manual.push((availability_group, node));
+                            upgrade.replicas_set_to_manual_failover.push((availability_group, node));
                         }
                         ModeChange::Availability(AvailabilityMode::SynchronousCommit) => {
-                            upgrade.made_synchronous.push((availability_group, node));
+                            upgrade.replicas_made_synchronous.push((availability_group, node));
                         }
                         _ => {}
                     }
@@ -73,7 +74,7 @@ impl RollingUpgrade {
                 {
                     upgrade.failovers.push(UpgradeFailover {
                         availability_group,
-                        to,
+                        target_node: to,
                         next_patched_node: next_patched,
                     });
                     true
@@ -81,12 +82,12 @@ impl RollingUpgrade {
                 Action::Move { group, .. } => precedes_upgrade_step && has_clustered_replica(estate, group),
                 _ => false,
             };
-            upgrade.supporting_steps.extend(precedes_upgrade_step.then(|| step.clone()));
+            upgrade.steps_around_patching.extend(precedes_upgrade_step.then(|| step.clone()));
         }
-        upgrade.supporting_steps.reverse();
+        upgrade.steps_around_patching.reverse();
         upgrade.failovers.reverse();
-        upgrade.made_manual.reverse();
-        upgrade.made_synchronous.reverse();
+        upgrade.replicas_set_to_manual_failover.reverse();
+        upgrade.replicas_made_synchronous.reverse();
         upgrade.waits_for_synchronization = steps.iter().all(|step| FaultClass::of(&step.action).is_none());
         (!upgrade.patched_nodes.is_empty()).then_some(upgrade)
     }
@@ -105,8 +106,8 @@ fn patched_node(steps: &[ScriptStep]) -> Option<NodeId> {
     }
 }
 
-/// Returns whether one of `others`, beyond the next node restart, sets the same mode of the same replica to
-/// its other value.
+/// Returns whether a change of a replica's mode is undone by one of the steps in `others` that lie beyond the
+/// next node restart.
 fn is_reverted_across_restart<'a>(action: &Action, others: impl Iterator<Item = &'a ScriptStep>) -> bool {
     let Action::ModifyReplica { change, .. } = action else { return false };
     others.skip_while(|step| !matches!(step.action, Action::NodeReboot(_))).any(|step| match &step.action {

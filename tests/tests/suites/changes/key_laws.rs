@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::callboard_on;
-use callboard_validator::change::{Description, ESTATE_FILE, Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Kind, LiveCluster, Setting, Value};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::keys::{
     ChangedBy, DefaultValue, ExportSource, Key, SettingEffect, StringKind, TableKind, ValueType,
@@ -94,7 +94,7 @@ fn text_of(meaning: StringKind) -> &'static str {
         StringKind::AccountFlag => "NOT_DELEGATED",
         StringKind::FolderRight => "Modify",
         StringKind::WindowsRelease | StringKind::SqlRelease => "2019",
-        StringKind::Verb => "node-power-off",
+        StringKind::ScriptVerb => "node-power-off",
         _ => "Zebra",
     }
 }
@@ -116,18 +116,21 @@ fn sample(key: Key) -> Option<Json> {
                 .map(|words| words[0])
                 .rfind(|word| !matches!(row.default, DefaultValue::Keyword(default) if default == *word))
         ),
-        ValueType::HourOfDay | ValueType::NodeId | ValueType::TimeDistribution(_) | ValueType::Amount => {
+        ValueType::HourOfDay
+        | ValueType::NodeId
+        | ValueType::TimeDistribution(_)
+        | ValueType::SizeSpeedOrProbability => {
             json!(2)
         }
         // The content of a file counts, and `diff_settings` and `redact` have tests with files.
         ValueType::Text(StringKind::RegistryFile | StringKind::ConfigurationFile)
         | ValueType::Table(_)
-        | ValueType::Entries => {
+        | ValueType::UserKeyedTable => {
             return None;
         }
         ValueType::Text(meaning) => json!(text_of(meaning)),
-        ValueType::Set(StringKind::Node) => json!(["N1"]),
-        ValueType::Set(meaning) | ValueType::Sequence(meaning) => json!([text_of(meaning)]),
+        ValueType::UnorderedList(StringKind::Node) => json!(["N1"]),
+        ValueType::UnorderedList(meaning) | ValueType::OrderedList(meaning) => json!([text_of(meaning)]),
         ValueType::Dependencies => json!(["Disk", "IP", "Name"]),
     })
 }
@@ -161,8 +164,11 @@ fn is_settable(key: Key) -> bool {
         [TableKind::Cluster, TableKind::Quorum, TableKind::Node, TableKind::Role, TableKind::Resource],
     );
     tables.contains(&row.table)
-        && row.set_rejection_help.is_none()
-        && matches!(row.changed_by, ChangedBy::Property | ChangedBy::Command | ChangedBy::Person)
+        && row.why_not_settable.is_none()
+        && matches!(
+            row.changed_by,
+            ChangedBy::SettingProperty | ChangedBy::DedicatedCmdlet | ChangedBy::Administrator
+        )
         && ![Key::QuorumType, Key::QuorumResource].contains(&key)
 }
 
@@ -216,25 +222,25 @@ fn by_plan(key: Key, value: &Json) -> Outcome {
 
 #[test]
 fn set_and_plan_report_the_same_interruption() {
-    compare_interruptions(|effect| effect != SettingEffect::AtOnce);
+    compare_interruptions(|effect| effect != SettingEffect::AppliesImmediately);
 }
 
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_set_and_plan_agree_on_the_keys_that_count_at_once() {
-    compare_interruptions(|effect| effect == SettingEffect::AtOnce);
+    compare_interruptions(|effect| effect == SettingEffect::AppliesImmediately);
 }
 
 fn compare_interruptions(is_tried: fn(SettingEffect) -> bool) {
     let mut wrong = Vec::new();
-    for (key, value) in samples().filter(|(key, _)| is_settable(*key) && is_tried(key.row().effect)) {
+    for (key, value) in samples().filter(|(key, _)| is_settable(*key) && is_tried(key.row().takes_effect)) {
         let (set, plan) = (by_set(key, &value), by_plan(key, &value));
-        let follows_row = match (&set, key.row().effect) {
+        let follows_row = match (&set, key.row().takes_effect) {
             // The second network is not for clients, and `UseNetworkName` needs a name.
             (Outcome::Refused, _) => [Key::Network, Key::UseNetworkName].contains(&key),
-            (Outcome::NotSimulated, effect) => effect == SettingEffect::NotSimulated,
+            (Outcome::NotSimulated, effect) => effect == SettingEffect::InterruptionNotSimulated,
             (Outcome::Interrupts(hit), effect) => {
-                effect != SettingEffect::NotSimulated && hit.is_empty() != effect.needs_restart()
+                effect != SettingEffect::InterruptionNotSimulated && hit.is_empty() != effect.needs_restart()
             }
         };
         if set != plan || !follows_row {
@@ -246,8 +252,8 @@ fn compare_interruptions(is_tried: fn(SettingEffect) -> bool) {
 
 fn live() -> LiveCluster {
     LiveCluster::new(
-        Description::read(&files(&[("a.toml", &estate())]), "a.toml").unwrap(),
-        Description::default(),
+        ClusterDescription::read(&files(&[("a.toml", &estate())]), "a.toml").unwrap(),
+        ClusterDescription::default(),
     )
     .unwrap()
 }
@@ -365,7 +371,8 @@ fn redact_keeps_each_key_and_no_name_in_it() {
 fn properties() -> Vec<(Key, &'static str, Json)> {
     let is_plain = |key: &Key| {
         let row = key.row();
-        matches!(row.changed_by, ChangedBy::Property | ChangedBy::Person) && *key != Key::Network
+        matches!(row.changed_by, ChangedBy::SettingProperty | ChangedBy::Administrator)
+            && *key != Key::Network
             || row.table == TableKind::ResourceType
     };
     samples()
@@ -392,7 +399,7 @@ fn import_reads_each_property_under_its_name_in_windows() {
             .collect::<Vec<_>>()
     };
     for list in [Key::Nodes, Key::Networks, Key::Roles, Key::Resources, Key::ResourceTypes] {
-        parts.insert(list.row().read_by.and_then(part_of).unwrap(), named(list));
+        parts.insert(list.row().export_source.and_then(part_of).unwrap(), named(list));
     }
     parts.insert("cluster", vec![json!({ "Name": "CL" })]);
     parts.insert("quorum", vec![json!({ "QuorumResource": "Witness" })]);
@@ -401,9 +408,9 @@ fn import_reads_each_property_under_its_name_in_windows() {
     for (key, name, value) in &expected {
         let shown = value.as_array().map_or(value, |list| &list[0]);
         let shown = shown.as_str().map_or_else(|| shown.to_string(), str::to_owned);
-        let listing = key.row().read_by.unwrap();
+        let listing = key.row().export_source.unwrap();
         let objects = parts.entry(part_of(listing).unwrap()).or_default();
-        if listing == ExportSource::Parameters {
+        if listing == ExportSource::ResourceParameters {
             let resource =
                 if Kind::from_key(*key) == Kind::Quorum { "Witness".to_owned() } else { owner_of(*key) };
             objects.push(json!({ "ClusterObject": resource, "Name": name, "Value": shown }));
@@ -442,7 +449,7 @@ fn serve_shows_each_property_under_its_name_in_windows() {
     let said = crate::changes::serve::answers(file.path().to_str().unwrap(), &[json!({ "do": "sync" })]);
     let objects = said[0]["changed"].as_object().unwrap();
     for (key, name, value) in
-        properties().into_iter().filter(|(key, ..)| key.row().not_served_reason.is_none())
+        properties().into_iter().filter(|(key, ..)| key.row().powershell_omission_reason.is_none())
     {
         let (class, owner) = match key.row().table {
             TableKind::Cluster => ("Cluster/", "CL".to_owned()),
@@ -457,8 +464,8 @@ fn serve_shows_each_property_under_its_name_in_windows() {
             .iter()
             .find(|(id, object)| id.starts_with(class) && object["Name"] == owner.as_str())
             .unwrap();
-        let shown = match key.row().read_by {
-            Some(ExportSource::Parameters) => &object["Parameters"][name],
+        let shown = match key.row().export_source {
+            Some(ExportSource::ResourceParameters) => &object["Parameters"][name],
             Some(ExportSource::Volumes) => &object["Partitions"][0][name],
             _ => &object[name],
         };
@@ -483,7 +490,8 @@ fn replicas_and_the_site_of_a_witness_survive_changes_and_redaction() {
     let text = callboard_tests::fresh::read("scenarios/estates/two-data-centers.toml");
     let files = MemoryFiles(BTreeMap::from([("a.toml".to_owned(), text.into_bytes())]));
     let mut cluster =
-        LiveCluster::new(Description::read(&files, "a.toml").unwrap(), Description::default()).unwrap();
+        LiveCluster::new(ClusterDescription::read(&files, "a.toml").unwrap(), ClusterDescription::default())
+            .unwrap();
     let before = replicas_and_shares(&cluster);
     cluster.write(&Setting::from_key("", Key::SameSubnetThreshold), &Value::Number(30)).unwrap();
     cluster.rename(Kind::Role, "Orders", "Billing").unwrap();

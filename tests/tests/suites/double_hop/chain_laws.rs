@@ -9,7 +9,7 @@ use callboard_sim::call_chain::{
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::service_type::SERVICE_TYPES;
 use callboard_sim::second_hop::placement::RolePlacement;
-use callboard_sim::sweep::coupling::Coupling;
+use callboard_sim::sweep::coupling::RoleCoupling;
 use callboard_tests::chains::{ESTATE, ask, chains, edited, estate, rule_cases, text};
 use callboard_tests::{Overlay, callboard_on, drawn};
 use callboard_validator::{check, redact};
@@ -152,9 +152,9 @@ fn is_beyond_the_chain(change: &RouteChange, fix: &Fix) -> bool {
     let moves_service =
         fix.changes.iter().any(|one| matches!(one, RouteChange::Service(_, ServiceChange::RunAs(_))));
     let is_for_browser = |spn: &str| {
-        SERVICE_TYPES.iter().filter_map(|row| row.browser_spn_class).any(|class| spn.starts_with(class))
+        SERVICE_TYPES.iter().filter_map(|row| row.sql_browser_spn_class).any(|class| spn.starts_with(class))
     };
-    *change == AccountChange::ClearUnconstrained
+    *change == AccountChange::DisableUnconstrainedDelegation
         || change.spn().is_some_and(is_for_browser)
         || moves_service && matches!(change, AccountChange::AddSpn(_) | AccountChange::RemoveSpn(_))
 }
@@ -177,8 +177,9 @@ fn needless_steps<'a>(
             .for_each(|change| change.apply(&mut route));
         placements.iter().all(|placement| {
             let [with, without] =
-                [&fix.route, &route].map(|route| simulate_chain(route, placement, KdcMode::Windows));
-            with.behaves_like(&without) && with.uses_forwarded_tgt() == without.uses_forwarded_tgt()
+                [&fix.fixed_route, &route].map(|route| simulate_chain(route, placement, KdcMode::Windows));
+            with.same_verdict_and_protocols(&without)
+                && with.uses_forwarded_tgt() == without.uses_forwarded_tgt()
         })
     };
     fix.changes
@@ -194,7 +195,7 @@ fn no_fix_has_a_step_that_can_be_dropped() {
     for written in estates() {
         let files = Overlay([(ESTATE.to_owned(), text(&written).into_bytes())].into());
         let report = check::estate(&files, ESTATE);
-        let estate = report.estate_for_calls().unwrap();
+        let estate = report.model_for_call_analysis().unwrap();
         for answer in evaluate_chains(estate, ChainQuery::default()).unwrap() {
             let placements = RolePlacement::all_for_roles(estate, &answer.route.roles(), 64).unwrap();
             for fix in answer.fixes.iter().flatten() {
@@ -313,7 +314,7 @@ fn a_chain_couples_the_roles_on_it() {
         let files = Overlay([(ESTATE.to_owned(), text(&estate).into_bytes())].into());
         let estate = check::estate(&files, ESTATE).estate.unwrap();
         let role = |name: &str| estate.groups.find(|group| group.name == name).unwrap();
-        assert_eq!(Coupling::from_estate(&estate).are_coupled(role("Sales"), role("Files")), are_coupled);
+        assert_eq!(RoleCoupling::from_estate(&estate).are_coupled(role("Sales"), role("Files")), are_coupled);
     }
 }
 

@@ -8,7 +8,7 @@ use std::sync::{LazyLock, OnceLock};
 use callboard_sim::delegation::hop::FirstHop;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::play::simulate_hop;
-use callboard_sim::delegation::played::{Arrival, HopTrace};
+use callboard_sim::delegation::played::{HopTrace, IdentityAtTarget};
 use callboard_sim::delegation::refusal::{KrbError, Refusal};
 use callboard_sim::delegation::rules::{self, DelegationRuleCoverage, RULES};
 use callboard_sim::delegation::step::StepKind;
@@ -62,7 +62,7 @@ fn every_combination_ends_and_every_step_cites_a_rule() {
                 assert!(!step.rules.is_empty(), "{mode:?} {setting:?} {step:?}");
                 cited.extend(step.rules.iter().copied());
             }
-            let arrives = matches!(played.arrival, Arrival::As(_));
+            let arrives = matches!(played.arrival, IdentityAtTarget::As(_));
             assert_eq!(played.is_ok(), arrives, "{mode:?} {setting:?}");
             assert_eq!(played.failed().is_some(), !arrives);
             assert!(played.failed().is_none_or(|step| !step.refusal().unwrap().rules.is_empty()));

@@ -9,7 +9,7 @@ use callboard_sim::delegation::hop::{FirstHop, ImpersonationLevel, Mechanism};
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::ntlm::ANONYMOUS_LOGON;
 use callboard_sim::delegation::play::simulate_hop;
-use callboard_sim::delegation::played::{Arrival, HopTrace};
+use callboard_sim::delegation::played::{HopTrace, IdentityAtTarget};
 use callboard_sim::delegation::rules::{self, DelegationRuleCoverage};
 use callboard_sim::delegation::step::StepKind;
 use callboard_tests::delegation::{BOOLS, List, Placement, Setting, User};
@@ -93,7 +93,7 @@ fn every_step_and_every_refusal_cites_a_rule_that_decides() {
     let mut cited = std::collections::BTreeSet::new();
     for (case, _) in CASES.iter() {
         let played = case.played();
-        assert_eq!(played.is_ok(), matches!(played.arrival, Arrival::As(_)), "{case:?}");
+        assert_eq!(played.is_ok(), matches!(played.arrival, IdentityAtTarget::As(_)), "{case:?}");
         for step in &played.steps {
             assert!(!step.rules.is_empty(), "{case:?} {step:?}");
             cited.extend(step.rules.iter().copied());
@@ -116,9 +116,9 @@ fn the_user_never_arrives_as_somebody_else() {
         let played = case.played();
         let who = if case.impersonates { USER } else { SERVICE };
         match &played.arrival {
-            Arrival::As(account) => assert_eq!(account, who, "{case:?}"),
-            Arrival::TicketToItself => panic!("nobody asked to stop there: {case:?}"),
-            Arrival::Anonymous | Arrival::Never => {}
+            IdentityAtTarget::As(account) => assert_eq!(account, who, "{case:?}"),
+            IdentityAtTarget::TicketToItself => panic!("nobody asked to stop there: {case:?}"),
+            IdentityAtTarget::Anonymous | IdentityAtTarget::Never => {}
         }
         for step in &played.steps {
             let known = [USER, SERVICE, ANONYMOUS_LOGON].contains(&step.acting_as.as_str());

@@ -8,7 +8,7 @@ use callboard_sim::delegation::hop::{FirstHop, Hop, ImpersonationLevel, Mechanis
 use callboard_sim::delegation::message::messages;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::play::simulate_hop;
-use callboard_sim::delegation::played::{Arrival, HopTrace};
+use callboard_sim::delegation::played::{HopTrace, IdentityAtTarget};
 use callboard_sim::delegation::rules;
 use callboard_sim::delegation::step::StepKind;
 use callboard_tests::delegation::{List, Placement, Setting, User, programs};
@@ -46,7 +46,7 @@ fn every_program_ends_and_every_step_cites_a_rule() {
                 assert!(known && !step.rules.is_empty(), "{hop:?} {step:?}");
             }
             let told = !messages(&played).is_empty();
-            assert!(told || played.arrival != Arrival::Anonymous, "{hop:?}");
+            assert!(told || played.arrival != IdentityAtTarget::Anonymous, "{hop:?}");
         }
     }
 }
@@ -111,7 +111,7 @@ fn d_40_d_41_without_a_ticket_the_user_arrives_nameless() {
     let kinds: Vec<_> = played.steps.iter().map(|step| step.kind.name()).collect();
     let expected = ["client-as", "client-tgs", "client-ntlm", "front-as", "s4u2self", "back-ntlm"];
     assert_eq!(kinds, expected);
-    assert_eq!(played.arrival, Arrival::Anonymous);
+    assert_eq!(played.arrival, IdentityAtTarget::Anonymous);
     assert_eq!(texts(&played), "Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'. (18456)");
     for account in nothing.accounts.iter_mut().filter(|account| account.name == "alice") {
         account.protected = true;
@@ -124,7 +124,7 @@ fn d_40_d_41_without_a_ticket_the_user_arrives_nameless() {
 fn d_42_a_service_that_does_not_impersonate_arrives_as_itself() {
     let [_, lists, _] = directories();
     let played = hop_in(&lists, |hop| hop.front.impersonates = false);
-    assert_eq!(played.arrival, Arrival::As("svc-ssis".to_owned()));
+    assert_eq!(played.arrival, IdentityAtTarget::As("svc-ssis".to_owned()));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_sim::canonical::canonical;
-use callboard_sim::chain::{self, Chain};
+use callboard_sim::chain::{self, WhatIfSequence};
 use callboard_sim::choices::Nominal;
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::catalog::{self, SsisdbTask};
@@ -16,7 +16,7 @@ use callboard_sim::model::scenario::{Action, Scenario};
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::properties::INVARIANTS;
 use callboard_sim::record::RecordKind;
-use callboard_sim::run::{self, MissingFact, Run};
+use callboard_sim::run::{self, MissingFailoverInput, Run};
 use callboard_sim::sweep::encoding::Encoding;
 use callboard_tests::{Overlay, workspace};
 use callboard_validator::check::what_if;
@@ -55,8 +55,10 @@ fn simulate(estate: &str, line: &str) -> (Estate, Run) {
 fn failovers(estate: &str, line: &str) -> Vec<(FailoverKind, String, bool, DataLoss)> {
     let (estate, run) = simulate(estate, line);
     let each = run.failovers.iter();
-    each.map(|one| (one.kind, estate.cluster.nodes[one.to].name.clone(), one.at.is_some(), one.loss))
-        .collect()
+    each.map(|one| {
+        (one.kind, estate.cluster.nodes[one.new_primary_node].name.clone(), one.at.is_some(), one.data_loss)
+    })
+    .collect()
 }
 
 #[test]
@@ -84,9 +86,9 @@ fn a_run_lists_each_failover_with_its_loss() {
 fn a_failover_names_the_fact_that_nobody_stated() {
     let rests_on = |estate: &str| simulate(estate, "lose N1").1.failovers[0].missing_fact;
     let unread = estate(PAIR, &[("failover-mode", "unknown = [\"synchronization-state\"]\nfailover-mode")]);
-    assert_eq!(rests_on(&unread), Some(MissingFact::SynchronizationState));
+    assert_eq!(rests_on(&unread), Some(MissingFailoverInput::SynchronizationState));
     assert_eq!(rests_on(&estate(PAIR, &[])), None);
-    assert_eq!(rests_on(&estate("ag", &[])), Some(MissingFact::Replicas));
+    assert_eq!(rests_on(&estate("ag", &[])), Some(MissingFailoverInput::Replicas));
     assert_eq!(
         rests_on(&estate("ag", &[("online-time", "possible-owners = [\"N1\", \"N2\"]\nonline-time")])),
         None
@@ -131,7 +133,7 @@ fn words_that_cannot_be_meant_are_refused() {
 /// What clients without and with `MultiSubnetFailover` notice.
 fn delays(estate: &str, line: &str) -> [ClientDelay; 2] {
     let (_, run) = simulate(estate, line);
-    [false, true].map(|multi_subnet_failover| run.listeners[0].delay(multi_subnet_failover))
+    [false, true].map(|multi_subnet_failover| run.listener_changes[0].reconnect_delay(multi_subnet_failover))
 }
 
 #[test]
@@ -148,7 +150,7 @@ fn clients_notice_what_the_listener_has_registered() {
     assert_eq!(delays(&one, "failover Orders"), [ClientDelay::None; 2]);
     assert_eq!(
         delays(&one, TO_OTHER_SUBNET),
-        [ClientDelay::KeepsOldAddress { up_to: Millis::seconds(300) }; 2]
+        [ClientDelay::CachesOldAddress { max_cache_time: Millis::seconds(300) }; 2]
     );
 }
 
@@ -172,7 +174,10 @@ fn ssisdb_needs_more_than_a_failover() {
     let duties = |text: &str| {
         let (estate, _) = simulate(text, "pause N2");
         let group = &estate.availability_groups[0];
-        (catalog::tasks_after_failover(&estate, group).get(1).copied(), catalog::task_before_update(group))
+        (
+            catalog::tasks_after_failover(&estate, group).get(1).copied(),
+            catalog::task_before_sql_update(group),
+        )
     };
     let update = Some(SsisdbTask::RemoveBeforeUpdate);
     assert_eq!(duties(&with_catalog("\"2014\"")), (Some(SsisdbTask::EncryptMasterKey), update));
@@ -224,7 +229,7 @@ fn patch_follows_the_rolling_upgrade() {
             vec![true; outages],
             "{expected}"
         );
-        assert!(run.failovers.iter().all(|failover| failover.loss == DataLoss::None));
+        assert!(run.failovers.iter().all(|failover| failover.data_loss == DataLoss::None));
     }
 }
 
@@ -234,7 +239,7 @@ fn a_live_simulation_keeps_its_replicas_when_the_estate_changes() {
     let chain =
         question(&estate(SITES, &[]), &[words("failover Orders to N3 allow-data-loss=true")]).unwrap().chain;
     let mut simulation = Simulation::new(sites);
-    simulation.order(&chain.scenario.script[0].action).unwrap();
+    simulation.start_action(&chain.scenario.script[0].action).unwrap();
     simulation.settle(SETTLE_TIMEOUT);
     let renumbered = estate(
         SITES,
@@ -301,7 +306,7 @@ fn scripted(is_clustered: bool, lines: &[(String, u64)]) -> Scenario {
         RequestedAction { at: Some(format!("{now}s")), ..words(&line) }
     };
     let asked: Vec<RequestedAction> = lines.iter().map(at_its_moment).collect();
-    let Chain { scenario, .. } = question(&text, &asked).unwrap().chain;
+    let WhatIfSequence { scenario, .. } = question(&text, &asked).unwrap().chain;
     Scenario { horizon: SimTime::START + Millis::seconds(now + 400), ..scenario }
 }
 
@@ -324,7 +329,7 @@ proptest! {
         prop_assert!(!run.given_up);
         prop_assert_eq!(broken, Vec::<String>::new());
         for failover in &run.failovers {
-            prop_assert!(failover.kind == FailoverKind::Forced || failover.loss == DataLoss::None, "{failover:?}");
+            prop_assert!(failover.kind == FailoverKind::Forced || failover.data_loss == DataLoss::None, "{failover:?}");
         }
         prop_assert_eq!(run.trace, run::run_every_poll(&scenario, &mut Nominal).trace);
     }

@@ -7,7 +7,7 @@ use std::cell::Cell;
 use callboard_sim::choices::{Nominal, Recording, Replay, Seeded};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::SimTime;
-use callboard_sim::polls::Polls;
+use callboard_sim::polls::HealthCheckMode;
 use callboard_sim::properties::INVARIANTS;
 use callboard_sim::queue::Queue;
 use callboard_sim::run::{Run, observe, run, run_every_poll};
@@ -109,7 +109,7 @@ fn the_order_of_declaration_decides_nothing() {
 /// A world without what is due: polls that find nothing are due in one of the two ways only.
 fn settled(mut world: World) -> World {
     world.queue = Queue::default();
-    world.polls = Polls::Skipped;
+    world.polls = HealthCheckMode::Skipped;
     let resources: Vec<_> = world.resources.ids().collect();
     for resource in resources {
         world.resources[resource].timer = None;

@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use callboard::json::status::StatusV1;
-use callboard_sim::choices::Stated;
+use callboard_sim::choices::FixedChoices;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::record_text;
 use callboard_sim::run::{self, Run};
@@ -66,7 +66,7 @@ const LISTS: &[(&str, &str, &[&str])] = &[
 /// A scenario and its run; `None` where Windows would reject the cluster.
 fn simulate(path: &str) -> Option<(Scenario, Run)> {
     let scenario = check::scenario(&Overlay::default(), path).1?.scenario;
-    let run = run::run(&scenario, &mut Stated::new(&scenario.choices));
+    let run = run::run(&scenario, &mut FixedChoices::new(&scenario.choices));
     Some((scenario, run))
 }
 

@@ -57,7 +57,7 @@ fn hold(estate: &str, steps: &[String], seed: u64) {
     }
     assert!(world.view == world.working_members(), "a lost member is never missed: {case}");
     assert!(
-        world.view.iter().all(|node| world.links.reached(cluster, node, world.view) == world.view),
+        world.view.iter().all(|node| world.links.reachable_nodes(cluster, node, world.view) == world.view),
         "a split is never noticed: {case}"
     );
     assert!(

@@ -11,14 +11,14 @@ pub(crate) fn part_of(listing: ExportSource) -> Option<&'static str> {
         ExportSource::Quorum => "quorum",
         ExportSource::Nodes => "nodes",
         ExportSource::Networks => "networks",
-        ExportSource::Interfaces => "network_interfaces",
+        ExportSource::NetworkInterfaces => "network_interfaces",
         ExportSource::FaultDomains => "fault_domains",
         ExportSource::Roles => "groups",
         ExportSource::PreferredOwners => "preferred_owners",
         ExportSource::Resources => "resources",
         ExportSource::PossibleOwners => "possible_owners",
         ExportSource::Dependencies => "dependencies",
-        ExportSource::Parameters => "parameters",
+        ExportSource::ResourceParameters => "parameters",
         ExportSource::Checkpoints => "checkpoints",
         ExportSource::ResourceTypes => "resource_types",
         ExportSource::GroupSets => "group_sets",
@@ -50,12 +50,14 @@ fn disagreements(has: &dyn Fn(&KeyInfo, &str) -> bool, reason: fn(&KeyInfo) -> O
 fn the_collector_asks_for_each_row_or_the_row_says_why_not() {
     let script = read("validator/src/import/collect.ps1");
     let asks = |row: &KeyInfo, name: &str| {
-        row.read_by.and_then(part_of).is_some_and(|part| names(section(&script, "Read-Part ", part), name))
+        row.export_source
+            .and_then(part_of)
+            .is_some_and(|part| names(section(&script, "Read-Part ", part), name))
     };
-    let wrong = disagreements(&asks, |row| row.not_collected_reason);
+    let wrong = disagreements(&asks, |row| row.export_script_skip_reason);
     assert!(
         wrong.is_empty(),
-        "collect.ps1 must name each of these, or its row needs `not_collected`, but not both: {wrong:?}"
+        "collect.ps1 must name each of these, or its row needs `skipped_by_export_script`, but not both: {wrong:?}"
     );
 }
 
@@ -64,9 +66,9 @@ fn the_module_shows_each_row_or_the_row_says_why_not() {
     let module = |file: &str| read(&format!("cli/powershell/modules/FailoverClusters/{file}"));
     let (types, cim) = (module("Types.cs"), module("Cim.cs"));
     let shows = |row: &KeyInfo, name: &str| {
-        let class = match row.read_by {
+        let class = match row.export_source {
             // The server lists them, which `key_laws` checks.
-            Some(ExportSource::Parameters) => return row.not_served_reason.is_none(),
+            Some(ExportSource::ResourceParameters) => return row.powershell_omission_reason.is_none(),
             Some(ExportSource::Volumes | ExportSource::Services) => return names(&cim, name),
             Some(ExportSource::Cluster) => "Cluster",
             Some(ExportSource::Quorum) => "ClusterQuorumSettings",
@@ -81,10 +83,10 @@ fn the_module_shows_each_row_or_the_row_says_why_not() {
         };
         names(section(&types, "public partial class ", class), name)
     };
-    let wrong = disagreements(&shows, |row| row.not_served_reason);
+    let wrong = disagreements(&shows, |row| row.powershell_omission_reason);
     assert!(
         wrong.is_empty(),
-        "Types.cs must have each of these, or its row needs `not_served`, but not both: {wrong:?}"
+        "Types.cs must have each of these, or its row needs `omitted_from_powershell`, but not both: {wrong:?}"
     );
 }
 

@@ -91,7 +91,6 @@ fn diagrams_lessons_and_message_titles_name_no_id() {
         "hop shipped:k2d --client C1 --target msdb --as-stated --format mermaid",
         "lesson double-hop --answers",
         "explain 18456",
-        "explain ssis:D-01",
     ] {
         let said = callboard(&command.split(' ').collect::<Vec<_>>());
         assert_eq!((said.code, ids_in(&said.out)), (0, vec![]), "{command}");

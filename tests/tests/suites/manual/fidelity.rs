@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard::disk::{files_below, name_of};
-use callboard::fidelity::{Claim, RuleCoverage, claims};
+use callboard::fidelity::{ClusteringRule, RuleCoverage, claims};
 use callboard_sim::model::assumptions::ASSUMPTIONS;
 use callboard_tests::fresh::{assert_fresh, read};
 use callboard_tests::{callboard, workspace};
@@ -12,7 +12,7 @@ use callboard_tests::{callboard, workspace};
 const RULES: &str = "tests/tests/sheets/rules.txt";
 const CONFORMANCE: &str = "cli/src/reference/fidelity/conformance.txt";
 
-fn claim(id: &str) -> Option<&'static Claim> {
+fn claim(id: &str) -> Option<&'static ClusteringRule> {
     claims().find(|claim| claim.id == id)
 }
 
@@ -87,7 +87,7 @@ fn every_scenario_and_test_that_a_row_names_exists() {
 
 #[test]
 fn what_is_simulated_or_checked_is_shown() {
-    let shown = |claim: &&Claim| match claim.fate {
+    let shown = |claim: &&ClusteringRule| match claim.fate {
         RuleCoverage::Checked(_) => claim.codes().next().is_some(),
         _ => claim.evidence().next().is_some(),
     };

@@ -6,8 +6,8 @@ use callboard_tests::callboard;
 use callboard_tests::fresh::assert_fresh;
 use callboard_tests::manual::Manual;
 use callboard_validator::keys::{
-    ChangedBy, DefaultValue, ExportSource, Key, KeyInfo, NOT_SET, SettingEffect, StringKind, TableKind,
-    UNKNOWN_KEY, ValueType,
+    ChangedBy, DefaultValue, ExportSource, Key, KeyInfo, NOT_SET_SENTINEL, SettingEffect, StringKind,
+    TableKind, UNREAD_KEYS_LIST_KEY, ValueType,
 };
 use serde_json::Value;
 
@@ -71,12 +71,12 @@ fn noun(meaning: StringKind) -> &'static str {
         StringKind::Role => "role",
         StringKind::Resource => "resource",
         StringKind::Network => "network",
-        StringKind::ObjectName
+        StringKind::OtherObjectName
         | StringKind::Site
-        | StringKind::Instance
+        | StringKind::SqlInstance
         | StringKind::Service
         | StringKind::Package => "name",
-        StringKind::Host | StringKind::NetworkName | StringKind::Endpoint | StringKind::Domain => "name",
+        StringKind::Host | StringKind::NetworkName | StringKind::HostEndpoint | StringKind::Domain => "name",
         StringKind::ResourceType => "resource type",
         StringKind::IpAddress => "IP address",
         StringKind::SubnetMask => "subnet mask",
@@ -87,9 +87,9 @@ fn noun(meaning: StringKind) -> &'static str {
         StringKind::RegistryKey => "registry key",
         StringKind::RegistryFile | StringKind::ConfigurationFile => "file beside the estate",
         StringKind::WindowsRelease | StringKind::SqlRelease => "release",
-        StringKind::Verb => "verb",
-        StringKind::Secret => "text that is never shown",
-        StringKind::FreeText | StringKind::ServiceClass | StringKind::Other => "text",
+        StringKind::ScriptVerb => "verb",
+        StringKind::SecretCommandLine => "text that is never shown",
+        StringKind::FreeText | StringKind::SpnServiceClass | StringKind::Other => "text",
     }
 }
 
@@ -112,29 +112,30 @@ fn values(row: &KeyInfo) -> String {
         ValueType::HourOfDay => "0 to 23".to_owned(),
         ValueType::NodeId => "NodeID".to_owned(),
         ValueType::TimeDistribution(unit) => format!("duration or distribution, in {}", unit.name()),
-        ValueType::Amount => "amount".to_owned(),
+        ValueType::SizeSpeedOrProbability => "amount".to_owned(),
         ValueType::Text(meaning) => noun(meaning).to_owned(),
-        ValueType::Set(meaning) => format!("list: {}", noun(meaning)),
-        ValueType::Sequence(meaning) => format!("ordered list: {}", noun(meaning)),
+        ValueType::UnorderedList(meaning) => format!("list: {}", noun(meaning)),
+        ValueType::OrderedList(meaning) => format!("ordered list: {}", noun(meaning)),
         ValueType::Dependencies => "dependency expression".to_owned(),
-        ValueType::Table(_) | ValueType::Entries => "table".to_owned(),
+        ValueType::Table(_) | ValueType::UserKeyedTable => "table".to_owned(),
     };
-    row.not_set_meaning.map_or(plain.clone(), |meaning| format!("{plain}; {NOT_SET} is \"{meaning}\""))
+    row.sentinel_meaning
+        .map_or(plain.clone(), |meaning| format!("{plain}; {NOT_SET_SENTINEL} is \"{meaning}\""))
 }
 
 /// Completes the description of a key by its first release and its default, unless it states them.
 fn meaning(row: &KeyInfo, property: &Value) -> String {
     let mut text = description(property);
-    if let Some(release) = row.since.filter(|release| !text.contains(&release.to_string())) {
+    if let Some(release) = row.first_windows_release.filter(|release| !text.contains(&release.to_string())) {
         text += &format!(" Windows Server {release} and later.");
     }
     let default = match row.default {
         DefaultValue::Unknown | DefaultValue::Required | DefaultValue::Empty => None,
         DefaultValue::Number(number) => Some(number.to_string()),
         DefaultValue::Keyword(text)
-        | DefaultValue::Derived(text)
-        | DefaultValue::FromCluster(text, _)
-        | DefaultValue::FromResource(text, _) => Some(text.to_owned()),
+        | DefaultValue::DerivedFromOtherKeys(text)
+        | DefaultValue::FromClusterModel(text, _)
+        | DefaultValue::FromResourceModel(text, _) => Some(text.to_owned()),
     };
     if let Some(default) = default.filter(|_| !text.to_lowercase().contains("default")) {
         text += &format!(" Default: {default}.");
@@ -145,22 +146,22 @@ fn meaning(row: &KeyInfo, property: &Value) -> String {
 /// Returns the cells that say how a key is read and changed, or `None` if all would be empty.
 fn change_cells(row: &KeyInfo) -> Option<[String; 5]> {
     let who = match row.changed_by {
-        ChangedBy::Property | ChangedBy::Command => "script",
-        ChangedBy::Person => "person",
-        ChangedBy::Cluster => "cluster",
+        ChangedBy::SettingProperty | ChangedBy::DedicatedCmdlet => "script",
+        ChangedBy::Administrator => "person",
+        ChangedBy::ClusterItself => "cluster",
         ChangedBy::Nobody | ChangedBy::EnclosingTable => "",
     };
-    let effect = match row.effect {
+    let effect = match row.takes_effect {
         _ if matches!(who, "" | "cluster") => "",
-        SettingEffect::AtOnce => "at once",
-        SettingEffect::NextStart => "at next start",
+        SettingEffect::AppliesImmediately => "at once",
+        SettingEffect::AppliesAtNextStart => "at next start",
         SettingEffect::StopsResource => "stops the resource",
-        SettingEffect::NotSimulated => "not simulated",
+        SettingEffect::InterruptionNotSimulated => "not simulated",
     };
-    let command = row.read_by.map(|listing| match listing.command().strip_suffix(" | Format-List *") {
+    let command = row.export_source.map(|listing| match listing.command().strip_suffix(" | Format-List *") {
         Some(cmdlets) => format!("`{}`", cmdlets.replace('|', r"\|")),
         None if listing == ExportSource::Replicas => "`import --query`".to_owned(),
-        None if row.not_collected_reason.is_some() => String::new(),
+        None if row.export_script_skip_reason.is_some() => String::new(),
         None => "`collect.ps1`".to_owned(),
     });
     let command = command.unwrap_or_default();
@@ -200,7 +201,7 @@ fn estate_section(schema: &Value, table: TableKind) -> String {
         .as_object()
         .into_iter()
         .flatten()
-        .filter(|(name, _)| *name != UNKNOWN_KEY && table.keys().all(|key| key.name() != *name))
+        .filter(|(name, _)| *name != UNREAD_KEYS_LIST_KEY && table.keys().all(|key| key.name() != *name))
         .map(|(name, property)| [format!("`{name}`"), String::new(), description(property)]);
     section(&title(table), ["Key", "Values", "Meaning"], rows.chain(spellings))
 }
@@ -244,8 +245,8 @@ fn page() -> String {
         let columns = ["Key", "In Windows", "Changed by", "Takes effect", "Read by"];
         page += &section(&title(*table), columns, table.keys().filter_map(|key| change_cells(key.row())));
     }
-    page += &exceptions("Not in the file of `collect.ps1`", |row| row.not_collected_reason);
-    page + &exceptions("Not in the simulated cluster of `serve`", |row| row.not_served_reason)
+    page += &exceptions("Not in the file of `collect.ps1`", |row| row.export_script_skip_reason);
+    page + &exceptions("Not in the simulated cluster of `serve`", |row| row.powershell_omission_reason)
 }
 
 #[test]

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_tests::fresh::read;
 use callboard_tests::fuzzing::Target;
 use callboard_tests::{Overlay, Said, callboard, callboard_on};
-use callboard_validator::logs::{Cause, Logs};
+use callboard_validator::logs::{Cause, LogSet};
 use callboard_validator::source::text::{Encoding, encode};
 use serde_json::{Value, json};
 
@@ -34,10 +34,10 @@ fn excerpt(title: &str) -> String {
 
 /// The incidents of a text, in the form of [`Excerpt::expected`].
 fn incidents(text: &str) -> String {
-    let mut logs = Logs::default();
+    let mut logs = LogSet::default();
     logs.read(&mut text.as_bytes()).unwrap();
     let described = logs.diagnose().incidents.into_iter().map(|incident| {
-        let doubt = if incident.is_certain || incident.cause == Cause::Unknown { "" } else { "?" };
+        let doubt = if incident.is_cause_certain || incident.cause == Cause::Unknown { "" } else { "?" };
         let consequences: String =
             incident.consequences.iter().flat_map(|cause| [" ", cause.name()]).collect();
         format!("{}{doubt}{consequences}", incident.cause.name())

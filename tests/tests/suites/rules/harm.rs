@@ -6,21 +6,21 @@ use callboard::library::Library;
 use callboard::outcome::{Outcome, RunOptions};
 use callboard_tests::callboard;
 use callboard_validator::finding::Severity;
-use callboard_validator::rule::Harm;
+use callboard_validator::rule::HarmDemonstration;
 use callboard_validator::rules::RULES;
 
 #[test]
 fn every_error_of_the_domain_has_a_scenario_in_which_it_hurts() {
     let of_the_domain = |code: &str| ["SSIS", "DEL", "CLU"].iter().any(|family| code.starts_with(family));
     for rule in RULES.iter().filter(|rule| rule.severity == Severity::Error && of_the_domain(rule.code)) {
-        assert!(matches!(rule.harm, Harm::Scenario(_)), "{} has none", rule.code);
+        assert!(matches!(rule.harm, HarmDemonstration::Scenario(_)), "{} has none", rule.code);
     }
 }
 
 #[test]
 fn the_scenarios_of_harm_have_the_finding_and_pass() {
     for rule in RULES {
-        let Harm::Scenario(path) = rule.harm else { continue };
+        let HarmDemonstration::Scenario(path) = rule.harm else { continue };
         let outcome = Outcome::of(&Library, path, RunOptions::default())
             .unwrap_or_else(|report| panic!("{}: {path} cannot be read: {:?}", rule.code, report.findings));
         assert!(outcome.passed(), "{}: {path} fails", rule.code);

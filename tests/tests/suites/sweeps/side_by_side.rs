@@ -14,7 +14,7 @@ use callboard_sim::model::scenario::{Action, Scenario, ScriptStep};
 use callboard_sim::model::time::SimTime;
 use callboard_sim::run::{observe, run};
 use callboard_sim::sweep::counter_example::CounterExample;
-use callboard_sim::sweep::coupling::Coupling;
+use callboard_sim::sweep::coupling::RoleCoupling;
 use callboard_sim::sweep::side_by_side::for_each_outcome;
 use callboard_sim::sweep::{Exploration, Mode, Settings, explore, explore_completely, vocabulary};
 use callboard_tests::cases::cases;
@@ -192,7 +192,7 @@ fn a_client_couples_ssis_with_the_instance_that_it_serves() {
         + "[[promise]]\nclient = 'C1'\ncan = 'list-msdb'\nafter = 'any-one-loss'\n";
     let estate = estate_with(&text, files.into());
     let role = |name: &str| estate.groups.find(|group| group.name == name).unwrap();
-    assert!(Coupling::from_estate(&estate).are_coupled(role("SQLG"), role("ISG")));
+    assert!(RoleCoupling::from_estate(&estate).are_coupled(role("SQLG"), role("ISG")));
     assert!(!is_shorter(
         &vocabulary::scenario(&estate, &[FaultClass::Nodes]).unwrap(),
         &Settings::default(),
@@ -219,7 +219,7 @@ fn every_independent_role_visits_every_node_in_as_many_runs_as_there_are_nodes()
         Scenario { script, horizon: SimTime(600_000), ..Scenario::without_script(crowded(5, 10, "")) };
     let (mut runs, mut places) = (0, BTreeSet::new());
     let tried = for_each_outcome(
-        &Coupling::from_scenario(&scenario),
+        &RoleCoupling::from_scenario(&scenario),
         |site| site == ChoicePoint::Placement,
         100,
         |choices| {

@@ -48,7 +48,7 @@ callboard explain ssis:D-10 | cut -c1-100
 callboard explain 'what about SSIS006 here' | head -1
 #> # SSIS006 · sql-server-not-required
 callboard explain 'Login failed for user SSIS006' | head -1
-#> delegation:D-43 · SQL Server received the account name, and refused the login
+#> SQL Server received the account name, and refused the login
 
 ## Only a word that looks like a rule's code is answered with the nearest rule
 callboard explain CLU999
@@ -172,10 +172,10 @@ callboard explain KDC_ERR_BADOPTON | grep ' · '
 #> KDC_ERR_BADOPTION · the domain controller refused delegation
 
 ## An entry is found by its source in any letter case
-callboard explain DELEGATION:d-43 | grep ' · '
-#> delegation:D-43 · SQL Server received the account name, and refused the login
-callboard explain d-43 | grep ' · '
-#> delegation:D-43 · SQL Server received the account name, and refused the login
+callboard explain DELEGATION:d-43 | grep 'received the account'
+#> SQL Server received the account name, and refused the login
+callboard explain d-43 | grep 'received the account'
+#> SQL Server received the account name, and refused the login
 
 ## The remark about commands stands only on pages that have commands
 for asked in CLU027 SYN001 M-4 M-1; do

@@ -9,13 +9,13 @@ callboard hop shipped:k2d --client C1 --target msdb --as-stated --format mermaid
 #>     participant P3 as RPCSS/ISV1
 #>     participant P4 as N2$
 #>     participant P5 as MSSQLSvc/SQLV1:1433
-#>     P0->>P1: DCOM activation, dcom as dba (delegation:D-54, ssis:S-20)
-#>     P0->>P2: AS-REQ, kerberos as dba (delegation:D-05)
-#>     P0->>P2: TGS-REQ for RPCSS/ISV1, kerberos as dba (delegation:D-04, delegation:D-07)
-#>     P0->>P3: AP-REQ, kerberos as dba (delegation:D-32)
-#>     P4->>P2: AS-REQ, kerberos as N2$ (delegation:D-05)
-#>     P4-xP2: TGS-REQ, S4U2Proxy for MSSQLSvc/SQLV1:1433, kerberos as dba - an error with an unknown code: the user's ticket was issued for a different service account (delegation:D-26)
-#>     P4-xP5: NTLM logon, ntlm as NT AUTHORITY\ANONYMOUS LOGON - SQL Server error 18456: the service has no user credentials, so the server sees an anonymous logon (delegation:D-41)
+#>     P0->>P1: DCOM activation, dcom as dba
+#>     P0->>P2: AS-REQ, kerberos as dba
+#>     P0->>P2: TGS-REQ for RPCSS/ISV1, kerberos as dba
+#>     P0->>P3: AP-REQ, kerberos as dba
+#>     P4->>P2: AS-REQ, kerberos as N2$
+#>     P4-xP2: TGS-REQ, S4U2Proxy for MSSQLSvc/SQLV1:1433, kerberos as dba - the user's ticket was issued for a different service account
+#>     P4-xP5: NTLM logon, ntlm as NT AUTHORITY\ANONYMOUS LOGON - SQL Server error 18456: the service has no user credentials, so the server sees an anonymous logon
 #>     Note over P4: documented rule - denied-double-hop
 #>     Note over P4: delegation is not supported by Microsoft for this service
 

@@ -10,12 +10,12 @@ steps() { callboard hop k2d.toml --client C1 --target msdb --as-stated --show ex
 steps
 #> C1 (CONTOSO\dba at WS1) to msdb of SQLV1
 #>     3. client-tgs (TGS-REQ): dba -> RPCSS/isv1.contoso.example as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
-#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/SQLV1.contoso.example:1433 as dba, kerberos: refused: an error with an unknown code: the user's ticket was issued for a different service account (delegation:D-26)
+#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/SQLV1.contoso.example:1433 as dba, kerberos: refused: the user's ticket was issued for a different service account (delegation:D-26)
 sed -i "/^type = \"SQL Server\"/a virtual-server-name = 'sqlv1.contoso.example'" k2d.toml
 steps
 #> C1 (CONTOSO\dba at WS1) to msdb of sqlv1
 #>     3. client-tgs (TGS-REQ): dba -> RPCSS/isv1.contoso.example as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
-#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/sqlv1.contoso.example:1433 as dba, kerberos: refused: an error with an unknown code: the user's ticket was issued for a different service account (delegation:D-26)
+#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/sqlv1.contoso.example:1433 as dba, kerberos: refused: the user's ticket was issued for a different service account (delegation:D-26)
 
 ## LocalSystem acts as the computer, and LocalService as nobody
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -24,7 +24,7 @@ for account in localsystem LocalService; do
     callboard hop estate.toml --client C1 --target msdb --as-stated --show exchanges | grep 'front-as ('
 done
 #>     5. front-as (AS-REQ): N2$ -> krbtgt as N2$, kerberos: allowed (delegation:D-05)
-#>     3. front-as (AS-REQ): N2$ -> krbtgt as N2$, kerberos: refused: an error with an unknown code: the service runs as LocalService or a local user, which have no identity in the domain (delegation:D-37)
+#>     3. front-as (AS-REQ): N2$ -> krbtgt as N2$, kerberos: refused: the service runs as LocalService or a local user, which have no identity in the domain (delegation:D-37)
 
 ## A service outside the domain can't open a ticket
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2

@@ -124,7 +124,7 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d
 #> There is no way back from steps 2, 3, 5, 6, 8 and 9.
 #> Warning: While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
 #> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
-#> Warning: While N1 is paused or down, N3 must not fail: the whole cluster could stop.
+#> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 #>        Update N4 yourself: it is down.
 #>

@@ -245,4 +245,4 @@ subject --of 'Sales and HR'
 subject --of 'Red or Blue,A' --any
 #> for "Red or Blue" and "A" at once
 subject
-#> for "Sales and HR", "Red or Blue" or "nodes"
+#> for "nodes", "Red or Blue" or "Sales and HR"

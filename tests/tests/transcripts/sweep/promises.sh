@@ -56,6 +56,7 @@ END
 callboard sweep estate.toml --only nodes --mode settled | grep 'broken\|^- '
 #> 1 of 1 promise is broken:
 #> - Web is Online in the end after losing two nodes: not if N1 loses power.
+#> To do: Start with the first broken promise: callboard what-if estate.toml node-power-off N1
 
 ## A network that the cluster does not use is not cut, nor a node that has the name of a network
 cat > estate.toml <<'END'

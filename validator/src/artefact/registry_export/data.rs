@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::{ExportedData, HeaderVersion, RegFileParser, trim_span};
 use crate::artefact::ProblemClass;
-use crate::artefact::problems::Excerpt;
+use crate::artefact::problems::EscapedExcerpt;
 use crate::source::Located;
 use crate::words::names::strip_prefix_ignore_case;
 
@@ -14,8 +14,8 @@ const REG_BINARY: u32 = 3;
 const REG_DWORD: u32 = 4;
 const REG_MULTI_SZ: u32 = 7;
 
-const DATA_HELP: &str = "data is a string in quotes, `dword:`, `hex:`, `hex(n):` or `-`";
-const HEX_HELP: &str = "bytes are two hexadecimal digits each, with a comma between them";
+const DATA_SYNTAX_HELP: &str = "data is a string in quotes, `dword:`, `hex:`, `hex(n):` or `-`";
+const HEX_SYNTAX_HELP: &str = "bytes are two hexadecimal digits each, with a comma between them";
 
 impl RegFileParser<'_> {
     /// Parses the data in the trimmed span `right`. `named` is the span of the name and the `=`, for errors.
@@ -33,8 +33,8 @@ impl RegFileParser<'_> {
         let word = self.strip_comment(right);
         let content = &self.text[word.clone()];
         if content.is_empty() {
-            let message = format_args!("`{}` has no data", Excerpt(&self.text[named.clone()]));
-            self.report_malformed(named, message, DATA_HELP);
+            let message = format_args!("`{}` has no data", EscapedExcerpt(&self.text[named.clone()]));
+            self.report_malformed(named, message, DATA_SYNTAX_HELP);
             None
         } else if content == "-" {
             Some(Located::new(ExportedData::Deleted, self.problems.place_of_span(word)))
@@ -45,8 +45,8 @@ impl RegFileParser<'_> {
         } else {
             self.report_malformed(
                 word,
-                format_args!("`{}` is not registry data", Excerpt(content)),
-                DATA_HELP,
+                format_args!("`{}` is not registry data", EscapedExcerpt(content)),
+                DATA_SYNTAX_HELP,
             );
             None
         }
@@ -57,14 +57,15 @@ impl RegFileParser<'_> {
         if self.is_end_of_line(&rest) {
             return Some(());
         }
-        let message = format_args!("unexpected `{}` after the string", Excerpt(&self.text[rest.clone()]));
+        let message =
+            format_args!("unexpected `{}` after the string", EscapedExcerpt(&self.text[rest.clone()]));
         self.report_malformed(rest, message, "a quote in a string is written `\\\"`");
         None
     }
 
     fn parse_dword(&mut self, digits: &str, word: Range<usize>) -> Option<Located<ExportedData>> {
         let Some(number) = parse_hex_u32(digits) else {
-            let message = format_args!("`{}` is not a dword", Excerpt(digits));
+            let message = format_args!("`{}` is not a dword", EscapedExcerpt(digits));
             self.report_malformed(word, message, "a dword has one to eight hexadecimal digits");
             return None;
         };
@@ -113,7 +114,7 @@ impl RegFileParser<'_> {
                     self.report_malformed(
                         comma..comma + 1,
                         format_args!("a byte is missing before the `,`"),
-                        HEX_HELP,
+                        HEX_SYNTAX_HELP,
                     );
                 }
                 bytes.byte_may_follow = true;
@@ -129,11 +130,19 @@ impl RegFileParser<'_> {
                 Some(byte) if bytes.byte_may_follow => bytes.bytes.push(byte),
                 Some(_) => {
                     bytes.is_valid = false;
-                    self.report_malformed(span, format_args!("a `,` is missing before `{token}`"), HEX_HELP);
+                    self.report_malformed(
+                        span,
+                        format_args!("a `,` is missing before `{token}`"),
+                        HEX_SYNTAX_HELP,
+                    );
                 }
                 None => {
                     bytes.is_valid = false;
-                    self.report_malformed(span, format_args!("`{}` is not a byte", Excerpt(token)), HEX_HELP);
+                    self.report_malformed(
+                        span,
+                        format_args!("`{}` is not a byte", EscapedExcerpt(token)),
+                        HEX_SYNTAX_HELP,
+                    );
                 }
             }
             bytes.byte_may_follow = false;

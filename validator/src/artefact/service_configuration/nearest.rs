@@ -2,7 +2,7 @@
 
 /// Returns the most similar word in `known` that is at most two edits from `word`, ignoring case.
 pub(super) fn find_similar_name<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
-    const MAX_EDITS: usize = 2;
+    const MAX_EDIT_DISTANCE: usize = 2;
     // Longer words never match, and would be slow to compare.
     const MAX_WORD_LEN: usize = 64;
     if word.len() > MAX_WORD_LEN {
@@ -10,7 +10,10 @@ pub(super) fn find_similar_name<'a>(word: &str, known: &[&'a str]) -> Option<&'a
     }
     let word = word.to_ascii_lowercase();
     let ranked = known.iter().map(|known| (strsim::levenshtein(&word, &known.to_ascii_lowercase()), *known));
-    ranked.min_by_key(|(edits, _)| *edits).filter(|(edits, _)| *edits <= MAX_EDITS).map(|(_, known)| known)
+    ranked
+        .min_by_key(|(edits, _)| *edits)
+        .filter(|(edits, _)| *edits <= MAX_EDIT_DISTANCE)
+        .map(|(_, known)| known)
 }
 
 #[cfg(test)]

@@ -3,10 +3,10 @@
 use std::fmt::Arguments;
 use std::ops::Range;
 
-use super::folder::{MisspelledElement, OpenFolder};
+use super::folder::{MisspelledElement, PartialFolder};
 use super::nearest::find_similar_name;
 use super::{Folder, FolderKind, ServiceConfiguration};
-use crate::artefact::problems::{Excerpt, MAX_PROBLEMS, ProblemCollector};
+use crate::artefact::problems::{EscapedExcerpt, MAX_PROBLEMS, ProblemCollector};
 use crate::artefact::xml::{ESCAPED_BRACKETS_HELP, Namespace, WHITESPACE, XmlElement, XmlError, XmlEvent};
 use crate::artefact::{Problem, ProblemClass};
 use crate::source::{Located, SourceId};
@@ -22,38 +22,38 @@ pub(super) struct ConfigurationParser {
     /// The stack of XML elements whose end tags have not been read yet, outermost first.
     open_elements: Vec<ElementContext>,
     configuration: Option<ServiceConfiguration>,
-    shutdown_seen: bool,
-    folders_seen: bool,
-    pub(super) open_folder: Option<OpenFolder>,
-    open_value: OpenValue,
+    has_shutdown_element: bool,
+    has_folders_element: bool,
+    pub(super) current_folder: Option<PartialFolder>,
+    current_value: PartialElementText,
     /// Whether stray text was already reported since the last tag. Entity references split one text into
     /// several events.
     stray_text_reported: bool,
 }
 
-/// The role of an open element in the configuration file.
+/// The meaning of an XML element of the SSIS configuration file whose end tag has not been read yet.
 #[derive(Clone, Copy)]
 pub(super) enum ElementContext {
     Configuration,
     Folders,
     Folder,
-    Value(ValueTarget),
+    Value(ConfigurationField),
     /// An element that is ignored, with all its content.
     Skipped,
 }
 
 /// The setting that an element's text is read into.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum ValueTarget {
-    Shutdown,
-    Name,
-    Location,
+pub(super) enum ConfigurationField {
+    StopPackagesOnShutdown,
+    FolderName,
+    FolderLocation,
 }
 
-/// The text collected so far for the current value element.
+/// The text collected so far inside an XML element that holds a setting's value.
 #[derive(Default)]
-struct OpenValue {
-    tag: Range<usize>,
+struct PartialElementText {
+    start_tag_span: Range<usize>,
     text: String,
 }
 
@@ -63,10 +63,10 @@ impl ConfigurationParser {
             problems: ProblemCollector::new(source),
             open_elements: Vec::new(),
             configuration: None,
-            shutdown_seen: false,
-            folders_seen: false,
-            open_folder: None,
-            open_value: OpenValue::default(),
+            has_shutdown_element: false,
+            has_folders_element: false,
+            current_folder: None,
+            current_value: PartialElementText::default(),
             stray_text_reported: false,
         }
     }
@@ -77,7 +77,8 @@ impl ConfigurationParser {
                 self.stray_text_reported = false;
                 let context = self.start_element(&element);
                 if let ElementContext::Value(_) = context {
-                    self.open_value = OpenValue { tag: element.span, text: String::new() };
+                    self.current_value =
+                        PartialElementText { start_tag_span: element.span, text: String::new() };
                 }
                 self.open_elements.push(context);
             }
@@ -107,17 +108,21 @@ impl ConfigurationParser {
     fn start_element(&mut self, element: &XmlElement<'_>) -> ElementContext {
         match self.open_elements.last() {
             None => self.start_root(element),
-            Some(ElementContext::Configuration) => self.start_setting(element),
+            Some(ElementContext::Configuration) => self.start_top_level_element(element),
             Some(ElementContext::Folders) if unqualified_name(element) == Some(FOLDER_ELEMENT) => {
                 let kind = self.parse_folder_kind(element);
-                self.open_folder = Some(OpenFolder::new(element.span.clone(), kind));
+                self.current_folder = Some(PartialFolder::new(element.span.clone(), kind));
                 ElementContext::Folder
             }
             Some(ElementContext::Folders) => self.report_unknown_element(element, &[FOLDER_ELEMENT]),
             Some(ElementContext::Folder) => self.start_folder_child(element),
             Some(ElementContext::Value(_)) => {
-                let message = format_args!("unexpected `<{}>` inside a value", Excerpt(element.name));
-                self.report_invalid(&element.span, message, format_args!("write the value as plain text"));
+                let message = format_args!("unexpected `<{}>` inside a value", EscapedExcerpt(element.name));
+                self.report_invalid_content(
+                    &element.span,
+                    message,
+                    format_args!("write the value as plain text"),
+                );
                 ElementContext::Skipped
             }
             Some(ElementContext::Skipped) => ElementContext::Skipped,
@@ -126,7 +131,7 @@ impl ConfigurationParser {
 
     fn handle_text(&mut self, content: &str, at: Range<usize>) {
         match self.open_elements.last() {
-            Some(ElementContext::Value(_)) => self.open_value.text.push_str(content),
+            Some(ElementContext::Value(_)) => self.current_value.text.push_str(content),
             Some(ElementContext::Configuration | ElementContext::Folders | ElementContext::Folder) => {
                 self.report_stray_text(content, at);
             }
@@ -136,13 +141,13 @@ impl ConfigurationParser {
 
     fn end_element(&mut self, at: &Range<usize>) {
         match self.open_elements.pop() {
-            Some(ElementContext::Value(field)) => self.end_value(field, at),
+            Some(ElementContext::Value(field)) => self.end_value_element(field, at),
             Some(ElementContext::Folder) => {
                 if let (Some(folder), Some(configuration)) =
-                    (self.open_folder.take(), &mut self.configuration)
-                    && let Some((kind, folder)) = folder.close(&mut self.problems)
+                    (self.current_folder.take(), &mut self.configuration)
+                    && let Some((kind, folder)) = folder.finish_and_validate(&mut self.problems)
                 {
-                    let OpenFolder { span: at, name, location, .. } = folder;
+                    let PartialFolder { span: at, name, location, .. } = folder;
                     let place = self.problems.place_of_span(at);
                     configuration.folders.push(Folder { place, kind, name, location });
                 }
@@ -161,16 +166,16 @@ impl ConfigurationParser {
             });
             return ElementContext::Configuration;
         }
-        let message = format_args!("the root element is `<{}>`", Excerpt(element.name));
+        let message = format_args!("the root element is `<{}>`", EscapedExcerpt(element.name));
         if element.namespace == Namespace::NONE {
-            self.report_invalid(
+            self.report_invalid_content(
                 &element.span,
                 message,
                 format_args!("it must be `<{ROOT_ELEMENT}>`, in exactly this case"),
             );
         } else {
             let message = format_args!("{message} in a namespace");
-            self.report_invalid(
+            self.report_invalid_content(
                 &element.span,
                 message,
                 format_args!("it must be `<{ROOT_ELEMENT}>` without prefix and `xmlns=`"),
@@ -179,51 +184,51 @@ impl ConfigurationParser {
         ElementContext::Skipped
     }
 
-    fn start_setting(&mut self, element: &XmlElement<'_>) -> ElementContext {
+    fn start_top_level_element(&mut self, element: &XmlElement<'_>) -> ElementContext {
         match unqualified_name(element) {
-            Some(SHUTDOWN_ELEMENT) if self.shutdown_seen => self.report_repeated_element(element),
+            Some(SHUTDOWN_ELEMENT) if self.has_shutdown_element => self.report_repeated_element(element),
             Some(SHUTDOWN_ELEMENT) => {
-                self.shutdown_seen = true;
-                ElementContext::Value(ValueTarget::Shutdown)
+                self.has_shutdown_element = true;
+                ElementContext::Value(ConfigurationField::StopPackagesOnShutdown)
             }
             Some(FOLDERS_ELEMENT) => {
-                if self.folders_seen {
+                if self.has_folders_element {
                     let message = format_args!("a second `<{FOLDERS_ELEMENT}>`");
                     let help = format_args!(
                         "put all folders in one; Microsoft does not document which of the two the service uses"
                     );
-                    self.report_suspicious(&element.span, message, help);
+                    self.report_likely_mistake(&element.span, message, help);
                 }
-                self.folders_seen = true;
+                self.has_folders_element = true;
                 ElementContext::Folders
             }
             _ => self.report_unknown_element(element, &[SHUTDOWN_ELEMENT, FOLDERS_ELEMENT]),
         }
     }
 
-    fn end_value(&mut self, field: ValueTarget, end: &Range<usize>) {
-        let OpenValue { tag, text } = std::mem::take(&mut self.open_value);
+    fn end_value_element(&mut self, field: ConfigurationField, end: &Range<usize>) {
+        let PartialElementText { start_tag_span: tag, text } = std::mem::take(&mut self.current_value);
         // An empty element has no content to point at, so its tags are the location.
         let span = if tag.end < end.start { tag.end..end.start } else { tag.start..end.end };
         // The .NET serializer drops text that is only whitespace.
         let text = if text.trim_matches(WHITESPACE).is_empty() { String::new() } else { text };
         match field {
-            ValueTarget::Shutdown => self.set_shutdown_flag(&text, span),
-            ValueTarget::Name => self.set_folder_name(text, span),
-            ValueTarget::Location => {
+            ConfigurationField::StopPackagesOnShutdown => self.set_shutdown_flag(&text, span),
+            ConfigurationField::FolderName => self.set_folder_name(text, span),
+            ConfigurationField::FolderLocation => {
                 self.check_single_line_location(&text, &span);
                 let location = Located::new(text, self.problems.place_of_span(span));
-                if let Some(folder) = &mut self.open_folder {
+                if let Some(folder) = &mut self.current_folder {
                     folder.location = Some(location);
                 }
             }
         }
     }
 
-    /// Reports a line break or tab in a location. .NET keeps those that an editor adds for layout, which
-    /// makes the path invalid.
+    /// Reports a line break or tab in a folder's server name or store path. .NET keeps those that an editor
+    /// adds for layout, which makes the path invalid.
     fn check_single_line_location(&mut self, location: &str, span: &Range<usize>) {
-        if let Some(kind) = self.open_folder.as_ref().and_then(|folder| folder.kind)
+        if let Some(kind) = self.current_folder.as_ref().and_then(|folder| folder.kind)
             && location.contains(char::is_control)
         {
             let class = match kind {
@@ -248,9 +253,9 @@ impl ConfigurationParser {
             "true" | "1" => true,
             "false" | "0" => false,
             other => {
-                let message = format_args!("`{}` is not a boolean", Excerpt(other));
+                let message = format_args!("`{}` is not a boolean", EscapedExcerpt(other));
                 let help = format_args!("write `true` or `false`, in lower case");
-                return self.report_invalid(&span, message, help);
+                return self.report_invalid_content(&span, message, help);
             }
         };
         let located = Located::new(value, self.problems.place_of_span(span));
@@ -265,16 +270,16 @@ impl ConfigurationParser {
             return;
         }
         self.stray_text_reported = true;
-        let message = format_args!("the service ignores the text `{}`", Excerpt(trimmed));
+        let message = format_args!("the service ignores the text `{}`", EscapedExcerpt(trimmed));
         // An entity reference has different lengths in `content` and in the file, so the whole span is used
         // then.
         let lead = content.len() - content.trim_start_matches(WHITESPACE).len();
         let exact = content.len() == at.len();
         let span = if exact { at.start + lead..at.start + lead + trimmed.len() } else { at };
         if trimmed.ends_with('\\') {
-            self.report_suspicious(&span, message, format_args!("{ESCAPED_BRACKETS_HELP}"));
+            self.report_likely_mistake(&span, message, format_args!("{ESCAPED_BRACKETS_HELP}"));
         } else {
-            self.report_suspicious(
+            self.report_likely_mistake(
                 &span,
                 message,
                 format_args!("only elements belong here: delete the text"),
@@ -288,10 +293,11 @@ impl ConfigurationParser {
         element: &XmlElement<'_>,
         known: &[&'static str],
     ) -> ElementContext {
-        let message = format_args!("the service ignores the unknown element `<{}>`", Excerpt(element.name));
+        let message =
+            format_args!("the service ignores the unknown element `<{}>`", EscapedExcerpt(element.name));
         match find_similar_name(element.local_name, known) {
             Some(near) if near == element.local_name => {
-                self.report_suspicious(
+                self.report_likely_mistake(
                     &element.span,
                     message,
                     format_args!("write `<{near}>` without a namespace"),
@@ -299,7 +305,7 @@ impl ConfigurationParser {
             }
             Some(near) => {
                 let within = self
-                    .open_folder
+                    .current_folder
                     .as_mut()
                     .filter(|folder| folder.misspelled_children.len() < MAX_PROBLEMS);
                 match within {
@@ -312,7 +318,7 @@ impl ConfigurationParser {
                         });
                     }
                     None => {
-                        self.report_suspicious(
+                        self.report_likely_mistake(
                             &element.span,
                             message,
                             format_args!("did you mean `<{near}>`?"),
@@ -322,7 +328,7 @@ impl ConfigurationParser {
             }
             None => {
                 let help = format_args!("allowed here: `<{}>`", known.join(">`, `<"));
-                self.report_suspicious(&element.span, message, help);
+                self.report_likely_mistake(&element.span, message, help);
             }
         }
         ElementContext::Skipped
@@ -330,12 +336,12 @@ impl ConfigurationParser {
 
     /// Reports a repeated element, which the .NET serializer ignores.
     pub(super) fn report_repeated_element(&mut self, element: &XmlElement<'_>) -> ElementContext {
-        let message = format_args!("the service ignores a second `<{}>`", Excerpt(element.name));
-        self.report_suspicious(&element.span, message, format_args!("delete one of them"));
+        let message = format_args!("the service ignores a second `<{}>`", EscapedExcerpt(element.name));
+        self.report_likely_mistake(&element.span, message, format_args!("delete one of them"));
         ElementContext::Skipped
     }
 
-    pub(super) fn report_invalid(
+    pub(super) fn report_invalid_content(
         &mut self,
         span: &Range<usize>,
         message: Arguments<'_>,
@@ -344,7 +350,7 @@ impl ConfigurationParser {
         self.problems.push_problem(ProblemClass::Invalid, span.clone(), message, help);
     }
 
-    pub(super) fn report_suspicious(
+    pub(super) fn report_likely_mistake(
         &mut self,
         span: &Range<usize>,
         message: Arguments<'_>,

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::{Excerpt, XmlError};
+use super::{EscapedExcerpt, XmlError};
 
 /// The characters that XML treats as whitespace.
 pub(in crate::artefact) const WHITESPACE: [char; 4] = [' ', '\t', '\r', '\n'];
@@ -39,7 +39,7 @@ fn is_name_start_char(character: char) -> bool {
 }
 
 /// Resolves an entity or character reference such as `&amp;` or `&#38;`.
-pub(super) fn resolve_reference(text: &str, at: Range<usize>) -> Result<char, XmlError> {
+pub(super) fn resolve_entity_reference(text: &str, at: Range<usize>) -> Result<char, XmlError> {
     let name = text.trim_start_matches('&').trim_end_matches(';');
     if let Some(number) = name.strip_prefix('#') {
         let (digits, radix) = number.strip_prefix('x').map_or((number, 10), |digits| (digits, 16));
@@ -47,7 +47,7 @@ pub(super) fn resolve_reference(text: &str, at: Range<usize>) -> Result<char, Xm
         let plain = digits.bytes().all(|digit| digit.is_ascii_hexdigit());
         let code = plain.then(|| u32::from_str_radix(digits, radix).ok()).flatten();
         return code.and_then(char::from_u32).filter(|character| is_xml_char(*character)).ok_or_else(|| {
-            let message = format!("`{}` is not a character that XML allows", Excerpt(text));
+            let message = format!("`{}` is not a character that XML allows", EscapedExcerpt(text));
             XmlError::new(at, message, "write the number of a character, such as `&#38;` for `&`")
         });
     }
@@ -58,7 +58,7 @@ pub(super) fn resolve_reference(text: &str, at: Range<usize>) -> Result<char, Xm
         "quot" => Ok('"'),
         "apos" => Ok('\''),
         _ if is_qualified_name(name) => {
-            let message = format!("the entity `{}` is not supported", Excerpt(text));
+            let message = format!("the entity `{}` is not supported", EscapedExcerpt(text));
             let help =
                 "only `&amp;`, `&lt;`, `&gt;`, `&quot;`, `&apos;` and numbers such as `&#38;` are known";
             Err(XmlError::new(at, message, help))
@@ -80,7 +80,7 @@ pub(super) fn unescape_attribute_value(raw: &str, start: usize) -> Result<Cow<'_
             return Err(stray_ampersand_error(start + ampersand));
         };
         let end = ampersand + length + 1;
-        let character = resolve_reference(&raw[ampersand..end], start + ampersand..start + end)?;
+        let character = resolve_entity_reference(&raw[ampersand..end], start + ampersand..start + end)?;
         let value = value.to_mut();
         value.push_str(&raw[from..ampersand]);
         value.push(character);

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use quick_xml::errors::{Error, SyntaxError};
 
-use super::{Excerpt, XmlError, characters, tag};
+use super::{EscapedExcerpt, XmlError, characters, tag};
 
 /// Checks that the `<?xml ...?>` declaration in the span `at` is valid XML 1.0.
 pub(super) fn check_declaration(text: &str, at: Range<usize>) -> Result<(), XmlError> {
@@ -46,12 +46,12 @@ pub(super) fn check_processing_instruction(text: &str, at: Range<usize>) -> Resu
     if characters::is_qualified_name(target) && !target.contains(':') && !target.eq_ignore_ascii_case("xml") {
         return Ok(());
     }
-    let message = format!("`{}` is not the name of a processing instruction", Excerpt(target));
+    let message = format!("`{}` is not the name of a processing instruction", EscapedExcerpt(target));
     Err(XmlError::new(at, message, "delete the instruction: the file needs none"))
 }
 
 /// Converts a quick-xml error in the markup at offset `start` to an error with a helpful message.
-pub(super) fn explain_error(error: &Error, text: &str, start: usize) -> XmlError {
+pub(super) fn convert_parser_error(error: &Error, text: &str, start: usize) -> XmlError {
     let rest = &text[start..];
     let line = start..start + rest.find(['\r', '\n']).unwrap_or(rest.len());
     let (message, help) = match error {

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
 use super::tag::{RawAttribute, RawStartTag, duplicate_attribute_error};
-use super::{Excerpt, XmlAttribute, XmlElement, XmlError};
+use super::{EscapedExcerpt, XmlAttribute, XmlElement, XmlError};
 
 /// An interned XML namespace, so that a long URI is stored only once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -95,7 +95,7 @@ impl<'a> NamespaceScopes<'a> {
     fn declare_prefix(&mut self, prefix: &'a str, attribute: &RawAttribute<'a>) -> Result<(), XmlError> {
         let is_undeclaration = !prefix.is_empty() && attribute.value.is_empty();
         if prefix == "xmlns" || is_undeclaration {
-            let message = format!("`{}` cannot be declared like this", Excerpt(attribute.name));
+            let message = format!("`{}` cannot be declared like this", EscapedExcerpt(attribute.name));
             return Err(XmlError::new(attribute.span.clone(), message, "delete the attribute"));
         }
         let next = Namespace(self.ids_by_uri.len());
@@ -112,12 +112,13 @@ impl<'a> NamespaceScopes<'a> {
 
     fn resolve_prefix(&self, prefix: &str, at: Range<usize>) -> Result<Namespace, XmlError> {
         self.bindings_by_prefix.get(prefix).and_then(|bindings| bindings.last()).copied().ok_or_else(|| {
-            let message = format!("the prefix `{}` is not declared", Excerpt(prefix));
+            let message = format!("the prefix `{}` is not declared", EscapedExcerpt(prefix));
             let name = match prefix {
                 "xsi" => "http://www.w3.org/2001/XMLSchema-instance",
                 _ => "...",
             };
-            let help = format!("declare it with `xmlns:{}=\"{name}\"` on the root element", Excerpt(prefix));
+            let help =
+                format!("declare it with `xmlns:{}=\"{name}\"` on the root element", EscapedExcerpt(prefix));
             XmlError::new(at, message, help)
         })
     }

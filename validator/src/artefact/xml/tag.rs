@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use std::ops::Range;
 
 use super::characters::{self, WHITESPACE};
-use super::{Excerpt, XmlError};
+use super::{EscapedExcerpt, XmlError};
 
 /// An XML start tag whose namespace prefixes are not resolved yet.
 pub(super) struct RawStartTag<'a> {
@@ -34,7 +34,7 @@ pub(super) fn parse_start_tag(
         return Err(unclosed_tag_error(text, at));
     }
     if !characters::is_qualified_name(name) {
-        let message = format!("`{}` is not the name of an element", Excerpt(name));
+        let message = format!("`{}` is not the name of an element", EscapedExcerpt(name));
         return Err(XmlError::new(at, message, "write a `<` in text as `&lt;`"));
     }
     let attributes = parse_attributes(text, inside.start + name.len()..inside.end)?;
@@ -45,7 +45,7 @@ pub(super) fn parse_start_tag(
 pub(super) fn unclosed_tag_error(text: &str, at: Range<usize>) -> XmlError {
     let content = &text[at.start + 1..at.end];
     let name = &content[..content.find(['<', '>', ' ', '\t', '\r', '\n']).unwrap_or(content.len())];
-    let message = format!("the tag `<{}` has no closing `>`", Excerpt(name));
+    let message = format!("the tag `<{}` has no closing `>`", EscapedExcerpt(name));
     XmlError::new(
         at.start..at.start + 1 + name.len(),
         message,
@@ -65,7 +65,7 @@ pub(super) fn parse_attributes(text: &str, span: Range<usize>) -> Result<Vec<Raw
         }
         let attribute = parse_attribute(text, start..span.end)?;
         if start == from {
-            let message = format!("a space is missing before `{}`", Excerpt(attribute.name));
+            let message = format!("a space is missing before `{}`", EscapedExcerpt(attribute.name));
             return Err(XmlError::new(attribute.span, message, "put a space between attributes"));
         }
         if !names.insert(attribute.name) {
@@ -78,7 +78,7 @@ pub(super) fn parse_attributes(text: &str, span: Range<usize>) -> Result<Vec<Raw
 
 /// Creates the error for a duplicate attribute.
 pub(super) fn duplicate_attribute_error(attribute: &RawAttribute<'_>) -> XmlError {
-    let message = format!("the attribute `{}` is given twice", Excerpt(attribute.name));
+    let message = format!("the attribute `{}` is given twice", EscapedExcerpt(attribute.name));
     XmlError::new(attribute.span.clone(), message, "delete one of them")
 }
 
@@ -91,7 +91,7 @@ fn parse_attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, X
         return Err(XmlError::new(span.start..span.start + 1, message, "end the tag before it with `>`"));
     }
     if !characters::is_qualified_name(name) {
-        let message = format!("`{}` is not the name of an attribute", Excerpt(name));
+        let message = format!("`{}` is not the name of an attribute", EscapedExcerpt(name));
         return Err(XmlError::new(
             name_span,
             message,
@@ -99,8 +99,8 @@ fn parse_attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, X
         ));
     }
     let valueless = || {
-        let message = format!("the attribute `{}` has no value in quotes", Excerpt(name));
-        XmlError::new(name_span.clone(), message, format!("write `{}=\"...\"`", Excerpt(name)))
+        let message = format!("the attribute `{}` has no value in quotes", EscapedExcerpt(name));
+        XmlError::new(name_span.clone(), message, format!("write `{}=\"...\"`", EscapedExcerpt(name)))
     };
     let equals = skip_whitespace(text, name_span.end..span.end);
     if !text[equals..span.end].starts_with('=') {
@@ -115,7 +115,7 @@ fn parse_attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, X
     let raw = text[open + 1..span.end].split_once(quote).ok_or_else(valueless)?.0;
     let value = open + 1..open + 1 + raw.len();
     if let Some(bracket) = raw.find('<').map(|bracket| value.start + bracket) {
-        let message = format!("the value of `{}` contains `<`", Excerpt(name));
+        let message = format!("the value of `{}` contains `<`", EscapedExcerpt(name));
         let help = "close the quote before it, or write the character itself as `&lt;`";
         return Err(XmlError::new(bracket..bracket + 1, message, help));
     }

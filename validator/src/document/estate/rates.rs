@@ -82,7 +82,7 @@ pub struct FailureDocument {
     pub target: Field<String>,
     /// Several targets that fail together, such as a rack or a site.
     pub targets: Vec<Located<String>>,
-    /// The node on which the target fails, as in a script.
+    /// The node on which the service or disk in `target` fails, as with `node` in a script step.
     pub node: Field<String>,
     /// The two sides that a `network-cut` separates, as in a script.
     pub between: Field<Vec<Located<Side>>>,
@@ -93,7 +93,7 @@ pub struct FailureDocument {
     /// Mean time to repair. "service-kill" and "fail" end immediately and have none, except for the SQL
     /// Server of an availability group: somebody starts it after `mttr`, by default `manual-restart`.
     pub mttr: Field<TimeDistribution>,
-    /// Whether the targets of the failure are repaired "together", or "each" separately while the failure can
-    /// recur. Default "together".
+    /// Whether the objects that this failure hits are repaired "together", or "each" separately while the
+    /// failure can recur. Default "together".
     pub repair: Field<String>,
 }

@@ -9,7 +9,7 @@ use crate::words::subnets::parse_prefix_length;
 use crate::words::times::parse_time;
 
 /// The number that Windows uses for "none", "never" or "use the default". It can also be written as -1.
-pub const NOT_SET: u32 = u32::MAX;
+pub const NOT_SET_SENTINEL: u32 = u32::MAX;
 
 /// The numeric codes of an enumeration, each with its accepted names. The first name is the canonical one.
 pub type EnumCodes = &'static [(u32, &'static [&'static str])];
@@ -33,20 +33,20 @@ pub enum ValueType {
     NodeId,
     /// A duration or a distribution of durations. Bare numbers are in the given unit.
     TimeDistribution(Unit),
-    /// A size, a speed or a probability.
-    Amount,
+    /// A value that is a size in bytes, a network speed or a probability.
+    SizeSpeedOrProbability,
     /// A single string, with the kind of name or path that it holds.
     Text(StringKind),
     /// An unordered list of strings.
-    Set(StringKind),
+    UnorderedList(StringKind),
     /// An ordered list of strings.
-    Sequence(StringKind),
+    OrderedList(StringKind),
     /// A dependency expression, or a list of resources.
     Dependencies,
     /// A table, or a list of tables.
     Table(TableKind),
-    /// A table with user-defined keys: resource types or assumptions.
-    Entries,
+    /// A TOML table whose keys the user chooses: names of resource types, or of the simulator's assumptions.
+    UserKeyedTable,
 }
 
 /// The kind of name, path or text that a string in an estate file holds. It decides how the string is
@@ -58,8 +58,8 @@ pub enum StringKind {
     Role,
     Resource,
     Network,
-    /// The name of an object without a variant of its own, such as a client or a group set.
-    ObjectName,
+    /// The name of an object that no other variant of this enum covers, such as a client or a group set.
+    OtherObjectName,
     Service,
     ResourceType,
     Site,
@@ -67,10 +67,10 @@ pub enum StringKind {
     Host,
     /// The name under which clients find a role, without its domain.
     NetworkName,
-    /// A host with a protocol, a service class, an instance or a port.
-    Endpoint,
+    /// A host name that may come with a protocol, an SPN service class, a SQL Server instance or a port.
+    HostEndpoint,
     Domain,
-    Instance,
+    SqlInstance,
     IpAddress,
     SubnetMask,
     Account,
@@ -89,15 +89,15 @@ pub enum StringKind {
     ConfigurationFile,
     WindowsRelease,
     SqlRelease,
-    Verb,
+    ScriptVerb,
     /// Free text, such as a title or a reason.
     FreeText,
     /// A command line. It may hold a password, so it is never collected or shown.
-    Secret,
-    /// A string that is no name: a fixed keyword, a date or an identifier.
+    SecretCommandLine,
+    /// A string that does not name an object of the cluster: a fixed keyword, a date or an identifier.
     Other,
     /// The part of an SPN before the slash.
-    ServiceClass,
+    SpnServiceClass,
 }
 
 impl ValueType {
@@ -105,9 +105,9 @@ impl ValueType {
     /// strings.
     pub fn string_kind(self) -> Option<StringKind> {
         match self {
-            ValueType::Text(meaning) | ValueType::Set(meaning) | ValueType::Sequence(meaning) => {
-                Some(meaning)
-            }
+            ValueType::Text(meaning)
+            | ValueType::UnorderedList(meaning)
+            | ValueType::OrderedList(meaning) => Some(meaning),
             ValueType::Dependencies => Some(StringKind::Resource),
             _ => None,
         }
@@ -166,11 +166,11 @@ impl ValueType {
 
     /// Converts a value to the number that Windows stores: `"15min"` is a restart period of 900000, and
     /// `"High"` a priority of 3000.
-    pub(crate) fn stored_number(self, text: &str) -> Option<i64> {
+    pub(crate) fn to_windows_number(self, text: &str) -> Option<i64> {
         let from_duration =
             || (parse_time(text)?.0 / Quantity::Number(1).time(self.unit()?)?.0).try_into().ok();
         match keywords::number(text) {
-            Some(-1) => Some(NOT_SET.into()),
+            Some(-1) => Some(NOT_SET_SENTINEL.into()),
             Some(number) => Some(number),
             None => self
                 .enum_code(text)

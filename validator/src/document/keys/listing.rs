@@ -15,7 +15,7 @@ pub enum ExportSource {
     Quorum,
     Nodes,
     Networks,
-    Interfaces,
+    NetworkInterfaces,
     FaultDomains,
     Roles,
     PreferredOwners,
@@ -23,7 +23,7 @@ pub enum ExportSource {
     PossibleOwners,
     Dependencies,
     /// The private properties (parameters) of cluster resources.
-    Parameters,
+    ResourceParameters,
     Checkpoints,
     ResourceTypes,
     GroupSets,
@@ -32,7 +32,7 @@ pub enum ExportSource {
     Replicas,
     Services,
     /// The registry value, configuration files and permissions of the SSIS service.
-    Ssis,
+    SsisSettings,
     Accounts,
 }
 
@@ -44,7 +44,7 @@ impl ExportSource {
             ExportSource::Quorum => "Get-ClusterQuorum | Format-List *",
             ExportSource::Nodes => "Get-ClusterNode | Format-List *",
             ExportSource::Networks => "Get-ClusterNetwork | Format-List *",
-            ExportSource::Interfaces => "Get-ClusterNetworkInterface | Format-List *",
+            ExportSource::NetworkInterfaces => "Get-ClusterNetworkInterface | Format-List *",
             ExportSource::FaultDomains => "Get-ClusterFaultDomain | Format-List *",
             ExportSource::Roles => "Get-ClusterGroup | Format-List *",
             ExportSource::PreferredOwners => "Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *",
@@ -59,18 +59,18 @@ impl ExportSource {
             ExportSource::Replicas => "the query for replicas, run on the primary (callboard import --query)",
             // No cmdlet is suggested, because a list of all parameters would expose the access key of a cloud
             // witness.
-            ExportSource::Parameters
+            ExportSource::ResourceParameters
             | ExportSource::Checkpoints
             | ExportSource::Volumes
             | ExportSource::Services
-            | ExportSource::Ssis
+            | ExportSource::SsisSettings
             | ExportSource::Accounts => "collect.ps1, run on each node (callboard import --collector)",
         }
     }
 }
 
 /// Returns the command that shows a value missing from the estate. `None` if the user must enter it by hand.
-pub fn command_to_read_fact(estate: &Estate, fact: &UnknownFact) -> Option<&'static str> {
+pub fn command_for_unknown_fact(estate: &Estate, fact: &UnknownFact) -> Option<&'static str> {
     let tables: &[TableKind] = match fact.of {
         Object::Network(_) => &[TableKind::Network],
         Object::Node(_) => &[TableKind::Node],
@@ -83,7 +83,7 @@ pub fn command_to_read_fact(estate: &Estate, fact: &UnknownFact) -> Option<&'sta
         (Key::PossibleOwners, Object::Resource(id)) if estate.resources[id].is_availability_group() => {
             ExportSource::Replicas
         }
-        (key, _) => key.row().read_by?,
+        (key, _) => key.row().export_source?,
     };
     Some(listing.command())
 }

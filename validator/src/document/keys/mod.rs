@@ -12,18 +12,18 @@ mod table;
 pub use callboard_sim::model::effect::SettingEffect;
 use callboard_sim::model::effect::{RuntimeProperty, SettingSideEffects};
 pub(crate) use fields::field_names;
-pub use form::{EnumCodes, NOT_SET, StringKind, ValueType};
-pub use listing::{ExportSource, command_to_read_fact};
+pub use form::{EnumCodes, NOT_SET_SENTINEL, StringKind, ValueType};
+pub use listing::{ExportSource, command_for_unknown_fact};
 pub use row::{ChangedBy, DefaultValue, KeyInfo};
 pub use table::{Key, TableKind};
 
 use crate::words::resource_types::ResourceType;
 
 /// The key under which a table lists the keys that were not read from the real cluster. It has no [`KeyInfo`].
-pub const UNKNOWN_KEY: &str = "unknown";
+pub const UNREAD_KEYS_LIST_KEY: &str = "unknown";
 
-/// Returns the header by which `TableKind` identifies the table `key` within the table `parent`. It is the
-/// key itself, except for `[[service]]` at the top of a file, which differs from `[[node.service]]`.
+/// Returns the name by which `TableKind` identifies the TOML table `key` nested in the table `parent`. That
+/// is `key` itself, except for a top-level `[[service]]`, which must not be confused with `[[node.service]]`.
 pub(crate) fn table_header<'a>(parent: &str, key: &'a str) -> &'a str {
     if parent.is_empty() && key == "service" { "called-service" } else { key }
 }
@@ -34,18 +34,19 @@ impl Key {
         self.row().name
     }
 
-    /// Converts a value of this key to the number that Windows stores. Null gives the key's fixed default.
-    pub fn stored_number(self, stated: &serde_json::Value) -> Option<i64> {
+    /// Converts a value of this estate key to the number that Windows stores. A JSON null gives the key's
+    /// default, if that is a fixed number.
+    pub fn to_windows_number(self, stated: &serde_json::Value) -> Option<i64> {
         match stated {
             serde_json::Value::Null => self.row().default_number().map(i64::from),
-            serde_json::Value::String(text) => self.row().value_type.stored_number(text),
-            other => self.row().value_type.stored_number(&other.to_string()),
+            serde_json::Value::String(text) => self.row().value_type.to_windows_number(text),
+            other => self.row().value_type.to_windows_number(&other.to_string()),
         }
     }
 
-    /// Returns the effect of changing this key on a running cluster. The key's own effect does not apply to a
-    /// resource whose type lacks the key.
-    pub(crate) fn change_consequence(self, resource_type: ResourceType) -> SettingSideEffects {
+    /// Returns the side effects of changing this key on a running cluster. A resource whose type does not
+    /// have the key gets none of the key's own effects.
+    pub(crate) fn side_effects_of_change(self, resource_type: ResourceType) -> SettingSideEffects {
         let row = self.row();
         let replaces = match self {
             Key::RolePersistentState | Key::ResourcePersistentState => Some(RuntimeProperty::PersistentState),
@@ -56,7 +57,7 @@ impl Key {
         };
         let applies = row.resource_types.is_empty() || row.resource_types.contains(&resource_type);
         SettingSideEffects {
-            effect: if applies { row.effect } else { SettingEffect::AtOnce },
+            when_applied: if applies { row.takes_effect } else { SettingEffect::AppliesImmediately },
             overwritten_property: replaces,
         }
     }
@@ -129,7 +130,7 @@ mod tests {
     fn a_default_is_a_value_that_the_key_accepts() {
         for row in Key::ALL.iter().map(|key| key.row()) {
             if let DefaultValue::Number(number) = row.default {
-                let is_special = number == NOT_SET && row.not_set_meaning.is_some();
+                let is_special = number == NOT_SET_SENTINEL && row.sentinel_meaning.is_some();
                 assert!(row.value_type.accepts_number(number) || is_special, "{}", row.name);
             }
         }

@@ -24,33 +24,35 @@ pub struct KeyInfo {
     pub resource_types: &'static [ResourceType],
     /// The type, unit and range of the key's value.
     pub value_type: ValueType,
-    /// The keywords whose spelling is not normalized, because the state files of `callboard serve` contain a
-    /// hash of the original text.
+    /// The values of this key that keep the user's spelling instead of being normalized, because the state
+    /// files of `callboard serve` contain a hash of the original text.
     pub(crate) unnormalized_keywords: &'static [&'static str],
     /// The value that applies if an estate omits the key.
     pub default: DefaultValue,
-    /// The special meaning of the value [`NOT_SET`](super::NOT_SET) for this key, if it has one.
-    pub not_set_meaning: Option<&'static str>,
+    /// The meaning that 4294967295 ([`NOT_SET_SENTINEL`](super::NOT_SET_SENTINEL)) has as a value of this
+    /// key, if it is special.
+    pub sentinel_meaning: Option<&'static str>,
     /// The first Windows Server release that has this setting.
-    pub since: Option<WindowsVersion>,
+    pub first_windows_release: Option<WindowsVersion>,
     /// The way in which this setting is changed on a real cluster: by script, by a person, or by the cluster
     /// itself.
     pub changed_by: ChangedBy,
     /// The moment at which a new value of the key takes effect on a running cluster.
-    pub effect: SettingEffect,
-    /// The help text with which a script's `set` step rejects this key. `None` if `set` can change it.
-    pub set_rejection_help: Option<&'static str>,
+    pub takes_effect: SettingEffect,
+    /// The help text shown when a scenario's `set` step tries to change this key and may not. `None` if `set`
+    /// can change it.
+    pub why_not_settable: Option<&'static str>,
     /// The command that shows the key's value on a real cluster.
-    pub read_by: Option<ExportSource>,
-    /// Whether this key, when listed under `unknown`, means that the whole output of the command that shows
-    /// it was not imported.
-    pub represents_listing: bool,
+    pub export_source: Option<ExportSource>,
+    /// Whether listing this key under `unknown` means that a whole export from the real cluster is missing
+    /// (the one in `export_source`), and not just this value.
+    pub stands_for_whole_export: bool,
     /// The value of the key that `callboard import` leaves out of the estate, because it is the default.
-    pub omitted_value: Option<u32>,
+    pub value_omitted_on_import: Option<u32>,
     /// The reason why the export script `collect.ps1` does not request this property by name.
-    pub not_collected_reason: Option<&'static str>,
+    pub export_script_skip_reason: Option<&'static str>,
     /// The reason why the PowerShell module of `callboard serve` does not expose this property.
-    pub not_served_reason: Option<&'static str>,
+    pub powershell_omission_reason: Option<&'static str>,
 }
 
 /// The value that applies if an estate omits a key.
@@ -64,44 +66,46 @@ pub enum DefaultValue {
     Empty,
     /// The default is this number, in the unit of the key.
     Number(u32),
-    /// The default is this name from the key's enumeration.
+    /// The key's default is this keyword, one of the names that the key accepts.
     Keyword(&'static str),
     /// The default is computed from other keys. The string describes it for the documentation.
-    Derived(&'static str),
-    /// A cluster property whose default depends on the release: a description, and a function that reads it
-    /// from the model.
-    FromCluster(&'static str, fn(&Cluster) -> u64),
-    /// A resource property whose default varies: a description, and a function that reads it from the model.
-    FromResource(&'static str, fn(&Resource) -> u64),
+    DerivedFromOtherKeys(&'static str),
+    /// The default of a cluster property that depends on the Windows release: a description for the
+    /// documentation, and a function that reads the value from the simulator's model.
+    FromClusterModel(&'static str, fn(&Cluster) -> u64),
+    /// The default of a resource property that is not one fixed number: a description for the documentation,
+    /// and a function that reads the value from the simulator's model.
+    FromResourceModel(&'static str, fn(&Resource) -> u64),
 }
 
 /// The way in which an estate key is changed on a real cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ChangedBy {
-    /// The generated change script sets the key as a common or private cluster property.
-    Property,
-    /// The generated change script sets the key with a dedicated cmdlet.
-    Command,
+    /// The PowerShell script that `callboard plan` generates sets the key as a common or private cluster
+    /// property.
+    SettingProperty,
+    /// The PowerShell script that `callboard plan` generates sets the key with a cmdlet of its own.
+    DedicatedCmdlet,
     /// A person changes the key, in a manual step of the change plan.
-    Person,
+    Administrator,
     /// The cluster itself updates the key, as a result of other changes.
-    Cluster,
-    /// The key is never changed on a cluster, because it is no Windows setting but describes behavior or
-    /// expectations.
+    ClusterItself,
+    /// The key is never changed on a real cluster: it is not a Windows setting, and only describes behavior
+    /// or expectations for the simulation.
     Nobody,
-    /// The key changes only together with the TOML table that contains it.
+    /// The estate key cannot be changed by itself, only together with the TOML table that contains it.
     EnclosingTable,
 }
 
 impl KeyInfo {
     /// Whether the value may contain a password, and so is never displayed or exported.
     pub fn is_secret(&self) -> bool {
-        self.value_type == ValueType::Text(StringKind::Secret)
+        self.value_type == ValueType::Text(StringKind::SecretCommandLine)
     }
 
     /// Whether this setting exists in a Windows Server release.
     pub(crate) fn exists_in_release(&self, release: WindowsVersion) -> bool {
-        self.since.is_none_or(|first| release >= first)
+        self.first_windows_release.is_none_or(|first| release >= first)
     }
 
     /// Returns the key's default, if it is a fixed number.
@@ -111,7 +115,7 @@ impl KeyInfo {
 }
 
 /// Creates the metadata for a key that changes only together with the TOML table that contains it.
-pub(super) const fn table_member(form: ValueType) -> KeyInfo {
+pub(super) const fn changed_with_table(form: ValueType) -> KeyInfo {
     KeyInfo {
         table: TableKind::Estate,
         name: "",
@@ -122,22 +126,22 @@ pub(super) const fn table_member(form: ValueType) -> KeyInfo {
         value_type: form,
         unnormalized_keywords: &[],
         default: DefaultValue::Unknown,
-        not_set_meaning: None,
-        since: None,
+        sentinel_meaning: None,
+        first_windows_release: None,
         changed_by: ChangedBy::EnclosingTable,
-        effect: SettingEffect::AtOnce,
-        set_rejection_help: None,
-        read_by: None,
-        represents_listing: false,
-        omitted_value: None,
-        not_collected_reason: None,
-        not_served_reason: None,
+        takes_effect: SettingEffect::AppliesImmediately,
+        why_not_settable: None,
+        export_source: None,
+        stands_for_whole_export: false,
+        value_omitted_on_import: None,
+        export_script_skip_reason: None,
+        powershell_omission_reason: None,
     }
 }
 
 /// Creates the metadata for a common cluster property, whose changes take effect immediately.
 pub(super) const fn common_property(windows: &'static str, form: ValueType) -> KeyInfo {
-    KeyInfo { changed_by: ChangedBy::Property, ..table_member(form).windows_name(windows) }
+    KeyInfo { changed_by: ChangedBy::SettingProperty, ..changed_with_table(form).windows_name(windows) }
 }
 
 /// Creates the metadata for a private property of some resource types. Changes take effect when the resource
@@ -148,46 +152,52 @@ pub(super) const fn private_property(
     form: ValueType,
 ) -> KeyInfo {
     common_property(windows, form)
-        .for_types(types)
-        .read_by(ExportSource::Parameters)
-        .effect(SettingEffect::NextStart)
+        .for_resource_types(types)
+        .read_from_export(ExportSource::ResourceParameters)
+        .takes_effect(SettingEffect::AppliesAtNextStart)
 }
 
-/// Creates the metadata for a key that the change script sets with a dedicated cmdlet.
+/// Creates the metadata for an estate key that the script from `callboard plan` sets with a dedicated cmdlet.
 pub(super) const fn set_by_cmdlet(form: ValueType) -> KeyInfo {
-    KeyInfo { changed_by: ChangedBy::Command, ..table_member(form) }
+    KeyInfo { changed_by: ChangedBy::DedicatedCmdlet, ..changed_with_table(form) }
 }
 
 /// Creates the metadata for a key that a person changes. By default the effect of the change is not
 /// simulated.
 pub(super) const fn set_manually(form: ValueType) -> KeyInfo {
-    KeyInfo { changed_by: ChangedBy::Person, ..table_member(form).effect(SettingEffect::NotSimulated) }
+    KeyInfo {
+        changed_by: ChangedBy::Administrator,
+        ..changed_with_table(form).takes_effect(SettingEffect::InterruptionNotSimulated)
+    }
 }
 
 /// Creates the metadata for a key that the cluster itself updates.
 pub(super) const fn set_by_cluster(form: ValueType) -> KeyInfo {
-    KeyInfo { changed_by: ChangedBy::Cluster, ..table_member(form) }
+    KeyInfo { changed_by: ChangedBy::ClusterItself, ..changed_with_table(form) }
 }
 
 /// Creates the metadata for a key that is not a Windows setting.
-pub(super) const fn annotation(form: ValueType) -> KeyInfo {
-    KeyInfo { changed_by: ChangedBy::Nobody, ..table_member(form) }
+pub(super) const fn non_windows_key(form: ValueType) -> KeyInfo {
+    KeyInfo { changed_by: ChangedBy::Nobody, ..changed_with_table(form) }
 }
 
 /// Builder methods for the metadata of a key.
 impl KeyInfo {
-    /// Sets the table and the names of a key. The value of a Windows property is read with the table's
-    /// command, `listing`, unless the key names another.
+    /// Sets the TOML table and the names of an estate key. Unless the key has its own export source, a
+    /// Windows property gets `listing`: the export that lists the table's objects.
     pub(super) const fn in_table(
         self,
         table: TableKind,
         listing: Option<ExportSource>,
         names: &[&'static str],
     ) -> KeyInfo {
-        let read_by =
-            if self.read_by.is_none() && self.windows_name.is_some() { listing } else { self.read_by };
+        let read_by = if self.export_source.is_none() && self.windows_name.is_some() {
+            listing
+        } else {
+            self.export_source
+        };
         let other_name = if names.len() > 1 { Some(names[1]) } else { None };
-        KeyInfo { table, name: names[0], alternative_name: other_name, read_by, ..self }
+        KeyInfo { table, name: names[0], alternative_name: other_name, export_source: read_by, ..self }
     }
 
     pub(super) const fn windows_name(self, name: &'static str) -> KeyInfo {
@@ -198,60 +208,60 @@ impl KeyInfo {
         KeyInfo { windows_alias: Some(name), ..self }
     }
 
-    pub(super) const fn for_types(self, types: &'static [ResourceType]) -> KeyInfo {
+    pub(super) const fn for_resource_types(self, types: &'static [ResourceType]) -> KeyInfo {
         KeyInfo { resource_types: types, ..self }
     }
 
-    pub(super) const fn kept_as_written(self, words: &'static [&'static str]) -> KeyInfo {
+    pub(super) const fn with_unnormalized_keywords(self, words: &'static [&'static str]) -> KeyInfo {
         KeyInfo { unnormalized_keywords: words, ..self }
     }
 
-    pub(super) const fn default(self, number: u32) -> KeyInfo {
-        self.default_is(DefaultValue::Number(number))
+    pub(super) const fn default_to_number(self, number: u32) -> KeyInfo {
+        self.with_default(DefaultValue::Number(number))
     }
 
-    pub(super) const fn default_is(self, default: DefaultValue) -> KeyInfo {
+    pub(super) const fn with_default(self, default: DefaultValue) -> KeyInfo {
         KeyInfo { default, ..self }
     }
 
-    pub(super) const fn not_set_means(self, meaning: &'static str) -> KeyInfo {
-        KeyInfo { not_set_meaning: Some(meaning), ..self }
+    pub(super) const fn sentinel_means(self, meaning: &'static str) -> KeyInfo {
+        KeyInfo { sentinel_meaning: Some(meaning), ..self }
     }
 
-    pub(super) const fn since(self, release: WindowsVersion) -> KeyInfo {
-        KeyInfo { since: Some(release), ..self }
+    pub(super) const fn since_release(self, release: WindowsVersion) -> KeyInfo {
+        KeyInfo { first_windows_release: Some(release), ..self }
     }
 
-    pub(super) const fn effect(self, effect: SettingEffect) -> KeyInfo {
-        KeyInfo { effect, ..self }
+    pub(super) const fn takes_effect(self, effect: SettingEffect) -> KeyInfo {
+        KeyInfo { takes_effect: effect, ..self }
     }
 
     pub(super) const fn not_settable(self, help: &'static str) -> KeyInfo {
-        KeyInfo { set_rejection_help: Some(help), ..self }
+        KeyInfo { why_not_settable: Some(help), ..self }
     }
 
-    pub(super) const fn read_by(self, listing: ExportSource) -> KeyInfo {
-        KeyInfo { read_by: Some(listing), ..self }
+    pub(super) const fn read_from_export(self, listing: ExportSource) -> KeyInfo {
+        KeyInfo { export_source: Some(listing), ..self }
     }
 
-    pub(super) const fn represents_listing(self) -> KeyInfo {
-        KeyInfo { represents_listing: true, ..self }
+    pub(super) const fn stands_for_whole_export(self) -> KeyInfo {
+        KeyInfo { stands_for_whole_export: true, ..self }
     }
 
-    pub(super) const fn omitted_value(self, number: u32) -> KeyInfo {
-        KeyInfo { omitted_value: Some(number), ..self }
+    pub(super) const fn omit_on_import(self, number: u32) -> KeyInfo {
+        KeyInfo { value_omitted_on_import: Some(number), ..self }
     }
 
-    /// Sets a default that `callboard import` leaves out of the estate.
-    pub(super) const fn omitted_default(self, number: u32) -> KeyInfo {
-        self.default(number).omitted_value(number)
+    /// Sets the key's default to `number`, and makes `callboard import` omit the key when it has that value.
+    pub(super) const fn default_omitted_on_import(self, number: u32) -> KeyInfo {
+        self.default_to_number(number).omit_on_import(number)
     }
 
-    pub(super) const fn not_collected(self, reason: &'static str) -> KeyInfo {
-        KeyInfo { not_collected_reason: Some(reason), ..self }
+    pub(super) const fn skipped_by_export_script(self, reason: &'static str) -> KeyInfo {
+        KeyInfo { export_script_skip_reason: Some(reason), ..self }
     }
 
-    pub(super) const fn not_served(self, reason: &'static str) -> KeyInfo {
-        KeyInfo { not_served_reason: Some(reason), ..self }
+    pub(super) const fn omitted_from_powershell(self, reason: &'static str) -> KeyInfo {
+        KeyInfo { powershell_omission_reason: Some(reason), ..self }
     }
 }

@@ -1,17 +1,18 @@
-//! The key table, with one row for each key of an estate file. Properties are listed in an order in which
-//! they can be set.
+//! The metadata of all keys of an estate file, one row per key. Cluster properties are listed in an order in
+//! which they can be set on a real cluster.
 
 use callboard_sim::model::version::WindowsVersion::{Ws2012, Ws2012R2, Ws2016, Ws2022};
 
 use self::TableKind as T;
-use super::DefaultValue::{Derived, Empty, FromCluster, FromResource, Required};
-use super::SettingEffect::{AtOnce, NextStart, StopsResource};
+use super::DefaultValue::{DerivedFromOtherKeys, Empty, FromClusterModel, FromResourceModel, Required};
+use super::SettingEffect::{AppliesAtNextStart, AppliesImmediately, StopsResource};
 use super::StringKind::{self as M, Account, Node, Path, Role};
 use super::ValueType::{self, *};
 use super::row::{
-    annotation, common_property, private_property, set_by_cluster, set_by_cmdlet, set_manually, table_member,
+    changed_with_table, common_property, non_windows_key, private_property, set_by_cluster, set_by_cmdlet,
+    set_manually,
 };
-use super::{DefaultValue, EnumCodes, ExportSource as L, KeyInfo, NOT_SET};
+use super::{DefaultValue, EnumCodes, ExportSource as L, KeyInfo, NOT_SET_SENTINEL};
 use crate::document::values::Unit::{Hours, Milliseconds, Minutes, Seconds};
 use crate::words::keywords::{FAILBACK_TYPES, NETWORK_ROLES, QUORUM_TYPES, RESTART_ACTIONS, START_TYPES};
 use crate::words::resource_types::ResourceType::{self, *};
@@ -63,7 +64,8 @@ macro_rules! keys {
                 }
             }
 
-            /// Returns the command that lists the objects of this table with their common properties.
+            /// Returns the export (such as the output of `Get-ClusterNode`) that lists the objects of this
+            /// TOML table with their common properties.
             pub const fn listing(self) -> Option<L> {
                 match self {
                     $($(TableKind::$table => Some($listing),)?)*
@@ -74,16 +76,16 @@ macro_rules! keys {
     };
 }
 
-const MAX: u32 = u32::MAX;
+const MAX_DWORD: u32 = u32::MAX;
 /// The largest `int` of SQL Server.
-const MAX_INT: u32 = i32::MAX.cast_unsigned();
-const ANY_COUNT: ValueType = Number(0, MAX);
-const PORT: ValueType = Number(0, 65_535);
-const ANY_MS: ValueType = Time(Milliseconds, 0, MAX);
-const ANY_SECONDS: ValueType = Time(Seconds, 0, MAX);
-const KEYWORD_TEXT: ValueType = Text(M::Other);
-const SQL_STATES: &[&str] = &["clean", "warning", "error"];
-const SQL_STATE: ValueType = NamedEnum(&[&["clean"], &["warning"], &["error"]]);
+const MAX_SQL_INT: u32 = i32::MAX.cast_unsigned();
+const UNBOUNDED_COUNT_TYPE: ValueType = Number(0, MAX_DWORD);
+const PORT_NUMBER_TYPE: ValueType = Number(0, 65_535);
+const UNBOUNDED_MILLISECONDS_TYPE: ValueType = Time(Milliseconds, 0, MAX_DWORD);
+const UNBOUNDED_SECONDS_TYPE: ValueType = Time(Seconds, 0, MAX_DWORD);
+const KEYWORD_STRING_TYPE: ValueType = Text(M::Other);
+const DIAGNOSTICS_STATE_NAMES: &[&str] = &["clean", "warning", "error"];
+const DIAGNOSTICS_STATE_TYPE: ValueType = NamedEnum(&[&["clean"], &["warning"], &["error"]]);
 
 const PRIORITY_CODES: EnumCodes =
     &[(0, &["NoAutoStart"]), (1000, &["Low"]), (2000, &["Medium"]), (3000, &["High"])];
@@ -98,13 +100,13 @@ const RESTART_ACTION_CODES: EnumCodes =
 const DISK_TYPES: &[ResourceType] = &[PhysicalDisk];
 const SQL_SERVER_TYPES: &[ResourceType] = &[SqlServer];
 const AVAILABILITY_GROUP_TYPES: &[ResourceType] = &[AvailabilityGroup];
-const SQL_HEALTH_TYPES: &[ResourceType] = &[SqlServer, AvailabilityGroup];
+const TYPES_WITH_SQL_DIAGNOSTICS: &[ResourceType] = &[SqlServer, AvailabilityGroup];
 
-const CANNOT_RENAME: &str = "names cannot change during a simulation";
-const CANNOT_CHANGE_FOLDERS: &str = "folders cannot change during a simulation";
-const ONLY_INITIAL_STATE: &str =
+const CANNOT_RENAME_HELP: &str = "names cannot change during a simulation";
+const CANNOT_CHANGE_FOLDERS_HELP: &str = "folders cannot change during a simulation";
+const ONLY_INITIAL_STATE_HELP: &str =
     "it sets only the initial state; use `online`, `offline`, `node-start` or `node-stop`";
-const MAY_HOLD_PASSWORD: &str = "it may hold a password";
+const MAY_HOLD_PASSWORD_REASON: &str = "it may hold a password";
 const NOT_IN_POWERSHELL_MODULE: &str =
     "the objects of the module are those of a recent release, and do not have it";
 const NO_GROUP_SET_CMDLETS: &str = "the module has no cmdlets for group sets and affinity rules";
@@ -116,440 +118,440 @@ const fn default_keyword(default: &'static str) -> DefaultValue {
 
 keys! {
     Estate [""] {
-        EstateName "name" => table_member(Text(M::FreeText)),
-        WindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_by(L::Nodes),
+        EstateName "name" => changed_with_table(Text(M::FreeText)),
+        WindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_from_export(L::Nodes),
         SqlServerRelease "sql-server" => set_manually(Text(M::SqlRelease)),
-        Profile "profile" => annotation(KEYWORD_TEXT).default_is(Derived("that of `sql-server`")),
-        Cluster "cluster" => table_member(Table(T::Cluster)).read_by(L::Cluster),
-        Quorum "quorum" => table_member(Table(T::Quorum)).read_by(L::Quorum),
-        NodeDefaults "nodes" => annotation(Table(T::NodeDefaults)),
-        Nodes "node" => set_by_cmdlet(Table(T::Node)).read_by(L::Nodes),
-        Networks "network" => table_member(Table(T::Network)).read_by(L::Networks),
-        Roles "group" => set_by_cmdlet(Table(T::Role)).read_by(L::Roles),
-        Resources "resource" => set_by_cmdlet(Table(T::Resource)).read_by(L::Resources),
-        Checkpoints "checkpoint" => set_by_cmdlet(Table(T::Checkpoint)).read_by(L::Checkpoints)
+        Profile "profile" => non_windows_key(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("that of `sql-server`")),
+        Cluster "cluster" => changed_with_table(Table(T::Cluster)).read_from_export(L::Cluster),
+        Quorum "quorum" => changed_with_table(Table(T::Quorum)).read_from_export(L::Quorum),
+        NodeDefaults "nodes" => non_windows_key(Table(T::NodeDefaults)),
+        Nodes "node" => set_by_cmdlet(Table(T::Node)).read_from_export(L::Nodes),
+        Networks "network" => changed_with_table(Table(T::Network)).read_from_export(L::Networks),
+        Roles "group" => set_by_cmdlet(Table(T::Role)).read_from_export(L::Roles),
+        Resources "resource" => set_by_cmdlet(Table(T::Resource)).read_from_export(L::Resources),
+        Checkpoints "checkpoint" => set_by_cmdlet(Table(T::Checkpoint)).read_from_export(L::Checkpoints)
             .not_settable("use `checkpoint-add` or `checkpoint-remove`"),
-        ResourceTypes "resource-type" => set_manually(Table(T::ResourceType)).effect(AtOnce).read_by(L::ResourceTypes),
-        GroupSets "group-set" => set_manually(Table(T::GroupSet)).effect(AtOnce).since(Ws2016).read_by(L::GroupSets),
-        AffinityRules "affinity-rule" => set_manually(Table(T::AffinityRule)).effect(AtOnce).since(Ws2022).read_by(L::AffinityRules),
-        Shares "share" => set_manually(Table(T::Share)).read_by(L::Ssis),
-        Directory "directory" => set_manually(Table(T::Directory)).effect(AtOnce).read_by(L::Accounts),
-        Replicas "replica" => set_manually(Table(T::Replica)).read_by(L::Replicas),
-        Ssis "ssis" => annotation(Table(T::Ssis)),
-        Clients "client" => annotation(Table(T::Client)),
-        Timings "timings" => annotation(Table(T::Timings)),
-        Rates "rates" => annotation(Table(T::Rates)),
-        Transfer "transfer" => annotation(Table(T::Transfer)),
-        Assumptions "assumptions" => annotation(Entries),
-        Acknowledgements "acknowledge" => annotation(Table(T::Acknowledgement)),
-        Promises "promise" => annotation(Table(T::Promise)),
-        CalledServices "service" => annotation(Table(T::CalledService)),
-        Calls "call" => annotation(Table(T::Call)),
+        ResourceTypes "resource-type" => set_manually(Table(T::ResourceType)).takes_effect(AppliesImmediately).read_from_export(L::ResourceTypes),
+        GroupSets "group-set" => set_manually(Table(T::GroupSet)).takes_effect(AppliesImmediately).since_release(Ws2016).read_from_export(L::GroupSets),
+        AffinityRules "affinity-rule" => set_manually(Table(T::AffinityRule)).takes_effect(AppliesImmediately).since_release(Ws2022).read_from_export(L::AffinityRules),
+        Shares "share" => set_manually(Table(T::Share)).read_from_export(L::SsisSettings),
+        Directory "directory" => set_manually(Table(T::Directory)).takes_effect(AppliesImmediately).read_from_export(L::Accounts),
+        Replicas "replica" => set_manually(Table(T::Replica)).read_from_export(L::Replicas),
+        Ssis "ssis" => non_windows_key(Table(T::Ssis)),
+        Clients "client" => non_windows_key(Table(T::Client)),
+        Timings "timings" => non_windows_key(Table(T::Timings)),
+        Rates "rates" => non_windows_key(Table(T::Rates)),
+        Transfer "transfer" => non_windows_key(Table(T::Transfer)),
+        Assumptions "assumptions" => non_windows_key(UserKeyedTable),
+        Acknowledgements "acknowledge" => non_windows_key(Table(T::Acknowledgement)),
+        Promises "promise" => non_windows_key(Table(T::Promise)),
+        CalledServices "service" => non_windows_key(Table(T::CalledService)),
+        Calls "call" => non_windows_key(Table(T::Call)),
     }
 
     Cluster ["cluster"] in L::Cluster {
-        ClusterName "name" => set_by_cluster(Text(M::Host)).read_by(L::Cluster).not_settable(CANNOT_RENAME),
-        ClusterId "id" => set_by_cluster(KEYWORD_TEXT).windows_name("Id").not_settable("the Id of a cluster cannot change"),
-        SameSubnetDelay "same-subnet-delay" => common_property("SameSubnetDelay", Time(Milliseconds, 250, 2000)).default(1000),
-        SameSubnetThreshold "same-subnet-threshold" => common_property("SameSubnetThreshold", Number(3, 120)).represents_listing()
-            .default_is(FromCluster("5; 10 from an updated 2012 R2 on; 20 from 2019 on", |it| it.same_subnet.threshold)),
-        CrossSubnetDelay "cross-subnet-delay" => common_property("CrossSubnetDelay", Time(Milliseconds, 250, 4000)).default(1000),
+        ClusterName "name" => set_by_cluster(Text(M::Host)).read_from_export(L::Cluster).not_settable(CANNOT_RENAME_HELP),
+        ClusterId "id" => set_by_cluster(KEYWORD_STRING_TYPE).windows_name("Id").not_settable("the Id of a cluster cannot change"),
+        SameSubnetDelay "same-subnet-delay" => common_property("SameSubnetDelay", Time(Milliseconds, 250, 2000)).default_to_number(1000),
+        SameSubnetThreshold "same-subnet-threshold" => common_property("SameSubnetThreshold", Number(3, 120)).stands_for_whole_export()
+            .with_default(FromClusterModel("5; 10 from an updated 2012 R2 on; 20 from 2019 on", |it| it.same_subnet.threshold)),
+        CrossSubnetDelay "cross-subnet-delay" => common_property("CrossSubnetDelay", Time(Milliseconds, 250, 4000)).default_to_number(1000),
         CrossSubnetThreshold "cross-subnet-threshold" => common_property("CrossSubnetThreshold", Number(3, 120))
-            .default_is(FromCluster("5; 20 from an updated 2012 R2 on", |it| it.cross_subnet.threshold)),
-        CrossSiteDelay "cross-site-delay" => common_property("CrossSiteDelay", Time(Milliseconds, 250, 4000)).default(1000).since(Ws2016),
-        CrossSiteThreshold "cross-site-threshold" => common_property("CrossSiteThreshold", Number(3, 120)).default(20).since(Ws2016),
-        RegroupTick "clus-svc-regroup-tick-in-milliseconds" => common_property("ClusSvcRegroupTickInMilliseconds", Time(Milliseconds, 50, 1000)).default(300),
-        WitnessRestartInterval "witness-restart-interval" => common_property("WitnessRestartInterval", Time(Minutes, 5, 1440)).default(15),
-        ClusSvcHangTimeout "clus-svc-hang-timeout" => common_property("ClusSvcHangTimeout", Time(Seconds, 6, MAX)).default(60),
-        RequestReplyTimeout "request-reply-timeout" => common_property("RequestReplyTimeout", Time(Minutes, 5, 1440)).default(60),
-        ResiliencyDefaultPeriod "resiliency-default-period" => common_property("ResiliencyDefaultPeriod", ANY_SECONDS).default(240).since(Ws2016),
-        QuarantineThreshold "quarantine-threshold" => common_property("QuarantineThreshold", Number(1, MAX)).default(3).since(Ws2016),
-        QuarantineDuration "quarantine-duration" => common_property("QuarantineDuration", ANY_SECONDS).default(7200).since(Ws2016),
+            .with_default(FromClusterModel("5; 20 from an updated 2012 R2 on", |it| it.cross_subnet.threshold)),
+        CrossSiteDelay "cross-site-delay" => common_property("CrossSiteDelay", Time(Milliseconds, 250, 4000)).default_to_number(1000).since_release(Ws2016),
+        CrossSiteThreshold "cross-site-threshold" => common_property("CrossSiteThreshold", Number(3, 120)).default_to_number(20).since_release(Ws2016),
+        RegroupTick "clus-svc-regroup-tick-in-milliseconds" => common_property("ClusSvcRegroupTickInMilliseconds", Time(Milliseconds, 50, 1000)).default_to_number(300),
+        WitnessRestartInterval "witness-restart-interval" => common_property("WitnessRestartInterval", Time(Minutes, 5, 1440)).default_to_number(15),
+        ClusSvcHangTimeout "clus-svc-hang-timeout" => common_property("ClusSvcHangTimeout", Time(Seconds, 6, MAX_DWORD)).default_to_number(60),
+        RequestReplyTimeout "request-reply-timeout" => common_property("RequestReplyTimeout", Time(Minutes, 5, 1440)).default_to_number(60),
+        ResiliencyDefaultPeriod "resiliency-default-period" => common_property("ResiliencyDefaultPeriod", UNBOUNDED_SECONDS_TYPE).default_to_number(240).since_release(Ws2016),
+        QuarantineThreshold "quarantine-threshold" => common_property("QuarantineThreshold", Number(1, MAX_DWORD)).default_to_number(3).since_release(Ws2016),
+        QuarantineDuration "quarantine-duration" => common_property("QuarantineDuration", UNBOUNDED_SECONDS_TYPE).default_to_number(7200).since_release(Ws2016),
         QuorumArbitrationTimeMax "quorum-arbitration-time-max" => common_property("QuorumArbitrationTimeMax", Time(Seconds, 1, 3600))
-            .default_is(FromCluster("20; 60 in 2008", |it| it.quorum_arbitration_time_max.0 / 1000)),
-        DynamicQuorum "dynamic-quorum" => common_property("DynamicQuorum", Flag).windows_alias("DynamicQuorumEnabled").default(1).since(Ws2012),
-        DrainOnShutdown "drain-on-shutdown" => common_property("DrainOnShutdown", Flag).default(1).since(Ws2012R2),
-        ShutdownTimeout "shutdown-timeout-in-minutes" => common_property("ShutdownTimeoutInMinutes", Time(Minutes, 0, 1440)).default(20),
-        ClusterGroupWaitDelay "cluster-group-wait-delay" => common_property("ClusterGroupWaitDelay", Time(Seconds, 0, 3600)).default(120).since(Ws2012),
-        GroupDependencyTimeout "group-dependency-timeout" => common_property("GroupDependencyTimeout", ANY_SECONDS).default(600).since(Ws2016),
+            .with_default(FromClusterModel("20; 60 in 2008", |it| it.quorum_arbitration_time_max.0 / 1000)),
+        DynamicQuorum "dynamic-quorum" => common_property("DynamicQuorum", Flag).windows_alias("DynamicQuorumEnabled").default_to_number(1).since_release(Ws2012),
+        DrainOnShutdown "drain-on-shutdown" => common_property("DrainOnShutdown", Flag).default_to_number(1).since_release(Ws2012R2),
+        ShutdownTimeout "shutdown-timeout-in-minutes" => common_property("ShutdownTimeoutInMinutes", Time(Minutes, 0, 1440)).default_to_number(20),
+        ClusterGroupWaitDelay "cluster-group-wait-delay" => common_property("ClusterGroupWaitDelay", Time(Seconds, 0, 3600)).default_to_number(120).since_release(Ws2012),
+        GroupDependencyTimeout "group-dependency-timeout" => common_property("GroupDependencyTimeout", UNBOUNDED_SECONDS_TYPE).default_to_number(600).since_release(Ws2016),
         HangRecoveryAction "hang-recovery-action" => common_property("HangRecoveryAction", Number(0, 6))
-            .default_is(FromCluster("3; 6 from 2019 on", |it| if it.windows.ends_hung_service() { 6 } else { 3 })),
-        ResiliencyLevel "resiliency-level" => common_property("ResiliencyLevel", NumericEnum(RESILIENCY_LEVELS)).kept_as_written(&["1", "2"]).default(2).since(Ws2016),
-        LowerQuorumPriorityNodeId "lower-quorum-priority-node-id" => common_property("LowerQuorumPriorityNodeId", NodeId).omitted_default(0).since(Ws2012R2),
-        EnforcedAntiAffinity "cluster-enforced-anti-affinity" => common_property("ClusterEnforcedAntiAffinity", Flag).default(0),
-        IgnorePersistentStateOnStartup "ignore-persistent-state-on-startup" => common_property("IgnorePersistentStateOnStartup", Flag).default(0),
-        ClusterPreferredSite "preferred-site" => common_property("PreferredSite", Text(M::Site)).default_is(Empty).since(Ws2016),
-        DiskArbInterval "disk-arb-interval" => set_manually(Time(Seconds, 1, MAX)).effect(AtOnce).default(3),
-        DisablePreferredOwnerRandomization "disable-group-preferred-owner-randomization" => set_manually(Flag).effect(AtOnce).default(0)
-            .windows_name("DisableGroupPreferredOwnerRandomization").not_served(NOT_IN_POWERSHELL_MODULE),
+            .with_default(FromClusterModel("3; 6 from 2019 on", |it| if it.windows.ends_hung_service() { 6 } else { 3 })),
+        ResiliencyLevel "resiliency-level" => common_property("ResiliencyLevel", NumericEnum(RESILIENCY_LEVELS)).with_unnormalized_keywords(&["1", "2"]).default_to_number(2).since_release(Ws2016),
+        LowerQuorumPriorityNodeId "lower-quorum-priority-node-id" => common_property("LowerQuorumPriorityNodeId", NodeId).default_omitted_on_import(0).since_release(Ws2012R2),
+        EnforcedAntiAffinity "cluster-enforced-anti-affinity" => common_property("ClusterEnforcedAntiAffinity", Flag).default_to_number(0),
+        IgnorePersistentStateOnStartup "ignore-persistent-state-on-startup" => common_property("IgnorePersistentStateOnStartup", Flag).default_to_number(0),
+        ClusterPreferredSite "preferred-site" => common_property("PreferredSite", Text(M::Site)).with_default(Empty).since_release(Ws2016),
+        DiskArbInterval "disk-arb-interval" => set_manually(Time(Seconds, 1, MAX_DWORD)).takes_effect(AppliesImmediately).default_to_number(3),
+        DisablePreferredOwnerRandomization "disable-group-preferred-owner-randomization" => set_manually(Flag).takes_effect(AppliesImmediately).default_to_number(0)
+            .windows_name("DisableGroupPreferredOwnerRandomization").omitted_from_powershell(NOT_IN_POWERSHELL_MODULE),
         RegroupOpeningTimeout "clus-svc-regroup-opening-timeout" | "clus-svc-regroup-opening-timeout-in-seconds" =>
-            set_manually(Time(Seconds, 1, 20)).windows_name("ClusSvcRegroupOpeningTimeout").not_served(NOT_IN_POWERSHELL_MODULE).effect(AtOnce).default(5),
+            set_manually(Time(Seconds, 1, 20)).windows_name("ClusSvcRegroupOpeningTimeout").omitted_from_powershell(NOT_IN_POWERSHELL_MODULE).takes_effect(AppliesImmediately).default_to_number(5),
         RegroupStageTimeout "clus-svc-regroup-stage-timeout" | "clus-svc-regroup-stage-timeout-in-seconds" =>
-            set_manually(Time(Seconds, 2, 30)).windows_name("ClusSvcRegroupStageTimeout").effect(AtOnce).default(5),
+            set_manually(Time(Seconds, 2, 30)).windows_name("ClusSvcRegroupStageTimeout").takes_effect(AppliesImmediately).default_to_number(5),
         RegroupPruningTimeout "clus-svc-regroup-pruning-timeout" | "clus-svc-regroup-pruning-timeout-in-seconds" =>
-            set_manually(Time(Seconds, 1, 30)).windows_name("ClusSvcRegroupPruningTimeout").not_served(NOT_IN_POWERSHELL_MODULE).effect(AtOnce).default(5),
+            set_manually(Time(Seconds, 1, 30)).windows_name("ClusSvcRegroupPruningTimeout").omitted_from_powershell(NOT_IN_POWERSHELL_MODULE).takes_effect(AppliesImmediately).default_to_number(5),
     }
 
     Quorum ["quorum"] in L::Quorum {
-        QuorumType "quorum-type" => set_by_cmdlet(NamedEnum(QUORUM_TYPES)).windows_name("QuorumType").default_is(Derived("that of the witness")),
-        QuorumResource "quorum-resource" => set_by_cmdlet(Text(M::Resource)).windows_name("QuorumResource").default_is(Empty),
-        ArbitrationDelay "arbitration-delay" => set_manually(Time(Seconds, 0, 60)).windows_name("ArbitrationDelay").read_by(L::Parameters)
-            .effect(AtOnce).default(6).since(Ws2012),
+        QuorumType "quorum-type" => set_by_cmdlet(NamedEnum(QUORUM_TYPES)).windows_name("QuorumType").with_default(DerivedFromOtherKeys("that of the witness")),
+        QuorumResource "quorum-resource" => set_by_cmdlet(Text(M::Resource)).windows_name("QuorumResource").with_default(Empty),
+        ArbitrationDelay "arbitration-delay" => set_manually(Time(Seconds, 0, 60)).windows_name("ArbitrationDelay").read_from_export(L::ResourceParameters)
+            .takes_effect(AppliesImmediately).default_to_number(6).since_release(Ws2012),
     }
 
     Network ["network"] in L::Networks {
-        NetworkName "name" => set_by_cmdlet(Text(M::Network)).read_by(L::Networks),
-        NetworkRole "role" => common_property("Role", NumericEnum(NETWORK_ROLE_CODES)).default(3),
-        NetworkNodes "nodes" => set_manually(Set(Node)).read_by(L::Interfaces).default_is(Derived("every node")),
+        NetworkName "name" => set_by_cmdlet(Text(M::Network)).read_from_export(L::Networks),
+        NetworkRole "role" => common_property("Role", NumericEnum(NETWORK_ROLE_CODES)).default_to_number(3),
+        NetworkNodes "nodes" => set_manually(UnorderedList(Node)).read_from_export(L::NetworkInterfaces).with_default(DerivedFromOtherKeys("every node")),
         NetworkAddress "address" => set_manually(Text(M::IpAddress)).windows_name("Address"),
         NetworkMask "address-mask" => set_manually(Text(M::SubnetMask)).windows_name("AddressMask"),
     }
 
     Node ["node"] in L::Nodes {
-        NodeName "name" => set_by_cmdlet(Text(Node)).read_by(L::Nodes).not_settable(CANNOT_RENAME),
-        NodeId "node-id" => set_by_cluster(PORT).windows_name("Id").default_is(Derived("its position in the file"))
+        NodeName "name" => set_by_cmdlet(Text(Node)).read_from_export(L::Nodes).not_settable(CANNOT_RENAME_HELP),
+        NodeId "node-id" => set_by_cluster(PORT_NUMBER_TYPE).windows_name("Id").with_default(DerivedFromOtherKeys("its position in the file"))
             .not_settable("a NodeID cannot change during a simulation"),
-        NodeState "state" => set_by_cmdlet(NamedEnum(&[&["Up"], &["Paused"], &["Down"]])).kept_as_written(&["Up", "Paused", "Down"]).windows_name("State").default_is(default_keyword("Up"))
-            .not_settable(ONLY_INITIAL_STATE),
-        NodeWeight "node-weight" => common_property("NodeWeight", Flag).default(1),
-        Subnet "subnet" => set_manually(Text(M::Host)).read_by(L::Interfaces),
-        NodeSite "site" => set_manually(Text(M::Site)).effect(AtOnce).since(Ws2016).read_by(L::FaultDomains),
-        DcomAccess "dcom-access" => set_manually(Set(Account)).windows_alias("DcomAccess").effect(AtOnce).read_by(L::Ssis),
-        Registry "registry" => set_by_cmdlet(Text(M::RegistryFile)).read_by(L::Ssis).not_settable("use `registry-edit`"),
-        Services "service" => set_by_cmdlet(Table(T::Service)).read_by(L::Services)
+        NodeState "state" => set_by_cmdlet(NamedEnum(&[&["Up"], &["Paused"], &["Down"]])).with_unnormalized_keywords(&["Up", "Paused", "Down"]).windows_name("State").with_default(default_keyword("Up"))
+            .not_settable(ONLY_INITIAL_STATE_HELP),
+        NodeWeight "node-weight" => common_property("NodeWeight", Flag).default_to_number(1),
+        Subnet "subnet" => set_manually(Text(M::Host)).read_from_export(L::NetworkInterfaces),
+        NodeSite "site" => set_manually(Text(M::Site)).takes_effect(AppliesImmediately).since_release(Ws2016).read_from_export(L::FaultDomains),
+        DcomAccess "dcom-access" => set_manually(UnorderedList(Account)).windows_alias("DcomAccess").takes_effect(AppliesImmediately).read_from_export(L::SsisSettings),
+        Registry "registry" => set_by_cmdlet(Text(M::RegistryFile)).read_from_export(L::SsisSettings).not_settable("use `registry-edit`"),
+        Services "service" => set_by_cmdlet(Table(T::Service)).read_from_export(L::Services)
             .not_settable("services cannot be installed or removed during a simulation"),
-        NodeFiles "file" => set_by_cmdlet(Table(T::File)).read_by(L::Ssis).not_settable("use `file-edit`"),
-        NodeFolders "folder" => set_by_cmdlet(Table(T::Folder)).read_by(L::Ssis).not_settable(CANNOT_CHANGE_FOLDERS),
-        NodeCapacity "capacity" => annotation(Table(T::Units)),
-        OpenKeys "open-keys" => annotation(Set(M::RegistryKey)),
+        NodeFiles "file" => set_by_cmdlet(Table(T::File)).read_from_export(L::SsisSettings).not_settable("use `file-edit`"),
+        NodeFolders "folder" => set_by_cmdlet(Table(T::Folder)).read_from_export(L::SsisSettings).not_settable(CANNOT_CHANGE_FOLDERS_HELP),
+        NodeCapacity "capacity" => non_windows_key(Table(T::Units)),
+        OpenKeys "open-keys" => non_windows_key(UnorderedList(M::RegistryKey)),
     }
 
     Role ["group"] in L::Roles {
-        RoleName "name" => set_by_cmdlet(Text(Role)).read_by(L::Roles).not_settable(CANNOT_RENAME),
-        RealName "real-name" => set_by_cluster(KEYWORD_TEXT).read_by(L::Roles).not_settable(CANNOT_RENAME),
-        OwnerNode "owner-node" => set_by_cmdlet(Text(Node)).windows_name("OwnerNode").default_is(Derived("the first node that is up"))
+        RoleName "name" => set_by_cmdlet(Text(Role)).read_from_export(L::Roles).not_settable(CANNOT_RENAME_HELP),
+        RealName "real-name" => set_by_cluster(KEYWORD_STRING_TYPE).read_from_export(L::Roles).not_settable(CANNOT_RENAME_HELP),
+        OwnerNode "owner-node" => set_by_cmdlet(Text(Node)).windows_name("OwnerNode").with_default(DerivedFromOtherKeys("the first node that is up"))
             .not_settable("it sets only the initial owner; use `move`"),
-        PreferredOwners "preferred-owners" => set_by_cmdlet(Sequence(Node)).windows_name("OwnerNodes").windows_alias("PreferredOwners")
-            .read_by(L::PreferredOwners).default_is(Empty),
+        PreferredOwners "preferred-owners" => set_by_cmdlet(OrderedList(Node)).windows_name("OwnerNodes").windows_alias("PreferredOwners")
+            .read_from_export(L::PreferredOwners).with_default(Empty),
         RolePersistentState "persistent-state" => set_by_cluster(Flag).windows_name("PersistentState")
-            .default_is(Derived("whether one of its resources is online")),
-        DefaultOwner "default-owner" => set_by_cluster(NodeId).windows_name("DefaultOwner").not_set_means("none").omitted_default(NOT_SET).since(Ws2012),
-        FailoverThreshold "failover-threshold" => common_property("FailoverThreshold", ANY_COUNT).not_set_means("nodes - 1").omitted_default(NOT_SET),
-        FailoverPeriod "failover-period" => common_property("FailoverPeriod", Time(Hours, 0, 1193)).default(6),
-        Priority "priority" => common_property("Priority", NumericEnum(PRIORITY_CODES)).kept_as_written(&["NoAutoStart", "Low", "Medium", "High"]).default(2000).since(Ws2012),
-        ColdStartSetting "cold-start-setting" => common_property("ColdStartSetting", NumericEnum(COLD_START_CODES)).kept_as_written(&["Always", "DoNotStart", "Allowed"]).omitted_default(0).since(Ws2016),
-        FailbackWindowStart "failback-window-start" => common_property("FailbackWindowStart", HourOfDay).not_set_means("no window").omitted_default(NOT_SET),
-        FailbackWindowEnd "failback-window-end" => common_property("FailbackWindowEnd", HourOfDay).not_set_means("no window").omitted_default(NOT_SET),
-        AutoFailbackType "auto-failback-type" => common_property("AutoFailbackType", NumericEnum(FAILBACK_CODES)).default(0),
-        ResiliencyPeriod "resiliency-period" => common_property("ResiliencyPeriod", ANY_SECONDS).not_set_means("the cluster's").omitted_default(NOT_SET).since(Ws2016),
-        AntiAffinityClassNames "anti-affinity-class-names" => common_property("AntiAffinityClassNames", Set(M::ObjectName)).default_is(Empty).represents_listing(),
-        RolePreferredSite "preferred-site" => common_property("PreferredSite", Text(M::Site)).default_is(Empty).since(Ws2016),
-        GroupStartDelay "group-start-delay" => set_manually(Time(Milliseconds, 0, 1_800_000)).windows_name("GroupStartDelay").not_served(NOT_IN_POWERSHELL_MODULE).effect(AtOnce)
-            .omitted_default(0).since(Ws2012R2),
+            .with_default(DerivedFromOtherKeys("whether one of its resources is online")),
+        DefaultOwner "default-owner" => set_by_cluster(NodeId).windows_name("DefaultOwner").sentinel_means("none").default_omitted_on_import(NOT_SET_SENTINEL).since_release(Ws2012),
+        FailoverThreshold "failover-threshold" => common_property("FailoverThreshold", UNBOUNDED_COUNT_TYPE).sentinel_means("nodes - 1").default_omitted_on_import(NOT_SET_SENTINEL),
+        FailoverPeriod "failover-period" => common_property("FailoverPeriod", Time(Hours, 0, 1193)).default_to_number(6),
+        Priority "priority" => common_property("Priority", NumericEnum(PRIORITY_CODES)).with_unnormalized_keywords(&["NoAutoStart", "Low", "Medium", "High"]).default_to_number(2000).since_release(Ws2012),
+        ColdStartSetting "cold-start-setting" => common_property("ColdStartSetting", NumericEnum(COLD_START_CODES)).with_unnormalized_keywords(&["Always", "DoNotStart", "Allowed"]).default_omitted_on_import(0).since_release(Ws2016),
+        FailbackWindowStart "failback-window-start" => common_property("FailbackWindowStart", HourOfDay).sentinel_means("no window").default_omitted_on_import(NOT_SET_SENTINEL),
+        FailbackWindowEnd "failback-window-end" => common_property("FailbackWindowEnd", HourOfDay).sentinel_means("no window").default_omitted_on_import(NOT_SET_SENTINEL),
+        AutoFailbackType "auto-failback-type" => common_property("AutoFailbackType", NumericEnum(FAILBACK_CODES)).default_to_number(0),
+        ResiliencyPeriod "resiliency-period" => common_property("ResiliencyPeriod", UNBOUNDED_SECONDS_TYPE).sentinel_means("the cluster's").default_omitted_on_import(NOT_SET_SENTINEL).since_release(Ws2016),
+        AntiAffinityClassNames "anti-affinity-class-names" => common_property("AntiAffinityClassNames", UnorderedList(M::OtherObjectName)).with_default(Empty).stands_for_whole_export(),
+        RolePreferredSite "preferred-site" => common_property("PreferredSite", Text(M::Site)).with_default(Empty).since_release(Ws2016),
+        GroupStartDelay "group-start-delay" => set_manually(Time(Milliseconds, 0, 1_800_000)).windows_name("GroupStartDelay").omitted_from_powershell(NOT_IN_POWERSHELL_MODULE).takes_effect(AppliesImmediately)
+            .default_omitted_on_import(0).since_release(Ws2012R2),
     }
 
     Resource ["resource"] in L::Resources {
-        ResourceName "name" => set_by_cmdlet(Text(M::Resource)).read_by(L::Resources).not_settable(CANNOT_RENAME),
+        ResourceName "name" => set_by_cmdlet(Text(M::Resource)).read_from_export(L::Resources).not_settable(CANNOT_RENAME_HELP),
         Type "type" => set_by_cmdlet(Text(M::ResourceType)).windows_name("ResourceType").windows_alias("Type")
             .not_settable("the type of a resource cannot change"),
         OwnerGroup "group" => set_by_cmdlet(Text(Role)).windows_name("OwnerGroup").not_settable("a resource cannot change its role during a simulation"),
         ResourceState "state" => set_by_cmdlet(NamedEnum(&[&["Online", "Running"], &["Offline", "Stopped"], &["Failed"]])).windows_name("State")
-            .default_is(default_keyword("Online")).not_settable(ONLY_INITIAL_STATE),
-        PossibleOwners "possible-owners" => set_by_cmdlet(Set(Node)).windows_name("OwnerNodes").windows_alias("PossibleOwners")
-            .read_by(L::PossibleOwners).default_is(Derived("every node")),
-        DependsOn "depends-on" => set_by_cmdlet(Dependencies).windows_name("DependencyExpression").read_by(L::Dependencies).default_is(Empty),
-        ResourcePersistentState "persistent-state" => set_by_cluster(Flag).windows_name("PersistentState").omitted_value(NOT_SET)
-            .default_is(Derived("0 if it is offline, else 1")),
-        RestartAction "restart-action" => common_property("RestartAction", NumericEnum(RESTART_ACTION_CODES)).represents_listing()
-            .default_is(FromResource("2; assumed for SQL Server Agent", |it| it.restart_action as u64)),
-        RestartThreshold "restart-threshold" => common_property("RestartThreshold", ANY_COUNT).default(1),
-        RestartPeriod "restart-period" => common_property("RestartPeriod", ANY_MS)
-            .default_is(FromResource("900000; 600000 from 2025 on", |it| it.restart_period.0)),
-        RestartDelay "restart-delay" => common_property("RestartDelay", ANY_MS).default(500),
-        RetryPeriodOnFailure "retry-period-on-failure" => common_property("RetryPeriodOnFailure", ANY_MS).not_set_means("never").default(3_600_000),
-        PendingTimeout "pending-timeout" => common_property("PendingTimeout", Time(Milliseconds, 10, MAX)).default(180_000),
-        DeadlockTimeout "deadlock-timeout" => common_property("DeadlockTimeout", Time(Milliseconds, 1000, MAX))
-            .default_is(FromResource("its type's", |it| it.deadlock_timeout.0)),
-        EmbeddedFailureAction "embedded-failure-action" => common_property("EmbeddedFailureAction", Number(0, 2)).default(2),
-        LooksAlivePollInterval "looks-alive-poll-interval" => common_property("LooksAlivePollInterval", Time(Milliseconds, 10, MAX))
-            .not_set_means("its type's").omitted_default(NOT_SET),
-        IsAlivePollInterval "is-alive-poll-interval" => common_property("IsAlivePollInterval", Time(Milliseconds, 10, MAX))
-            .not_set_means("its type's").omitted_default(NOT_SET),
-        SeparateMonitor "separate-monitor" => common_property("SeparateMonitor", Flag).omitted_default(0).effect(NextStart),
-        ServiceName "service-name" => private_property(&[GenericService], "ServiceName", Text(M::Service)).default_is(Required).represents_listing()
+            .with_default(default_keyword("Online")).not_settable(ONLY_INITIAL_STATE_HELP),
+        PossibleOwners "possible-owners" => set_by_cmdlet(UnorderedList(Node)).windows_name("OwnerNodes").windows_alias("PossibleOwners")
+            .read_from_export(L::PossibleOwners).with_default(DerivedFromOtherKeys("every node")),
+        DependsOn "depends-on" => set_by_cmdlet(Dependencies).windows_name("DependencyExpression").read_from_export(L::Dependencies).with_default(Empty),
+        ResourcePersistentState "persistent-state" => set_by_cluster(Flag).windows_name("PersistentState").omit_on_import(NOT_SET_SENTINEL)
+            .with_default(DerivedFromOtherKeys("0 if it is offline, else 1")),
+        RestartAction "restart-action" => common_property("RestartAction", NumericEnum(RESTART_ACTION_CODES)).stands_for_whole_export()
+            .with_default(FromResourceModel("2; assumed for SQL Server Agent", |it| it.restart_action as u64)),
+        RestartThreshold "restart-threshold" => common_property("RestartThreshold", UNBOUNDED_COUNT_TYPE).default_to_number(1),
+        RestartPeriod "restart-period" => common_property("RestartPeriod", UNBOUNDED_MILLISECONDS_TYPE)
+            .with_default(FromResourceModel("900000; 600000 from 2025 on", |it| it.restart_period.0)),
+        RestartDelay "restart-delay" => common_property("RestartDelay", UNBOUNDED_MILLISECONDS_TYPE).default_to_number(500),
+        RetryPeriodOnFailure "retry-period-on-failure" => common_property("RetryPeriodOnFailure", UNBOUNDED_MILLISECONDS_TYPE).sentinel_means("never").default_to_number(3_600_000),
+        PendingTimeout "pending-timeout" => common_property("PendingTimeout", Time(Milliseconds, 10, MAX_DWORD)).default_to_number(180_000),
+        DeadlockTimeout "deadlock-timeout" => common_property("DeadlockTimeout", Time(Milliseconds, 1000, MAX_DWORD))
+            .with_default(FromResourceModel("its type's", |it| it.deadlock_timeout.0)),
+        EmbeddedFailureAction "embedded-failure-action" => common_property("EmbeddedFailureAction", Number(0, 2)).default_to_number(2),
+        LooksAlivePollInterval "looks-alive-poll-interval" => common_property("LooksAlivePollInterval", Time(Milliseconds, 10, MAX_DWORD))
+            .sentinel_means("its type's").default_omitted_on_import(NOT_SET_SENTINEL),
+        IsAlivePollInterval "is-alive-poll-interval" => common_property("IsAlivePollInterval", Time(Milliseconds, 10, MAX_DWORD))
+            .sentinel_means("its type's").default_omitted_on_import(NOT_SET_SENTINEL),
+        SeparateMonitor "separate-monitor" => common_property("SeparateMonitor", Flag).default_omitted_on_import(0).takes_effect(AppliesAtNextStart),
+        ServiceName "service-name" => private_property(&[GenericService], "ServiceName", Text(M::Service)).with_default(Required).stands_for_whole_export()
             .not_settable("the service of a resource cannot change during a simulation"),
-        StartupParameters "startup-parameters" => private_property(&[GenericService], "StartupParameters", Text(M::Secret)).not_collected(MAY_HOLD_PASSWORD),
-        UseNetworkName "use-network-name" => private_property(&[GenericService, GenericApplication], "UseNetworkName", Flag).default(0),
-        CommandLine "command-line" => private_property(&[GenericApplication], "CommandLine", Text(M::Secret)).default_is(Required).not_collected(MAY_HOLD_PASSWORD),
-        Network "network" => private_property(&[IpAddress], "Network", Text(M::Network)).default_is(Derived("the only network for clients")).represents_listing(),
-        Address "address" => private_property(&[IpAddress], "Address", Text(M::IpAddress)).default_is(Required),
-        SubnetMask "subnet-mask" => private_property(&[IpAddress], "SubnetMask", Text(M::SubnetMask)).default_is(Derived("that of its network")),
-        ProbePort "probe-port" => private_property(&[IpAddress], "ProbePort", PORT).omitted_default(0),
-        DnsName "dns-name" => private_property(&[NetworkName, DistributedNetworkName], "DnsName", Text(M::NetworkName)).default_is(Required)
-            .represents_listing().not_settable(CANNOT_RENAME),
-        HostRecordTtl "host-record-ttl" => private_property(&[NetworkName], "HostRecordTTL", ANY_COUNT).default(1200),
-        RegisterAllProvidersIp "register-all-providers-ip" => private_property(&[NetworkName], "RegisterAllProvidersIP", Flag).default(0),
-        HealthCheckTimeout "health-check-timeout" => private_property(SQL_HEALTH_TYPES, "HealthCheckTimeout", Time(Milliseconds, 15_000, MAX)).effect(AtOnce)
-            .default_is(FromResource("30000; 60000 up to SQL Server 2014", |it| it.sql_health().map_or(30_000, |sql| sql.health_check_timeout.0))),
-        FailureConditionLevel "failure-condition-level" => private_property(SQL_HEALTH_TYPES, "FailureConditionLevel", Number(0, 5)).default(3).effect(AtOnce),
-        LeaseTimeout "lease-timeout" => private_property(AVAILABILITY_GROUP_TYPES, "LeaseTimeout", ANY_MS).default(20_000).represents_listing(),
-        SharePath "share-path" => set_by_cmdlet(Text(Path)).for_types(&[FileShareWitness]).windows_name("SharePath").read_by(L::Parameters),
-        MaintenanceMode "maintenance-mode" => set_manually(Number(0, 3)).windows_name("MaintenanceMode").effect(AtOnce).omitted_default(0),
-        Locked "locked" => set_manually(Flag).effect(AtOnce).default(0),
-        VirtualServerName "virtual-server-name" => set_manually(Text(M::NetworkName)).for_types(SQL_SERVER_TYPES).windows_name("VirtualServerName").read_by(L::Parameters)
-            .effect(NextStart).default_is(Derived("that of the network name it depends on")).not_settable(CANNOT_RENAME),
-        InstanceName "instance-name" => set_manually(Text(M::Instance)).for_types(SQL_SERVER_TYPES).windows_name("InstanceName").read_by(L::Parameters)
-            .default_is(default_keyword("MSSQLSERVER")).represents_listing().not_settable(CANNOT_RENAME),
+        StartupParameters "startup-parameters" => private_property(&[GenericService], "StartupParameters", Text(M::SecretCommandLine)).skipped_by_export_script(MAY_HOLD_PASSWORD_REASON),
+        UseNetworkName "use-network-name" => private_property(&[GenericService, GenericApplication], "UseNetworkName", Flag).default_to_number(0),
+        CommandLine "command-line" => private_property(&[GenericApplication], "CommandLine", Text(M::SecretCommandLine)).with_default(Required).skipped_by_export_script(MAY_HOLD_PASSWORD_REASON),
+        Network "network" => private_property(&[IpAddress], "Network", Text(M::Network)).with_default(DerivedFromOtherKeys("the only network for clients")).stands_for_whole_export(),
+        Address "address" => private_property(&[IpAddress], "Address", Text(M::IpAddress)).with_default(Required),
+        SubnetMask "subnet-mask" => private_property(&[IpAddress], "SubnetMask", Text(M::SubnetMask)).with_default(DerivedFromOtherKeys("that of its network")),
+        ProbePort "probe-port" => private_property(&[IpAddress], "ProbePort", PORT_NUMBER_TYPE).default_omitted_on_import(0),
+        DnsName "dns-name" => private_property(&[NetworkName, DistributedNetworkName], "DnsName", Text(M::NetworkName)).with_default(Required)
+            .stands_for_whole_export().not_settable(CANNOT_RENAME_HELP),
+        HostRecordTtl "host-record-ttl" => private_property(&[NetworkName], "HostRecordTTL", UNBOUNDED_COUNT_TYPE).default_to_number(1200),
+        RegisterAllProvidersIp "register-all-providers-ip" => private_property(&[NetworkName], "RegisterAllProvidersIP", Flag).default_to_number(0),
+        HealthCheckTimeout "health-check-timeout" => private_property(TYPES_WITH_SQL_DIAGNOSTICS, "HealthCheckTimeout", Time(Milliseconds, 15_000, MAX_DWORD)).takes_effect(AppliesImmediately)
+            .with_default(FromResourceModel("30000; 60000 up to SQL Server 2014", |it| it.sql_health().map_or(30_000, |sql| sql.health_check_timeout.0))),
+        FailureConditionLevel "failure-condition-level" => private_property(TYPES_WITH_SQL_DIAGNOSTICS, "FailureConditionLevel", Number(0, 5)).default_to_number(3).takes_effect(AppliesImmediately),
+        LeaseTimeout "lease-timeout" => private_property(AVAILABILITY_GROUP_TYPES, "LeaseTimeout", UNBOUNDED_MILLISECONDS_TYPE).default_to_number(20_000).stands_for_whole_export(),
+        SharePath "share-path" => set_by_cmdlet(Text(Path)).for_resource_types(&[FileShareWitness]).windows_name("SharePath").read_from_export(L::ResourceParameters),
+        MaintenanceMode "maintenance-mode" => set_manually(Number(0, 3)).windows_name("MaintenanceMode").takes_effect(AppliesImmediately).default_omitted_on_import(0),
+        Locked "locked" => set_manually(Flag).takes_effect(AppliesImmediately).default_to_number(0),
+        VirtualServerName "virtual-server-name" => set_manually(Text(M::NetworkName)).for_resource_types(SQL_SERVER_TYPES).windows_name("VirtualServerName").read_from_export(L::ResourceParameters)
+            .takes_effect(AppliesAtNextStart).with_default(DerivedFromOtherKeys("that of the network name it depends on")).not_settable(CANNOT_RENAME_HELP),
+        InstanceName "instance-name" => set_manually(Text(M::SqlInstance)).for_resource_types(SQL_SERVER_TYPES).windows_name("InstanceName").read_from_export(L::ResourceParameters)
+            .with_default(default_keyword("MSSQLSERVER")).stands_for_whole_export().not_settable(CANNOT_RENAME_HELP),
         // SQL Server's tools stop a clustered instance for a new account or password, on whichever node they
         // run, and do not start it again (github.com/dataplat/dbatools/issues/7885).
-        SqlServiceAccount "service-account" => set_manually(Text(Account)).for_types(SQL_SERVER_TYPES).read_by(L::Services).effect(StopsResource)
-            .default_is(Derived("that of its service on a node")),
-        TcpPort "tcp-port" => set_manually(PORT).for_types(SQL_SERVER_TYPES).effect(NextStart).default_is(Derived("1433 for the default instance")),
-        TotalSize "total-size" => set_manually(ANY_COUNT).for_types(DISK_TYPES).windows_name("TotalSize").read_by(L::Volumes),
-        FileSystem "file-system" => set_manually(KEYWORD_TEXT).for_types(DISK_TYPES).windows_name("FileSystem").read_by(L::Volumes),
-        Volumes "volumes" => set_manually(Set(M::Volume)).for_types(DISK_TYPES).read_by(L::Volumes).not_settable("the volumes of a disk cannot change during a simulation"),
-        DbFailover "db-failover" => set_manually(Flag).read_by(L::Replicas).for_types(AVAILABILITY_GROUP_TYPES).effect(AtOnce).default(0),
-        RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => set_manually(Number(0, 8)).read_by(L::Replicas).for_types(AVAILABILITY_GROUP_TYPES).default(0),
-        Databases "databases" => set_manually(Set(M::ObjectName)).read_by(L::Replicas).for_types(AVAILABILITY_GROUP_TYPES),
-        DiskFiles "file" => set_by_cmdlet(Table(T::File)).for_types(DISK_TYPES).read_by(L::Ssis).not_settable("use `file-edit`"),
-        DiskFolders "folder" => set_by_cmdlet(Table(T::Folder)).for_types(DISK_TYPES).read_by(L::Ssis).not_settable(CANNOT_CHANGE_FOLDERS),
-        Load "load" => annotation(Table(T::Units)),
-        OnlineTime "online-time" => annotation(TimeDistribution(Milliseconds)).default_is(Derived("its type's")),
-        OfflineTime "offline-time" => annotation(TimeDistribution(Milliseconds)).default_is(Derived("its type's")),
-        ReportsProgressEvery "reports-progress-every" => annotation(Time(Milliseconds, 1, MAX)),
-        AsynchronousFailureDetection "asynchronous-failure-detection" => annotation(Flag)
-            .default_is(Derived("1 for Generic Application and IP Address, else 0")),
-        VetoesMoves "vetoes-moves" => annotation(Flag).default(0),
-        MsdbPackages "packages" => annotation(Set(M::Package)).for_types(SQL_SERVER_TYPES).not_settable("use `client-save`"),
-        SqlSystemState "system-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).for_types(SQL_SERVER_TYPES).default_is(default_keyword("clean")),
-        SqlResourceState "resource-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).for_types(SQL_SERVER_TYPES).default_is(default_keyword("clean")),
-        SqlQueryProcessingState "query-processing-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).for_types(SQL_SERVER_TYPES).default_is(default_keyword("clean")),
-        SqlIoSubsystemState "io-subsystem-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).for_types(SQL_SERVER_TYPES).default_is(default_keyword("clean")),
-        SqlEventsState "events-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).for_types(SQL_SERVER_TYPES).default_is(default_keyword("clean")),
+        SqlServiceAccount "service-account" => set_manually(Text(Account)).for_resource_types(SQL_SERVER_TYPES).read_from_export(L::Services).takes_effect(StopsResource)
+            .with_default(DerivedFromOtherKeys("that of its service on a node")),
+        TcpPort "tcp-port" => set_manually(PORT_NUMBER_TYPE).for_resource_types(SQL_SERVER_TYPES).takes_effect(AppliesAtNextStart).with_default(DerivedFromOtherKeys("1433 for the default instance")),
+        TotalSize "total-size" => set_manually(UNBOUNDED_COUNT_TYPE).for_resource_types(DISK_TYPES).windows_name("TotalSize").read_from_export(L::Volumes),
+        FileSystem "file-system" => set_manually(KEYWORD_STRING_TYPE).for_resource_types(DISK_TYPES).windows_name("FileSystem").read_from_export(L::Volumes),
+        Volumes "volumes" => set_manually(UnorderedList(M::Volume)).for_resource_types(DISK_TYPES).read_from_export(L::Volumes).not_settable("the volumes of a disk cannot change during a simulation"),
+        DbFailover "db-failover" => set_manually(Flag).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).takes_effect(AppliesImmediately).default_to_number(0),
+        RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => set_manually(Number(0, 8)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).default_to_number(0),
+        Databases "databases" => set_manually(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES),
+        DiskFiles "file" => set_by_cmdlet(Table(T::File)).for_resource_types(DISK_TYPES).read_from_export(L::SsisSettings).not_settable("use `file-edit`"),
+        DiskFolders "folder" => set_by_cmdlet(Table(T::Folder)).for_resource_types(DISK_TYPES).read_from_export(L::SsisSettings).not_settable(CANNOT_CHANGE_FOLDERS_HELP),
+        Load "load" => non_windows_key(Table(T::Units)),
+        OnlineTime "online-time" => non_windows_key(TimeDistribution(Milliseconds)).with_default(DerivedFromOtherKeys("its type's")),
+        OfflineTime "offline-time" => non_windows_key(TimeDistribution(Milliseconds)).with_default(DerivedFromOtherKeys("its type's")),
+        ReportsProgressEvery "reports-progress-every" => non_windows_key(Time(Milliseconds, 1, MAX_DWORD)),
+        AsynchronousFailureDetection "asynchronous-failure-detection" => non_windows_key(Flag)
+            .with_default(DerivedFromOtherKeys("1 for Generic Application and IP Address, else 0")),
+        VetoesMoves "vetoes-moves" => non_windows_key(Flag).default_to_number(0),
+        MsdbPackages "packages" => non_windows_key(UnorderedList(M::Package)).for_resource_types(SQL_SERVER_TYPES).not_settable("use `client-save`"),
+        SqlSystemState "system-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlResourceState "resource-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlQueryProcessingState "query-processing-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlIoSubsystemState "io-subsystem-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlEventsState "events-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
     }
 
     Service ["service"] in L::Services {
-        InstalledService "name" => set_by_cmdlet(Text(M::Service)).read_by(L::Services),
-        StartType "start-type" => set_by_cmdlet(NamedEnum(START_TYPES)).windows_name("StartMode").default_is(default_keyword("Automatic")),
-        ServiceAccount "account" => set_by_cmdlet(Text(Account)).windows_name("StartName").effect(NextStart),
-        RestartServiceAfter "restart-service-after" => annotation(ANY_MS),
+        InstalledService "name" => set_by_cmdlet(Text(M::Service)).read_from_export(L::Services),
+        StartType "start-type" => set_by_cmdlet(NamedEnum(START_TYPES)).windows_name("StartMode").with_default(default_keyword("Automatic")),
+        ServiceAccount "account" => set_by_cmdlet(Text(Account)).windows_name("StartName").takes_effect(AppliesAtNextStart),
+        RestartServiceAfter "restart-service-after" => non_windows_key(UNBOUNDED_MILLISECONDS_TYPE),
     }
 
     File ["file"] {
-        FilePath "path" => table_member(Text(Path)),
-        FileFrom "from" => table_member(Text(M::ConfigurationFile)),
+        FilePath "path" => changed_with_table(Text(Path)),
+        FileFrom "from" => changed_with_table(Text(M::ConfigurationFile)),
     }
 
     Folder ["folder"] {
-        FolderPath "path" => table_member(Text(Path)),
-        FolderPackages "packages" => annotation(Set(M::Package)),
-        Grants "grant" => table_member(Table(T::Grant)),
+        FolderPath "path" => changed_with_table(Text(Path)),
+        FolderPackages "packages" => non_windows_key(UnorderedList(M::Package)),
+        Grants "grant" => changed_with_table(Table(T::Grant)),
     }
 
     Grant ["grant"] {
-        GrantTo "to" => table_member(Text(M::AccountList)),
-        Rights "rights" => table_member(Set(M::FolderRight)),
+        GrantTo "to" => changed_with_table(Text(M::AccountList)),
+        Rights "rights" => changed_with_table(UnorderedList(M::FolderRight)),
     }
 
     Checkpoint ["checkpoint"] {
-        CheckpointResource "resource" => table_member(Text(M::Resource)),
-        CheckpointKey "key" => table_member(Text(M::RegistryKey)),
-        CheckpointCopy "copy" => set_by_cluster(Text(M::RegistryFile)).default_is(Derived("the values on the owner node")),
+        CheckpointResource "resource" => changed_with_table(Text(M::Resource)),
+        CheckpointKey "key" => changed_with_table(Text(M::RegistryKey)),
+        CheckpointCopy "copy" => set_by_cluster(Text(M::RegistryFile)).with_default(DerivedFromOtherKeys("the values on the owner node")),
     }
 
     ResourceType ["resource-type"] in L::ResourceTypes {
-        TypeName "name" => table_member(Text(M::ResourceType)),
-        TypeLooksAlivePollInterval "looks-alive-poll-interval" => table_member(Time(Milliseconds, 1, MAX)).windows_name("LooksAlivePollInterval")
-            .not_set_means("never").omitted_default(5000),
-        TypeIsAlivePollInterval "is-alive-poll-interval" => table_member(Time(Milliseconds, 1, MAX)).windows_name("IsAlivePollInterval")
-            .not_set_means("never").omitted_default(60_000),
-        TypeDeadlockTimeout "deadlock-timeout" => table_member(Time(Milliseconds, 30_000, MAX)).windows_name("DeadlockTimeout").omitted_default(300_000),
+        TypeName "name" => changed_with_table(Text(M::ResourceType)),
+        TypeLooksAlivePollInterval "looks-alive-poll-interval" => changed_with_table(Time(Milliseconds, 1, MAX_DWORD)).windows_name("LooksAlivePollInterval")
+            .sentinel_means("never").default_omitted_on_import(5000),
+        TypeIsAlivePollInterval "is-alive-poll-interval" => changed_with_table(Time(Milliseconds, 1, MAX_DWORD)).windows_name("IsAlivePollInterval")
+            .sentinel_means("never").default_omitted_on_import(60_000),
+        TypeDeadlockTimeout "deadlock-timeout" => changed_with_table(Time(Milliseconds, 30_000, MAX_DWORD)).windows_name("DeadlockTimeout").default_omitted_on_import(300_000),
     }
 
     GroupSet ["group-set"] in L::GroupSets {
-        GroupSetName "name" => table_member(Text(M::ObjectName)),
-        GroupSetRoles "groups" => table_member(Set(Role)).windows_name("GroupNames").not_served(NO_GROUP_SET_CMDLETS),
-        GroupSetProviders "depends-on" => table_member(Set(M::ObjectName)).windows_name("ProviderNames").not_served(NO_GROUP_SET_CMDLETS),
-        StartupSetting "startup-setting" => table_member(NamedEnum(&[&["Delay", "1"], &["Online", "2"]])).kept_as_written(&["Delay", "Online"]).windows_name("StartupDelayTrigger").not_served(NO_GROUP_SET_CMDLETS).default_is(default_keyword("Delay")),
-        StartupCount "startup-count" => table_member(ANY_COUNT).windows_name("StartupCount").not_served(NO_GROUP_SET_CMDLETS).not_set_means("all").omitted_default(NOT_SET),
-        StartupDelay "startup-delay" => table_member(ANY_SECONDS).windows_name("StartupDelay").not_served(NO_GROUP_SET_CMDLETS).default(20).omitted_value(NOT_SET),
+        GroupSetName "name" => changed_with_table(Text(M::OtherObjectName)),
+        GroupSetRoles "groups" => changed_with_table(UnorderedList(Role)).windows_name("GroupNames").omitted_from_powershell(NO_GROUP_SET_CMDLETS),
+        GroupSetProviders "depends-on" => changed_with_table(UnorderedList(M::OtherObjectName)).windows_name("ProviderNames").omitted_from_powershell(NO_GROUP_SET_CMDLETS),
+        StartupSetting "startup-setting" => changed_with_table(NamedEnum(&[&["Delay", "1"], &["Online", "2"]])).with_unnormalized_keywords(&["Delay", "Online"]).windows_name("StartupDelayTrigger").omitted_from_powershell(NO_GROUP_SET_CMDLETS).with_default(default_keyword("Delay")),
+        StartupCount "startup-count" => changed_with_table(UNBOUNDED_COUNT_TYPE).windows_name("StartupCount").omitted_from_powershell(NO_GROUP_SET_CMDLETS).sentinel_means("all").default_omitted_on_import(NOT_SET_SENTINEL),
+        StartupDelay "startup-delay" => changed_with_table(UNBOUNDED_SECONDS_TYPE).windows_name("StartupDelay").omitted_from_powershell(NO_GROUP_SET_CMDLETS).default_to_number(20).omit_on_import(NOT_SET_SENTINEL),
     }
 
     AffinityRule ["affinity-rule"] in L::AffinityRules {
-        AffinityRuleName "name" => table_member(Text(M::ObjectName)),
-        AffinityRuleType "type" => table_member(NamedEnum(&[&["SameFaultDomain", "1"], &["SameNode", "2"], &["DifferentFaultDomain", "3"], &["DifferentNode", "4"]]))
-            .windows_name("RuleType").not_served(NO_GROUP_SET_CMDLETS),
-        AffinityRuleRoles "groups" => table_member(Set(Role)).windows_name("Groups").not_served(NO_GROUP_SET_CMDLETS),
-        AffinityRuleEnabled "enabled" => table_member(Flag).windows_name("Enabled").not_served(NO_GROUP_SET_CMDLETS).default(1),
+        AffinityRuleName "name" => changed_with_table(Text(M::OtherObjectName)),
+        AffinityRuleType "type" => changed_with_table(NamedEnum(&[&["SameFaultDomain", "1"], &["SameNode", "2"], &["DifferentFaultDomain", "3"], &["DifferentNode", "4"]]))
+            .windows_name("RuleType").omitted_from_powershell(NO_GROUP_SET_CMDLETS),
+        AffinityRuleRoles "groups" => changed_with_table(UnorderedList(Role)).windows_name("Groups").omitted_from_powershell(NO_GROUP_SET_CMDLETS),
+        AffinityRuleEnabled "enabled" => changed_with_table(Flag).windows_name("Enabled").omitted_from_powershell(NO_GROUP_SET_CMDLETS).default_to_number(1),
     }
 
     Replica ["replica"] {
-        ReplicaGroup "availability-group" => table_member(Text(M::Resource)).read_by(L::Replicas),
-        ReplicaServerName "replica-server-name" => table_member(Text(M::Endpoint)).read_by(L::Replicas),
-        AvailabilityMode "availability-mode" => table_member(NamedEnum(&[&["SYNCHRONOUS_COMMIT"], &["ASYNCHRONOUS_COMMIT"]])).read_by(L::Replicas),
-        FailoverMode "failover-mode" => table_member(NamedEnum(&[&["AUTOMATIC"], &["MANUAL"]])).read_by(L::Replicas),
-        SessionTimeout "session-timeout" => table_member(Time(Seconds, 5, MAX_INT)).read_by(L::Replicas).default(10),
-        SynchronizationState "synchronization-state" => set_by_cluster(NamedEnum(&[&["SYNCHRONIZED"], &["SYNCHRONIZING"], &["NOT SYNCHRONIZING"]])).read_by(L::Replicas)
-            .default_is(Derived("that of its availability mode")),
-        CatchUpTime "catch-up-time" => annotation(Time(Seconds, 0, MAX_INT)).default(0),
-        EstimatedDataLoss "estimated-data-loss" => set_by_cluster(Time(Seconds, 0, MAX_INT)).read_by(L::Replicas),
-        ReplicaAccount "account" => table_member(Text(Account)).default_is(Derived("that of its instance")),
-        GrantedToSystem "granted-to-system" => table_member(Set(M::Other)).default_is(Derived("all that it needs")),
+        ReplicaGroup "availability-group" => changed_with_table(Text(M::Resource)).read_from_export(L::Replicas),
+        ReplicaServerName "replica-server-name" => changed_with_table(Text(M::HostEndpoint)).read_from_export(L::Replicas),
+        AvailabilityMode "availability-mode" => changed_with_table(NamedEnum(&[&["SYNCHRONOUS_COMMIT"], &["ASYNCHRONOUS_COMMIT"]])).read_from_export(L::Replicas),
+        FailoverMode "failover-mode" => changed_with_table(NamedEnum(&[&["AUTOMATIC"], &["MANUAL"]])).read_from_export(L::Replicas),
+        SessionTimeout "session-timeout" => changed_with_table(Time(Seconds, 5, MAX_SQL_INT)).read_from_export(L::Replicas).default_to_number(10),
+        SynchronizationState "synchronization-state" => set_by_cluster(NamedEnum(&[&["SYNCHRONIZED"], &["SYNCHRONIZING"], &["NOT SYNCHRONIZING"]])).read_from_export(L::Replicas)
+            .with_default(DerivedFromOtherKeys("that of its availability mode")),
+        CatchUpTime "catch-up-time" => non_windows_key(Time(Seconds, 0, MAX_SQL_INT)).default_to_number(0),
+        EstimatedDataLoss "estimated-data-loss" => set_by_cluster(Time(Seconds, 0, MAX_SQL_INT)).read_from_export(L::Replicas),
+        ReplicaAccount "account" => changed_with_table(Text(Account)).with_default(DerivedFromOtherKeys("that of its instance")),
+        GrantedToSystem "granted-to-system" => changed_with_table(UnorderedList(M::Other)).with_default(DerivedFromOtherKeys("all that it needs")),
     }
 
     Share ["share"] {
-        UncPath "path" => table_member(Text(Path)),
-        ShareSite "site" => table_member(Text(M::Site)),
-        ShareFiles "file" => table_member(Table(T::File)),
-        ShareFolders "folder" => table_member(Table(T::Folder)),
+        UncPath "path" => changed_with_table(Text(Path)),
+        ShareSite "site" => changed_with_table(Text(M::Site)),
+        ShareFiles "file" => changed_with_table(Table(T::File)),
+        ShareFolders "folder" => changed_with_table(Table(T::Folder)),
     }
 
     Directory ["directory"] {
-        Domain "domain" => table_member(Text(M::Domain)),
-        KdcUpdate "kdc-update" => table_member(KEYWORD_TEXT).default_is(Derived("the newest that callboard knows")),
-        DefaultEncTypes "default-domain-supported-enc-types" => table_member(ANY_COUNT),
-        KdcEncTypes "kdc-supported-enc-types" => table_member(ANY_COUNT),
-        Ntlm "ntlm" => table_member(NamedEnum(&[&["allowed"], &["blocked"]])),
-        Accounts "account" => table_member(Table(T::Account)),
+        Domain "domain" => changed_with_table(Text(M::Domain)),
+        KdcUpdate "kdc-update" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("the newest that callboard knows")),
+        DefaultEncTypes "default-domain-supported-enc-types" => changed_with_table(UNBOUNDED_COUNT_TYPE),
+        KdcEncTypes "kdc-supported-enc-types" => changed_with_table(UNBOUNDED_COUNT_TYPE),
+        Ntlm "ntlm" => changed_with_table(NamedEnum(&[&["allowed"], &["blocked"]])),
+        Accounts "account" => changed_with_table(Table(T::Account)),
     }
 
     Account ["account"] in L::Accounts {
-        AccountName "name" => table_member(Text(Account)),
-        AccountKind "kind" => table_member(KEYWORD_TEXT).default_is(Derived("from its name")),
-        UserAccountControl "user-account-control" => table_member(Set(M::AccountFlag)).windows_name("userAccountControl").not_served(NO_DIRECTORY_CMDLETS),
-        ServicePrincipalName "service-principal-name" => table_member(Set(M::Endpoint)).windows_name("servicePrincipalName").not_served(NO_DIRECTORY_CMDLETS),
-        AllowedToDelegateTo "ms-ds-allowed-to-delegate-to" => table_member(Set(M::Endpoint)).windows_name("msDS-AllowedToDelegateTo").not_served(NO_DIRECTORY_CMDLETS),
-        AllowedToAct "ms-ds-allowed-to-act-on-behalf-of-other-identity" => table_member(Set(Account))
-            .windows_name("msDS-AllowedToActOnBehalfOfOtherIdentity").not_served(NO_DIRECTORY_CMDLETS),
-        MemberOf "member-of" => table_member(Set(Account)).windows_name("memberOf").not_served(NO_DIRECTORY_CMDLETS)
-            .not_collected("it matters for users, and the collector reads only the accounts of services and nodes"),
-        EncryptionTypes "ms-ds-supported-encryption-types" => table_member(ANY_COUNT).windows_name("msDS-SupportedEncryptionTypes").not_served(NO_DIRECTORY_CMDLETS)
-            .default_is(Derived("28 for computers and managed service accounts")),
-        HasAesKeys "has-aes-keys" => table_member(Flag).default(1),
-        TokenGroupsReadable "token-groups-readable" => table_member(Flag).default(1),
+        AccountName "name" => changed_with_table(Text(Account)),
+        AccountKind "kind" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("from its name")),
+        UserAccountControl "user-account-control" => changed_with_table(UnorderedList(M::AccountFlag)).windows_name("userAccountControl").omitted_from_powershell(NO_DIRECTORY_CMDLETS),
+        ServicePrincipalName "service-principal-name" => changed_with_table(UnorderedList(M::HostEndpoint)).windows_name("servicePrincipalName").omitted_from_powershell(NO_DIRECTORY_CMDLETS),
+        AllowedToDelegateTo "ms-ds-allowed-to-delegate-to" => changed_with_table(UnorderedList(M::HostEndpoint)).windows_name("msDS-AllowedToDelegateTo").omitted_from_powershell(NO_DIRECTORY_CMDLETS),
+        AllowedToAct "ms-ds-allowed-to-act-on-behalf-of-other-identity" => changed_with_table(UnorderedList(Account))
+            .windows_name("msDS-AllowedToActOnBehalfOfOtherIdentity").omitted_from_powershell(NO_DIRECTORY_CMDLETS),
+        MemberOf "member-of" => changed_with_table(UnorderedList(Account)).windows_name("memberOf").omitted_from_powershell(NO_DIRECTORY_CMDLETS)
+            .skipped_by_export_script("it matters for users, and the collector reads only the accounts of services and nodes"),
+        EncryptionTypes "ms-ds-supported-encryption-types" => changed_with_table(UNBOUNDED_COUNT_TYPE).windows_name("msDS-SupportedEncryptionTypes").omitted_from_powershell(NO_DIRECTORY_CMDLETS)
+            .with_default(DerivedFromOtherKeys("28 for computers and managed service accounts")),
+        HasAesKeys "has-aes-keys" => changed_with_table(Flag).default_to_number(1),
+        TokenGroupsReadable "token-groups-readable" => changed_with_table(Flag).default_to_number(1),
     }
 
     Ssis ["ssis"] {
-        SsisResource "resource" => table_member(Text(M::Resource)),
-        SsisPlacement "placement" => table_member(NamedEnum(&[&["same-group", "same-role"], &["different-group", "different-role"]])),
-        SsisRole "group" => table_member(Text(Role)),
-        Intended "intended" => table_member(Table(T::Intended)),
+        SsisResource "resource" => changed_with_table(Text(M::Resource)),
+        SsisPlacement "placement" => changed_with_table(NamedEnum(&[&["same-group", "same-role"], &["different-group", "different-role"]])),
+        SsisRole "group" => changed_with_table(Text(Role)),
+        Intended "intended" => changed_with_table(Table(T::Intended)),
     }
 
     Intended ["intended"] {
-        ConfigurationFile "configuration-file" => table_member(Text(Path)),
-        ServerName "server-name" => table_member(Text(M::Endpoint)),
-        StorePath "store-path" => table_member(Text(Path)),
+        ConfigurationFile "configuration-file" => changed_with_table(Text(Path)),
+        ServerName "server-name" => changed_with_table(Text(M::HostEndpoint)),
+        StorePath "store-path" => changed_with_table(Text(Path)),
     }
 
     Client ["client"] {
-        ClientName "name" => table_member(Text(M::ObjectName)),
-        Computer "computer" => table_member(Text(M::Host)).default_is(Derived("its name")),
-        User "user" => table_member(Text(Account)),
-        UserGroups "groups" => table_member(Set(Account)),
-        ConnectsTo "connects-to" => table_member(Text(M::Endpoint)).default_is(Derived("the network name in the role of SSIS")),
-        Authentication "authentication" => table_member(KEYWORD_TEXT).default_is(default_keyword("negotiate")),
-        Forwardable "forwardable" => table_member(Flag).default(1),
-        CredentialGuard "credential-guard" => table_member(Flag).default(0),
+        ClientName "name" => changed_with_table(Text(M::OtherObjectName)),
+        Computer "computer" => changed_with_table(Text(M::Host)).with_default(DerivedFromOtherKeys("its name")),
+        User "user" => changed_with_table(Text(Account)),
+        UserGroups "groups" => changed_with_table(UnorderedList(Account)),
+        ConnectsTo "connects-to" => changed_with_table(Text(M::HostEndpoint)).with_default(DerivedFromOtherKeys("the network name in the role of SSIS")),
+        Authentication "authentication" => changed_with_table(KEYWORD_STRING_TYPE).with_default(default_keyword("negotiate")),
+        Forwardable "forwardable" => changed_with_table(Flag).default_to_number(1),
+        CredentialGuard "credential-guard" => changed_with_table(Flag).default_to_number(0),
         ImpersonationLevel "impersonation-level" =>
-            table_member(NamedEnum(&[&["anonymous"], &["identify", "Identification"], &["impersonate", "Impersonation"], &["delegate", "Delegation"]])).kept_as_written(&["anonymous"])
-                .default_is(default_keyword("delegate")),
-        ForwardsTicket "forwards-ticket" => table_member(KEYWORD_TEXT).default_is(default_keyword("if-trusted")),
+            changed_with_table(NamedEnum(&[&["anonymous"], &["identify", "Identification"], &["impersonate", "Impersonation"], &["delegate", "Delegation"]])).with_unnormalized_keywords(&["anonymous"])
+                .with_default(default_keyword("delegate")),
+        ForwardsTicket "forwards-ticket" => changed_with_table(KEYWORD_STRING_TYPE).with_default(default_keyword("if-trusted")),
     }
 
     NodeDefaults ["nodes"] {
-        DefaultCapacity "capacity" => table_member(Table(T::Units)),
+        DefaultCapacity "capacity" => changed_with_table(Table(T::Units)),
     }
 
     Units ["capacity" | "load"] {
-        Cpu "cpu" => table_member(ANY_COUNT),
-        Memory "memory" => table_member(ANY_COUNT),
+        Cpu "cpu" => changed_with_table(UNBOUNDED_COUNT_TYPE),
+        Memory "memory" => changed_with_table(UNBOUNDED_COUNT_TYPE),
     }
 
     Timings ["timings"] {
-        OnlineTimes "online" => table_member(Entries),
-        OfflineTimes "offline" => table_member(Entries),
-        NodeBoot "node-boot" => table_member(TimeDistribution(Milliseconds)).default_is(default_keyword("60s")),
+        OnlineTimes "online" => changed_with_table(UserKeyedTable),
+        OfflineTimes "offline" => changed_with_table(UserKeyedTable),
+        NodeBoot "node-boot" => changed_with_table(TimeDistribution(Milliseconds)).with_default(default_keyword("60s")),
     }
 
     Rates ["rates"] {
-        NodeMttf "mttf" => table_member(TimeDistribution(Hours)),
-        NodeMttr "mttr" => table_member(TimeDistribution(Hours)),
-        Crews "crews" => table_member(Number(1, MAX)),
-        Coverage "coverage" => table_member(Amount),
-        ManualRestart "manual-restart" => table_member(TimeDistribution(Hours)),
-        RestartSuccess "restart-success" => table_member(Amount),
-        Failures "failure" => table_member(Table(T::Failure)),
-        PackageRuns "package-run" => table_member(Table(T::PackageRun)),
+        NodeMttf "mttf" => changed_with_table(TimeDistribution(Hours)),
+        NodeMttr "mttr" => changed_with_table(TimeDistribution(Hours)),
+        Crews "crews" => changed_with_table(Number(1, MAX_DWORD)),
+        Coverage "coverage" => changed_with_table(SizeSpeedOrProbability),
+        ManualRestart "manual-restart" => changed_with_table(TimeDistribution(Hours)),
+        RestartSuccess "restart-success" => changed_with_table(SizeSpeedOrProbability),
+        Failures "failure" => changed_with_table(Table(T::Failure)),
+        PackageRuns "package-run" => changed_with_table(Table(T::PackageRun)),
     }
 
     Failure ["failure"] {
-        FailureName "name" => table_member(Text(M::FreeText)),
-        FailureVerb "do" => table_member(Text(M::Verb)),
-        FailureTarget "target" => table_member(Text(M::ObjectName)),
-        FailureTargets "targets" => table_member(Set(M::ObjectName)),
-        FailureNode "node" => table_member(Text(Node)),
-        FailureSides "between" => table_member(Set(M::ObjectName)),
-        FailureNetwork "on" => table_member(Text(M::Network)),
-        FailureMttf "mttf" => table_member(TimeDistribution(Hours)),
-        FailureMttr "mttr" => table_member(TimeDistribution(Hours)),
-        Repair "repair" => table_member(NamedEnum(&[&["together"], &["each"]])).default_is(default_keyword("together")),
+        FailureName "name" => changed_with_table(Text(M::FreeText)),
+        FailureVerb "do" => changed_with_table(Text(M::ScriptVerb)),
+        FailureTarget "target" => changed_with_table(Text(M::OtherObjectName)),
+        FailureTargets "targets" => changed_with_table(UnorderedList(M::OtherObjectName)),
+        FailureNode "node" => changed_with_table(Text(Node)),
+        FailureSides "between" => changed_with_table(UnorderedList(M::OtherObjectName)),
+        FailureNetwork "on" => changed_with_table(Text(M::Network)),
+        FailureMttf "mttf" => changed_with_table(TimeDistribution(Hours)),
+        FailureMttr "mttr" => changed_with_table(TimeDistribution(Hours)),
+        Repair "repair" => changed_with_table(NamedEnum(&[&["together"], &["each"]])).with_default(default_keyword("together")),
     }
 
     PackageRun ["package-run"] {
-        RunTarget "target" => table_member(Text(M::ObjectName)),
-        RunNode "node" => table_member(Text(Node)),
-        RunPackage "package" => table_member(Text(M::Package)),
-        RunEvery "every" => table_member(TimeDistribution(Hours)),
-        RunLasts "lasts" => table_member(TimeDistribution(Hours)),
+        RunTarget "target" => changed_with_table(Text(M::OtherObjectName)),
+        RunNode "node" => changed_with_table(Text(Node)),
+        RunPackage "package" => changed_with_table(Text(M::Package)),
+        RunEvery "every" => changed_with_table(TimeDistribution(Hours)),
+        RunLasts "lasts" => changed_with_table(TimeDistribution(Hours)),
     }
 
     Transfer ["transfer"] {
-        PackageSize "package-size" => table_member(Amount),
-        LinkSpeed "link-speed" => table_member(Amount),
-        RoundTrips "round-trips" => table_member(Number(0, 1_000_000)),
-        RoundTripTime "round-trip-time" => table_member(Time(Milliseconds, 0, 3_600_000)),
+        PackageSize "package-size" => changed_with_table(SizeSpeedOrProbability),
+        LinkSpeed "link-speed" => changed_with_table(SizeSpeedOrProbability),
+        RoundTrips "round-trips" => changed_with_table(Number(0, 1_000_000)),
+        RoundTripTime "round-trip-time" => changed_with_table(Time(Milliseconds, 0, 3_600_000)),
     }
 
     Acknowledgement ["acknowledge"] {
-        AcknowledgedRule "rule" => table_member(KEYWORD_TEXT),
-        Reason "reason" => table_member(Text(M::FreeText)),
-        Until "until" => table_member(KEYWORD_TEXT),
+        AcknowledgedRule "rule" => changed_with_table(KEYWORD_STRING_TYPE),
+        Reason "reason" => changed_with_table(Text(M::FreeText)),
+        Until "until" => changed_with_table(KEYWORD_STRING_TYPE),
     }
 
     Promise ["promise"] {
-        PromiseClient "client" => table_member(Text(M::ObjectName)),
-        PromiseCan "can" => table_member(KEYWORD_TEXT),
-        PromisePackage "package" => table_member(Text(M::Package)),
-        PromiseResource "resource" => table_member(Text(M::Resource)),
-        PromiseRole "group" => table_member(Text(Role)),
-        PromiseState "is" => table_member(KEYWORD_TEXT),
-        PromiseWithin "within" => table_member(TimeDistribution(Milliseconds)),
-        PromiseAfter "after" => table_member(KEYWORD_TEXT),
+        PromiseClient "client" => changed_with_table(Text(M::OtherObjectName)),
+        PromiseCan "can" => changed_with_table(KEYWORD_STRING_TYPE),
+        PromisePackage "package" => changed_with_table(Text(M::Package)),
+        PromiseResource "resource" => changed_with_table(Text(M::Resource)),
+        PromiseRole "group" => changed_with_table(Text(Role)),
+        PromiseState "is" => changed_with_table(KEYWORD_STRING_TYPE),
+        PromiseWithin "within" => changed_with_table(TimeDistribution(Milliseconds)),
+        PromiseAfter "after" => changed_with_table(KEYWORD_STRING_TYPE),
     }
 
     CalledService ["called-service"] {
-        CalledServiceName "name" => table_member(Text(M::ObjectName)),
-        CalledServiceKind "kind" => table_member(KEYWORD_TEXT),
-        CalledServiceComputer "computer" => table_member(Text(M::Host)),
-        CalledServiceResource "resource" => table_member(Text(M::Resource)),
-        CalledServiceAccount "account" => table_member(Text(Account)).default_is(Derived("the computer's identity, or the account of the resource")),
-        AcceptedAuthentication "authentication" => table_member(KEYWORD_TEXT).default_is(Derived("that of its kind")),
-        CalledServicePort "port" => table_member(PORT).default_is(Derived("that of its kind")),
-        CalledServiceInstance "instance" => table_member(Text(M::Instance)),
-        ServiceClass "service-class" => table_member(Text(M::ServiceClass)).default_is(Derived("that of its kind")),
-        UseKernelMode "use-kernel-mode" => table_member(Flag).default(1),
-        UseAppPoolCredentials "use-app-pool-credentials" => table_member(Flag).default(0),
+        CalledServiceName "name" => changed_with_table(Text(M::OtherObjectName)),
+        CalledServiceKind "kind" => changed_with_table(KEYWORD_STRING_TYPE),
+        CalledServiceComputer "computer" => changed_with_table(Text(M::Host)),
+        CalledServiceResource "resource" => changed_with_table(Text(M::Resource)),
+        CalledServiceAccount "account" => changed_with_table(Text(Account)).with_default(DerivedFromOtherKeys("the computer's identity, or the account of the resource")),
+        AcceptedAuthentication "authentication" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("that of its kind")),
+        CalledServicePort "port" => changed_with_table(PORT_NUMBER_TYPE).with_default(DerivedFromOtherKeys("that of its kind")),
+        CalledServiceInstance "instance" => changed_with_table(Text(M::SqlInstance)),
+        ServiceClass "service-class" => changed_with_table(Text(M::SpnServiceClass)).with_default(DerivedFromOtherKeys("that of its kind")),
+        UseKernelMode "use-kernel-mode" => changed_with_table(Flag).default_to_number(1),
+        UseAppPoolCredentials "use-app-pool-credentials" => changed_with_table(Flag).default_to_number(0),
     }
 
     Call ["call"] {
-        CallFrom "from" => table_member(Text(M::ObjectName)),
-        CallTo "to" => table_member(Text(M::ObjectName)),
-        CallHost "host" => table_member(Text(M::Host)).default_is(Derived("the full name of the service's host")),
-        CnameOf "cname-of" => table_member(Text(M::Host)),
-        CallAs "as" => table_member(KEYWORD_TEXT).default_is(Derived("`caller`; `service` from `aspnet-core`")),
-        CallLogin "login" => table_member(Text(Account)),
-        OfferedAuthentication "authentication" => table_member(KEYWORD_TEXT).default_is(Derived("that of the client; `negotiate` from a service")),
-        IncludePortInSpn "include-port-in-spn" => table_member(Flag).default(0),
+        CallFrom "from" => changed_with_table(Text(M::OtherObjectName)),
+        CallTo "to" => changed_with_table(Text(M::OtherObjectName)),
+        CallHost "host" => changed_with_table(Text(M::Host)).with_default(DerivedFromOtherKeys("the full name of the service's host")),
+        CnameOf "cname-of" => changed_with_table(Text(M::Host)),
+        CallAs "as" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("`caller`; `service` from `aspnet-core`")),
+        CallLogin "login" => changed_with_table(Text(Account)),
+        OfferedAuthentication "authentication" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("that of the client; `negotiate` from a service")),
+        IncludePortInSpn "include-port-in-spn" => changed_with_table(Flag).default_to_number(0),
     }
 }

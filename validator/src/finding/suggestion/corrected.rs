@@ -62,7 +62,7 @@ fn edits_conflict(a: &Edit, b: &Edit) -> bool {
     match (a, b) {
         (Edit::Text { place: a, .. }, Edit::Text { place: b, .. }) => overlap(*a, *b),
         (Edit::Estate(a), Edit::Estate(b)) => {
-            a == b || overwritten_key(a).is_some_and(|key| Some(key) == overwritten_key(b))
+            a == b || key_overwritten_by_edit(a).is_some_and(|key| Some(key) == key_overwritten_by_edit(b))
         }
         (Edit::Unescape(_), Edit::Unescape(_)) => true,
         _ => false,
@@ -70,7 +70,7 @@ fn edits_conflict(a: &Edit, b: &Edit) -> bool {
 }
 
 /// Returns the table and key that an edit overwrites, if it sets or removes a key.
-fn overwritten_key(edit: &EstateEdit) -> Option<(EstateTable, &'static str)> {
+fn key_overwritten_by_edit(edit: &EstateEdit) -> Option<(EstateTable, &'static str)> {
     match edit {
         EstateEdit::Set { table, key, .. } | EstateEdit::Unset { table, key } => Some((*table, *key)),
         EstateEdit::Depend { .. } | EstateEdit::Rename { .. } | EstateEdit::Checkpoint { .. } => None,

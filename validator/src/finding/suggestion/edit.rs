@@ -9,7 +9,7 @@ pub enum Edit {
     Text {
         /// The source location of the text to replace.
         place: Place,
-        /// The replacement, already escaped for the file's format.
+        /// The text that replaces the span, already escaped for the file's format.
         with: String,
     },
     /// Replaces every Markdown escape `\<` in a file by `<`.
@@ -39,14 +39,14 @@ pub enum EstateEdit {
     },
     /// Adds a dependency to a resource.
     Depend {
-        /// The index of the dependent resource.
+        /// The index of the resource whose dependencies are edited.
         resource: usize,
-        /// The name of the resource that it will depend on.
+        /// The name of the resource to add as a dependency.
         on: String,
     },
     /// Replaces a name in the dependencies of a resource.
     Rename {
-        /// The index of the dependent resource.
+        /// The index of the resource whose dependencies are edited.
         resource: usize,
         /// The resource name to replace in the dependency expression.
         from: String,
@@ -57,7 +57,7 @@ pub enum EstateEdit {
     Checkpoint {
         /// The name of the resource that gets the checkpoint.
         resource: String,
-        /// The registry key to save.
+        /// The registry key that the new checkpoint saves.
         key: String,
     },
 }
@@ -69,7 +69,8 @@ pub enum EstateTable {
     Single(&'static str),
     /// An entry of an array of tables by name and index, such as the second `[[resource]]`.
     Listed(&'static str, usize),
-    /// An entry of a nested array such as `[[node.service]]`: the outer name and index, then the inner ones.
+    /// A table in a nested array of tables such as `[[node.service]]`, as (outer array name, outer index,
+    /// inner array name, inner index).
     Nested(&'static str, usize, &'static str, usize),
 }
 

@@ -101,16 +101,16 @@ fn nth_table(list: &mut Item, position: usize) -> Option<&mut dyn TableLike> {
     }
 }
 
-const DEPENDS_ON: &str = "depends-on";
+const DEPENDS_ON_KEY: &str = "depends-on";
 
 /// Whether a dependency expression starts as `[a] or ...`, without parentheses around the alternatives.
-fn is_bare_or_list(expression: &str) -> bool {
+fn is_unparenthesized_or_list(expression: &str) -> bool {
     let after_first = expression.strip_prefix('[').and_then(|rest| rest.split_once(']'));
     after_first.is_some_and(|(_, rest)| rest.trim_start().to_lowercase().starts_with("or"))
 }
 
 fn add_dependency(table: &mut dyn TableLike, on: &str) {
-    match table.get_mut(DEPENDS_ON).and_then(Item::as_value_mut) {
+    match table.get_mut(DEPENDS_ON_KEY).and_then(Item::as_value_mut) {
         Some(toml_edit::Value::Array(names)) => {
             if names.iter().all(|name| name.as_str() != Some(on)) {
                 names.push(on);
@@ -124,19 +124,19 @@ fn add_dependency(table: &mut dyn TableLike, on: &str) {
                     format!("[{}] and [{on}]", lists::items(names).join("] and ["))
                 }
                 // A bare OR list needs parentheses as soon as something follows it.
-                only if is_bare_or_list(only) => {
+                only if is_unparenthesized_or_list(only) => {
                     format!("({only}) and [{on}]")
                 }
                 more => format!("{more} and [{on}]"),
             };
-            set_key(table, DEPENDS_ON, value(joined));
+            set_key(table, DEPENDS_ON_KEY, value(joined));
         }
-        _ => set_key(table, DEPENDS_ON, value([on].into_iter().collect::<Array>())),
+        _ => set_key(table, DEPENDS_ON_KEY, value([on].into_iter().collect::<Array>())),
     }
 }
 
 fn rename_dependency(table: &mut dyn TableLike, from: &str, to: &str) {
-    match table.get_mut(DEPENDS_ON).and_then(Item::as_value_mut) {
+    match table.get_mut(DEPENDS_ON_KEY).and_then(Item::as_value_mut) {
         Some(toml_edit::Value::Array(names)) => {
             for name in names.iter_mut().filter(|name| name.as_str() == Some(from)) {
                 let decor = name.decor().clone();
@@ -146,7 +146,7 @@ fn rename_dependency(table: &mut dyn TableLike, from: &str, to: &str) {
         }
         Some(toml_edit::Value::String(expression)) => {
             let renamed = expression.value().replace(&format!("[{from}]"), &format!("[{to}]"));
-            set_key(table, DEPENDS_ON, value(renamed));
+            set_key(table, DEPENDS_ON_KEY, value(renamed));
         }
         _ => {}
     }
@@ -185,7 +185,7 @@ mod tests {
         assert_eq!(text_after_edit(&edit), ESTATE.replace("[\"B\"]", "[\"B\", \"C\"]"));
         let edit = EstateEdit::Set {
             table: EstateTable::Listed("resource", 0),
-            key: DEPENDS_ON,
+            key: DEPENDS_ON_KEY,
             value: EstateValue::List(vec!["D".to_owned()]),
         };
         assert_eq!(text_after_edit(&edit), ESTATE.replace("[\"B\"]", "[\"D\"]"));

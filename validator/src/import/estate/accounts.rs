@@ -40,14 +40,14 @@ impl EstateBuilder<'_> {
         if accounts.is_empty() || self.lacks_a_service_account() || !accounts.iter().all(is_complete) {
             self.sections[0].mark_unknown_if_missing(&["directory"]);
         }
-        self.add_directory(&self.cluster_account_names());
+        self.add_directory_table(&self.cluster_account_names());
     }
 
     /// Adds only the `[directory]` table, for the text of an estate whose other tables were written by hand.
-    pub(super) fn add_accounts_for_estate(&mut self, estate: &str) {
+    pub(super) fn add_accounts_to_existing_estate(&mut self, estate: &str) {
         let words = estate.split(|c: char| !c.is_alphanumeric() && !"-_.".contains(c));
         let names = words.flat_map(|word| [word, word.split('.').next().unwrap_or(word)]);
-        self.add_directory(&names.flat_map(|name| [folded(name), folded(name) + "$"]).collect());
+        self.add_directory_table(&names.flat_map(|name| [folded(name), folded(name) + "$"]).collect());
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         if !accounts.iter().any(|account| {
             account.has_fact("UserAccountControl") || DELEGATION_KEYS.iter().any(|key| account.has_fact(key))
@@ -60,7 +60,7 @@ impl EstateBuilder<'_> {
 
     /// Adds the `[directory]` table and its accounts. `used` has the lowercase names of the accounts that the
     /// estate refers to.
-    fn add_directory(&mut self, used: &BTreeSet<String>) {
+    fn add_directory_table(&mut self, used: &BTreeSet<String>) {
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         let mut directory = EstateSection::new("[directory]", "");
         let cluster_domain = self.inventory.cluster().and_then(|cluster| cluster.text_fact("Domain"));
@@ -69,7 +69,7 @@ impl EstateBuilder<'_> {
         let is_whole_domain = accounts.len() > MAX_UNFILTERED_ACCOUNTS;
         for account in accounts {
             if is_whole_domain && !is_relevant_account(account, used) {
-                self.notes.push_skipped(
+                self.notes.push_skipped_input(
                     &account.at,
                     "an account that has nothing to do with the estate".to_owned(),
                 );
@@ -78,7 +78,7 @@ impl EstateBuilder<'_> {
             let mut section = EstateSection::from_object("[[directory.account]]", account);
             section.set_value("user-account-control", FactValue::List(account_control_flags(account)));
             if account.has_fact(DUPLICATE_SPNS) && !account.has_fact(SPNS_KEY) {
-                section.set_value(SPNS_KEY, FactValue::List(known_spns(account)));
+                section.set_value(SPNS_KEY, FactValue::List(duplicate_and_host_spns(account)));
                 let name = account.name();
                 let text = format!(
                     "`{name}` has no SPNs but its duplicates; import the output of `setspn -L` for it"
@@ -147,7 +147,7 @@ fn is_relevant_account(account: &InventoryObject, used: &BTreeSet<String>) -> bo
 
 /// Returns the SPNs of an account that appears only in `setspn -X`: its duplicates, and the `HOST/` names
 /// that every computer has.
-fn known_spns(account: &InventoryObject) -> Vec<String> {
+fn duplicate_and_host_spns(account: &InventoryObject) -> Vec<String> {
     let mut spns = account.list_fact(DUPLICATE_SPNS).unwrap_or_default().to_vec();
     if let Some(computer) = account.name().strip_suffix('$').filter(|_| !account.has_fact("kind")) {
         let domain = account.text_fact("DistinguishedName").and_then(dns_domain);

@@ -37,26 +37,26 @@ impl StorageLocation {
 
 /// The generated TOML tables for files and folders, grouped by the node, disk or share that stores them.
 #[derive(Default)]
-pub(super) struct FileTables {
+pub(super) struct FileTablesByLocation {
     tables: BTreeMap<StorageLocation, Vec<EstateSection>>,
     /// The nodes and disks where `collect.ps1` looked for a file and did not find it.
-    with_missing_file: BTreeSet<StorageLocation>,
+    locations_with_missing_file: BTreeSet<StorageLocation>,
 }
 
-impl FileTables {
-    /// Removes and returns the file tables of a node or disk, and records in `section` whether its list of
-    /// files is known. `collect.ps1` reads only the files that the registry names.
-    pub(super) fn take_tables(
+impl FileTablesByLocation {
+    /// Removes and returns the TOML tables for the files of a node or disk, and records in `section` whether
+    /// its list of files is known. `collect.ps1` reads only the files that the registry names.
+    pub(super) fn take_tables_for_location(
         &mut self,
         location: &StorageLocation,
         section: &mut EstateSection,
     ) -> Vec<EstateSection> {
         let tables = self.tables.remove(location).unwrap_or_default();
-        match (self.with_missing_file.contains(location), tables.is_empty()) {
+        match (self.locations_with_missing_file.contains(location), tables.is_empty()) {
             (true, true) => section.set_value("file", FactValue::List(Vec::new())),
             (false, false) => section.mark_unknown_if_missing(&["file"]),
             (false, true) if section.keys.contains_key("registry") => {
-                section.mark_unknown_if_missing(&["file"])
+                section.mark_unknown_if_missing(&["file"]);
             }
             _ => {}
         }
@@ -105,8 +105,9 @@ impl<'a> EstateBuilder<'a> {
     }
 
     /// Assigns each collected file and folder to its node, disk or share, and generates its TOML tables.
-    pub(super) fn build_file_tables(&mut self) -> FileTables {
-        let (mut contents, mut placed) = (FileTables::default(), BTreeMap::<_, &InventoryObject>::new());
+    pub(super) fn build_file_tables(&mut self) -> FileTablesByLocation {
+        let (mut contents, mut placed) =
+            (FileTablesByLocation::default(), BTreeMap::<_, &InventoryObject>::new());
         let inventory = self.inventory;
         let mut files = inventory.objects_of_kind(ObjectKind::File);
         // Several nodes can have a copy of a disk's file. A file that the user supplied directly wins, then
@@ -117,9 +118,9 @@ impl<'a> EstateBuilder<'a> {
         files.sort_by_key(|file| (file.has_fact("Exists"), Reverse(collected(file))));
         for file in files {
             let path =
-                if file.has_fact("Exists") { Some(file.name()) } else { self.configured_file_path(file) };
+                if file.has_fact("Exists") { Some(file.name()) } else { self.ssis_configuration_path(file) };
             let Some((path, (location, is_accessible))) =
-                path.and_then(|path| Some((path, self.locate_path(path, file.parent_name())?)))
+                path.and_then(|path| Some((path, self.find_storage_location(path, file.parent_name())?)))
             else {
                 self.notes.push_finding(&file.at, format!("no file says on which node or disk `{}` lies; run collect.ps1 on the node that owns SSIS", file.name()));
                 continue;
@@ -133,17 +134,17 @@ impl<'a> EstateBuilder<'a> {
                     {
                         placed.entry(place).or_insert(file);
                     }
-                    contents.with_missing_file.insert(location);
+                    contents.locations_with_missing_file.insert(location);
                 }
             } else if let Some(first) = placed.get(&place) {
                 if first.text_fact("Content") != file.text_fact("Content") {
                     let text =
                         format!("`{path}` is not the same here as at {}, which the estate follows", first.at);
-                    self.notes.push_doubt(&file.at, text);
+                    self.notes.push_unreliable_data_finding(&file.at, text);
                 }
             } else {
                 placed.insert(place, file);
-                let tables = self.tables_for_path(file, path, &location);
+                let tables = self.build_file_or_folder_tables(file, path, &location);
                 contents.tables.entry(location).or_default().extend(tables);
             }
         }
@@ -152,7 +153,7 @@ impl<'a> EstateBuilder<'a> {
 
     /// Returns the path on the cluster of an SSIS configuration file that the user supplied directly, if all
     /// `ServiceConfigFile` registry entries agree on it.
-    fn configured_file_path(&self, file: &InventoryObject) -> Option<&'a str> {
+    fn ssis_configuration_path(&self, file: &InventoryObject) -> Option<&'a str> {
         let is_entry = |value: &&InventoryObject| {
             value.names.iter().any(|name| name.ends_with("ServiceConfigFile"))
                 && (file.parent_name().is_empty() || same_name(value.parent_name(), file.parent_name()))
@@ -176,7 +177,7 @@ impl<'a> EstateBuilder<'a> {
     }
 
     /// Returns the node, disk or share that stores a path, and whether `node` had access to it.
-    fn locate_path(&self, path: &str, node: &str) -> Option<(StorageLocation, bool)> {
+    fn find_storage_location(&self, path: &str, node: &str) -> Option<(StorageLocation, bool)> {
         let inventory = self.inventory;
         if path.starts_with(r"\\") || strip_prefix_ignore_case(path, r"C:\ClusterStorage\").is_some() {
             let share: Vec<&str> =
@@ -200,12 +201,12 @@ impl<'a> EstateBuilder<'a> {
                 || !inventory.children_of(ObjectKind::Volume, &[resource.name()]).is_empty()
         };
         let is_local = strip_prefix_ignore_case(path, "C:").is_some()
-            || inventory.listed_kinds.contains(&ObjectKind::Resource)
+            || inventory.listed_object_kinds.contains(&ObjectKind::Resource)
                 && inventory.objects_of_kind(ObjectKind::Resource).iter().all(has_volumes);
         (is_local && !node.is_empty()).then(|| (StorageLocation::Node(folded(node)), true))
     }
 
-    fn tables_for_path(
+    fn build_file_or_folder_tables(
         &mut self,
         file: &InventoryObject,
         path: &str,
@@ -243,7 +244,8 @@ impl<'a> EstateBuilder<'a> {
             ));
         }
         let grants = parse_access_rules(file.text_fact("Rights").unwrap_or_default()).unwrap_or_else(|| {
-            self.notes.push_skipped(&file.at, format!("the permissions of `{path}`, which deny somebody"));
+            self.notes
+                .push_skipped_input(&file.at, format!("the permissions of `{path}`, which deny somebody"));
             BTreeMap::new()
         });
         [table]
@@ -257,7 +259,7 @@ impl<'a> EstateBuilder<'a> {
             .collect()
     }
 
-    pub(super) fn add_shares(&mut self, contents: FileTables) {
+    pub(super) fn add_shares(&mut self, contents: FileTablesByLocation) {
         for (location, tables) in contents.tables {
             let StorageLocation::Share(path) = location else { continue };
             let mut share = EstateSection::new("[[share]]", "");

@@ -6,7 +6,7 @@ use std::net::Ipv4Addr;
 use callboard_sim::model::version::{WindowsVersion, ssis_versions_of_service};
 
 use super::EstateBuilder;
-use super::artefacts::{FileTables, StorageLocation};
+use super::artefacts::{FileTablesByLocation, StorageLocation};
 use super::roles::{has_known_role, instance_service_names, resource_type_of};
 use super::section::EstateSection;
 use crate::import::inventory::{FactValue, HAS_ALL_SERVICES, InventoryObject, OMITS_DEFAULTS};
@@ -51,34 +51,34 @@ impl EstateBuilder<'_> {
             cluster.mark_unknown_if_missing(&["same-subnet-threshold", "cross-subnet-threshold"]);
         }
 
-        let mut top = EstateSection::new("", &cluster.origin);
+        let mut top = EstateSection::new("", &cluster.source_place);
         top.set_text("name", fact("name"));
         top.set_text("windows-server", self.detect_windows_version().map(WindowsVersion::name));
         let resources = inventory.objects_of_kind(ObjectKind::Resource);
         let ssis = resources
             .iter()
             .filter_map(|resource| ssis_versions_of_service(resource.text_fact("service-name")?).next());
-        top.set_text("sql-server", ssis.max().map(|release| release.literals().name));
+        top.set_text("sql-server", ssis.max().map(|release| release.ssis_names().name));
         top.mark_unknown_if_missing(&["windows-server"]);
-        let has_all_resources = inventory.listed_kinds.contains(&ObjectKind::Resource)
+        let has_all_resources = inventory.listed_object_kinds.contains(&ObjectKind::Resource)
             && resources.iter().all(|resource| has_known_role(resource) || resource.is_shared_volume())
-            && !self.lacks_resources_of_a_role(&resources);
+            && !self.has_role_with_missing_resources(&resources);
         for (key, is_known) in [
-            ("node", inventory.listed_kinds.contains(&ObjectKind::Node)),
+            ("node", inventory.listed_object_kinds.contains(&ObjectKind::Node)),
             (
                 "network",
-                inventory.listed_kinds.contains(&ObjectKind::Network)
-                    || inventory.listed_kinds.contains(&ObjectKind::Interface),
+                inventory.listed_object_kinds.contains(&ObjectKind::Network)
+                    || inventory.listed_object_kinds.contains(&ObjectKind::Interface),
             ),
             ("resource", has_all_resources),
-            ("checkpoint", inventory.complete_kinds.contains(&ObjectKind::Checkpoint)),
+            ("checkpoint", inventory.fully_listed_kinds.contains(&ObjectKind::Checkpoint)),
         ] {
             if !is_known {
                 top.mark_unknown_if_missing(&[key]);
             }
         }
 
-        let mut quorum = EstateSection::new("[quorum]", &cluster.origin);
+        let mut quorum = EstateSection::new("[quorum]", &cluster.source_place);
         let witness = fact("QuorumResource").and_then(|name| inventory.get(ObjectKind::Resource, &[name]));
         for (key, object, name) in [
             ("quorum-resource", inventory.cluster(), "QuorumResource"),
@@ -129,7 +129,7 @@ impl EstateBuilder<'_> {
                 Some(Ok(release)) => {
                     found.insert(release);
                 }
-                Some(Err(build)) => self.notes.push_skipped(
+                Some(Err(build)) => self.notes.push_skipped_input(
                     &object.facts["BuildNumber"].at,
                     format!("the build {build}, which is no known release of Windows Server"),
                 ),
@@ -151,7 +151,7 @@ impl EstateBuilder<'_> {
         found.first().copied().or_else(|| WindowsVersion::named(cluster?.text_fact("Release")?))
     }
 
-    pub(super) fn add_nodes(&mut self, contents: &mut FileTables) {
+    pub(super) fn add_nodes(&mut self, contents: &mut FileTablesByLocation) {
         let inventory = self.inventory;
         let clustered: BTreeSet<String> = inventory
             .objects_of_kind(ObjectKind::Resource)
@@ -171,7 +171,7 @@ impl EstateBuilder<'_> {
         for node in nodes {
             let mut section = EstateSection::from_object("[[node]]", node);
             if !are_numbered && let Some(id) = section.keys.remove("node-id") {
-                self.notes.push_skipped(
+                self.notes.push_skipped_input(
                     &id.at,
                     format!("the id of `{}`, because those of other nodes are in no file", node.name()),
                 );
@@ -191,7 +191,8 @@ impl EstateBuilder<'_> {
                     section.mark_unknown_if_missing(&[key]);
                 }
             }
-            let files = contents.take_tables(&StorageLocation::Node(folded(node.name())), &mut section);
+            let files =
+                contents.take_tables_for_location(&StorageLocation::Node(folded(node.name())), &mut section);
             self.sections.push(section);
             let services = inventory
                 .children_of(ObjectKind::Service, &[node.name()])

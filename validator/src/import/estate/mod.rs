@@ -34,7 +34,7 @@ const IDENTIFYING_KEYS: [&str; 8] =
 struct EstateBuilder<'a> {
     inventory: &'a Inventory,
     notes: &'a mut Notes,
-    replicas: Vec<replicas::ResolvedAvailabilityGroup<'a>>,
+    availability_groups: Vec<replicas::ResolvedAvailabilityGroup<'a>>,
     sections: Vec<EstateSection>,
     files: BTreeMap<String, Vec<u8>>,
 }
@@ -42,8 +42,13 @@ struct EstateBuilder<'a> {
 /// Generates `estate.toml` and the files that it refers to. Also returns the keys that it marks as unknown.
 pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, BTreeSet<String>) {
     let replicas = replicas::resolve_availability_groups(inventory, notes);
-    let mut draft =
-        EstateBuilder { inventory, notes, replicas, sections: Vec::new(), files: BTreeMap::new() };
+    let mut draft = EstateBuilder {
+        inventory,
+        notes,
+        availability_groups: replicas,
+        sections: Vec::new(),
+        files: BTreeMap::new(),
+    };
     let mut contents = draft.build_file_tables();
     draft.add_cluster();
     draft.add_nodes(&mut contents);
@@ -78,7 +83,8 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
             let section = &mut sections[at];
             let Some(fact) = section.keys.remove(&key) else { continue };
             let name = section.keys.get("name").map_or(String::new(), |name| format!(" of {}", name.value));
-            notes.push_skipped(&fact.at, format!("`{key} = {}`{name}: {}", fact.value, finding.message));
+            notes
+                .push_skipped_input(&fact.at, format!("`{key} = {}`{name}: {}", fact.value, finding.message));
             if finding.severity == Severity::Error && section.allows_unknown_list() {
                 section.unknown_keys.insert(key);
             }
@@ -96,19 +102,19 @@ pub(super) fn generate_directory_estate(
     let mut draft = EstateBuilder {
         inventory,
         notes,
-        replicas: Vec::new(),
+        availability_groups: Vec::new(),
         sections: Vec::new(),
         files: BTreeMap::new(),
     };
-    draft.add_accounts_for_estate(present);
+    draft.add_accounts_to_existing_estate(present);
     let lines = draft.sections.iter().flat_map(EstateSection::to_toml_lines);
     let text = lines.fold(format!("{HEADER_COMMENT}\n"), |text, (_, line)| text + &line + "\n");
     MemoryFiles(BTreeMap::from([(ESTATE.to_owned(), text.into_bytes())]))
 }
 
-/// Returns the keys whose values fail validation, each with the index of its section. Windows allows values
-/// outside the documented ranges, and a partial export refers to objects that it lacks. Neither is a fault of
-/// the cluster.
+/// Returns the generated estate keys whose values fail validation, each with the index of its TOML table.
+/// Windows allows values outside the documented ranges, and a partial export refers to objects that it lacks.
+/// Neither is a fault of the cluster.
 fn find_invalid_keys(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Vec<(usize, String, Finding)> {
     let report = check::estate(files, ESTATE);
     let is_invalid_value = |candidate: &&Finding| {

@@ -18,15 +18,15 @@ use crate::words::resource_types::ResourceType;
 pub(super) struct ResolvedAvailabilityGroup<'a> {
     resource: &'a InventoryObject,
     /// SQL Server's settings for the availability group as a whole, if an export has them.
-    group: Option<&'a InventoryObject>,
+    group_settings: Option<&'a InventoryObject>,
     /// The replicas in failover order, as far as that is known.
     replicas: Vec<ResolvedReplica<'a>>,
 }
 
 struct ResolvedReplica<'a> {
-    object: &'a InventoryObject,
+    imported_replica: &'a InventoryObject,
     /// The estate keywords for the replica's availability mode and failover mode.
-    modes: [&'static str; 2],
+    availability_and_failover_mode: [&'static str; 2],
     has_automatic_failover: bool,
     /// The SQL Server resource that hosts the replica, if that is a failover cluster instance.
     clustered_instance: Option<&'a InventoryObject>,
@@ -34,7 +34,7 @@ struct ResolvedReplica<'a> {
 
 impl ResolvedReplica<'_> {
     fn host_name(&self) -> &str {
-        host_of_server_name(self.object.name())
+        host_of_server_name(self.imported_replica.name())
     }
 }
 
@@ -64,7 +64,7 @@ pub(super) fn resolve_availability_groups<'a>(
                 format!("the replicas of `{name}` are not imported: {why}"),
             );
         };
-        resolve_group(inventory, &resources_by_role, name, replica_objects).map_err(finding).ok()
+        resolve_availability_group(inventory, &resources_by_role, name, replica_objects).map_err(finding).ok()
     });
     resolved.collect()
 }
@@ -73,7 +73,7 @@ fn is_availability_group(resource: &InventoryObject) -> bool {
     resource.has_fact("group") && resource_type_of(resource) == Some(ResourceType::AvailabilityGroup)
 }
 
-fn resolve_group<'a>(
+fn resolve_availability_group<'a>(
     inventory: &'a Inventory,
     resources_by_role: &BTreeMap<String, &'a InventoryObject>,
     name: &str,
@@ -93,7 +93,7 @@ fn resolve_group<'a>(
     });
     Ok(ResolvedAvailabilityGroup {
         resource,
-        group: inventory.get(ObjectKind::AvailabilityGroup, &[name]),
+        group_settings: inventory.get(ObjectKind::AvailabilityGroup, &[name]),
         replicas,
     })
 }
@@ -124,8 +124,8 @@ fn resolve_replica<'a>(
         })?),
     };
     Ok(ResolvedReplica {
-        object: replica_object,
-        modes: [availability, failover],
+        imported_replica: replica_object,
+        availability_and_failover_mode: [availability, failover],
         has_automatic_failover: mode == FailoverMode::Automatic,
         clustered_instance: clustered,
     })
@@ -159,15 +159,15 @@ fn find_clustered_instance<'a>(inventory: &'a Inventory, host: &str) -> Option<&
 
 impl ResolvedAvailabilityGroup<'_> {
     fn primary_replica(&self) -> Option<&ResolvedReplica<'_>> {
-        let name = self.group?.text_fact(PRIMARY_FACT)?;
-        self.replicas.iter().find(|replica| same_name(replica.object.name(), name))
+        let name = self.group_settings?.text_fact(PRIMARY_FACT)?;
+        self.replicas.iter().find(|replica| same_name(replica.imported_replica.name(), name))
     }
 }
 
 impl EstateBuilder<'_> {
     /// Sets the owner node of a role to the node of its primary replica, unless an export states the owner.
     pub(super) fn infer_owner_from_primary(&self, role: &InventoryObject, section: &mut EstateSection) {
-        let mut groups = self.replicas.iter();
+        let mut groups = self.availability_groups.iter();
         let group = groups
             .find(|group| group.resource.text_fact("group").is_some_and(|name| same_name(name, role.name())));
         let primary = group
@@ -179,14 +179,15 @@ impl EstateBuilder<'_> {
     /// Sets the network name and instance name of a failover cluster instance from the replica that it hosts,
     /// unless an export states them.
     pub(super) fn infer_instance_names(&self, sql: &InventoryObject, section: &mut EstateSection) {
-        let mut replicas = self.replicas.iter().flat_map(|group| &group.replicas);
+        let mut replicas = self.availability_groups.iter().flat_map(|group| &group.replicas);
         let Some(replica) = replicas.find(|candidate| {
             candidate.clustered_instance.is_some_and(|resource| resource.name() == sql.name())
         }) else {
             return;
         };
-        let instance =
-            names::instance(replica.object.name().split_once('\\').map_or("", |(_, instance)| instance));
+        let instance = names::instance(
+            replica.imported_replica.name().split_once('\\').map_or("", |(_, instance)| instance),
+        );
         for (key, name) in [("virtual-server-name", replica.host_name()), ("instance-name", instance)] {
             section.set_text(key, Some(name).filter(|_| !sql.has_fact(key)));
         }
@@ -197,7 +198,9 @@ impl EstateBuilder<'_> {
     pub(super) fn add_availability_group(&mut self, resource: &InventoryObject, section: &mut EstateSection) {
         section.mark_unknown_if_missing(&["lease-timeout"]);
         let has_owners = section.keys.remove("possible-owners").is_some();
-        let Some(group) = self.replicas.iter().find(|group| group.resource.name() == resource.name()) else {
+        let Some(group) =
+            self.availability_groups.iter().find(|group| group.resource.name() == resource.name())
+        else {
             let owners = if has_owners {
                 ", and its owners are left out because SQL Server sets them at each failover"
             } else {
@@ -211,7 +214,7 @@ impl EstateBuilder<'_> {
         };
         section.set_value("possible-owners", FactValue::LeftOut);
         for (key, fact) in
-            group.group.into_iter().flat_map(|group| EstateSection::from_object("", group).keys)
+            group.group_settings.into_iter().flat_map(|group| EstateSection::from_object("", group).keys)
         {
             section.keys.entry(key).or_insert(fact);
         }
@@ -219,14 +222,14 @@ impl EstateBuilder<'_> {
     }
 
     pub(super) fn add_replicas(&mut self) {
-        for group in &self.replicas {
+        for group in &self.availability_groups {
             for replica in &group.replicas {
-                let mut section = EstateSection::from_object("[[replica]]", replica.object);
+                let mut section = EstateSection::from_object("[[replica]]", replica.imported_replica);
                 section.keys.remove("name");
                 section.set_text("availability-group", Some(group.resource.name()));
-                section.set_text("replica-server-name", Some(replica.object.name()));
-                section.set_text("availability-mode", Some(replica.modes[0]));
-                section.set_text("failover-mode", Some(replica.modes[1]));
+                section.set_text("replica-server-name", Some(replica.imported_replica.name()));
+                section.set_text("availability-mode", Some(replica.availability_and_failover_mode[0]));
+                section.set_text("failover-mode", Some(replica.availability_and_failover_mode[1]));
                 section.mark_unknown_if_missing(&["synchronization-state"]);
                 self.sections.push(section);
             }
@@ -259,14 +262,14 @@ fn report_cluster_conflicts(inventory: &Inventory, group: &ResolvedAvailabilityG
     {
         let text = format!(
             "the primary of `{name}` is `{}` here, but its role is on `{owner}`, which the estate has; export both at the same time",
-            primary.object.name()
+            primary.imported_replica.name()
         );
-        return notes.push_doubt(&primary.object.at, text);
+        return notes.push_unreliable_data_finding(&primary.imported_replica.at, text);
     }
     let Some(owners) = resource.list_fact("possible-owners") else { return };
     let fails_over = automatic.iter().any(|replica| same_name(replica.host_name(), owner));
     let is_ready = |replica: &ResolvedReplica<'_>| {
-        replica.object.text_fact("synchronization-state") == Some("SYNCHRONIZED")
+        replica.imported_replica.text_fact("synchronization-state") == Some("SYNCHRONIZED")
     };
     let lacks_partner =
         fails_over && automatic.iter().any(|replica| is_ready(replica) && !is_in(owners, replica));
@@ -286,6 +289,6 @@ fn report_cluster_conflicts(inventory: &Inventory, group: &ResolvedAvailabilityG
             "the possible owners of `{name}` ({}) do not follow from the modes of its replicas, so they were set by hand; they hold until SQL Server sets them at the next failover or change of mode, and the estate does not have them",
             owners.join(", ")
         );
-        notes.push_doubt(&resource.facts["possible-owners"].at, text);
+        notes.push_unreliable_data_finding(&resource.facts["possible-owners"].at, text);
     }
 }

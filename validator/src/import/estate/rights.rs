@@ -2,28 +2,28 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-const LIST_DIRECTORY: u32 = 0x1;
-const CREATE_FILES: u32 = 0x2;
-const EXECUTE: u32 = 0x20;
-const READ: u32 = 0x2_0089;
-const READ_AND_EXECUTE: u32 = 0x2_00a9;
-const WRITE: u32 = 0x116;
-const MODIFY: u32 = 0x3_01bf;
-const FULL_CONTROL: u32 = 0x1f_01ff;
-const SYNCHRONIZE: u32 = 0x10_0000;
+const LIST_DIRECTORY_MASK: u32 = 0x1;
+const CREATE_FILES_MASK: u32 = 0x2;
+const EXECUTE_MASK: u32 = 0x20;
+const READ_MASK: u32 = 0x2_0089;
+const READ_AND_EXECUTE_MASK: u32 = 0x2_00a9;
+const WRITE_MASK: u32 = 0x116;
+const MODIFY_MASK: u32 = 0x3_01bf;
+const FULL_CONTROL_MASK: u32 = 0x1f_01ff;
+const SYNCHRONIZE_MASK: u32 = 0x10_0000;
 
 /// The members of the .NET enumeration `FileSystemRights`, with their access masks.
 const FILE_SYSTEM_RIGHTS: [(&str, u32); 23] = [
-    ("ListDirectory", LIST_DIRECTORY),
-    ("ReadData", LIST_DIRECTORY),
-    ("CreateFiles", CREATE_FILES),
-    ("WriteData", CREATE_FILES),
+    ("ListDirectory", LIST_DIRECTORY_MASK),
+    ("ReadData", LIST_DIRECTORY_MASK),
+    ("CreateFiles", CREATE_FILES_MASK),
+    ("WriteData", CREATE_FILES_MASK),
     ("CreateDirectories", 0x4),
     ("AppendData", 0x4),
     ("ReadExtendedAttributes", 0x8),
     ("WriteExtendedAttributes", 0x10),
-    ("ExecuteFile", EXECUTE),
-    ("Traverse", EXECUTE),
+    ("ExecuteFile", EXECUTE_MASK),
+    ("Traverse", EXECUTE_MASK),
     ("DeleteSubdirectoriesAndFiles", 0x40),
     ("ReadAttributes", 0x80),
     ("WriteAttributes", 0x100),
@@ -31,17 +31,18 @@ const FILE_SYSTEM_RIGHTS: [(&str, u32); 23] = [
     ("ReadPermissions", 0x2_0000),
     ("ChangePermissions", 0x4_0000),
     ("TakeOwnership", 0x8_0000),
-    ("Synchronize", SYNCHRONIZE),
-    ("Write", WRITE),
-    ("Read", READ),
-    ("ReadAndExecute", READ_AND_EXECUTE),
-    ("Modify", MODIFY),
-    ("FullControl", FULL_CONTROL),
+    ("Synchronize", SYNCHRONIZE_MASK),
+    ("Write", WRITE_MASK),
+    ("Read", READ_MASK),
+    ("ReadAndExecute", READ_AND_EXECUTE_MASK),
+    ("Modify", MODIFY_MASK),
+    ("FullControl", FULL_CONTROL_MASK),
 ];
 
 /// The access bits `GENERIC_ALL`, `GENERIC_WRITE` and `GENERIC_READ`, each with the file rights that it maps
 /// to.
-const GENERIC_RIGHTS: [(u32, u32); 3] = [(1 << 28, FULL_CONTROL), (1 << 30, WRITE), (1 << 31, READ)];
+const GENERIC_RIGHTS: [(u32, u32); 3] =
+    [(1 << 28, FULL_CONTROL_MASK), (1 << 30, WRITE_MASK), (1 << 31, READ_MASK)];
 
 /// Returns the rights of each account, from lines such as `Allow ALMA\Operators: Write, ReadAndExecute`.
 /// Returns `None` if a rule denies access, which an estate can't express.
@@ -75,12 +76,12 @@ fn parse_access_mask(right: &str) -> u32 {
 /// because it is enough to save a package.
 fn right_names_for_mask(mask: u32) -> BTreeSet<&'static str> {
     let has = |needed: u32| mask & needed == needed;
-    if has(FULL_CONTROL & !SYNCHRONIZE) {
+    if has(FULL_CONTROL_MASK & !SYNCHRONIZE_MASK) {
         return ["Full Control"].into();
     }
-    if has(MODIFY & !EXECUTE) {
+    if has(MODIFY_MASK & !EXECUTE_MASK) {
         return ["Modify"].into();
     }
-    let rights = [("List Folders", LIST_DIRECTORY), ("Read", READ), ("Write", CREATE_FILES)];
+    let rights = [("List Folders", LIST_DIRECTORY_MASK), ("Read", READ_MASK), ("Write", CREATE_FILES_MASK)];
     rights.into_iter().filter(|(_, needed)| has(*needed)).map(|(name, _)| name).collect()
 }

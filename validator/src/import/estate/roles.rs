@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
 use super::EstateBuilder;
-use super::artefacts::{FileTables, StorageLocation};
+use super::artefacts::{FileTablesByLocation, StorageLocation};
 use super::section::EstateSection;
 use super::shared_volumes;
 use crate::import::inventory::{FactValue, InventoryObject, OMITS_DEFAULTS};
@@ -45,7 +45,7 @@ pub(super) fn instance_service_names(resource: &InventoryObject) -> Option<[Stri
 }
 
 impl<'a> EstateBuilder<'a> {
-    pub(super) fn add_roles(&mut self, contents: &mut FileTables) {
+    pub(super) fn add_roles(&mut self, contents: &mut FileTablesByLocation) {
         let inventory = self.inventory;
         let (mut resources, unplaced): (Vec<&InventoryObject>, Vec<&InventoryObject>) = inventory
             .objects_of_kind(ObjectKind::Resource)
@@ -53,7 +53,7 @@ impl<'a> EstateBuilder<'a> {
             .partition(|object| has_known_role(object));
         for resource in unplaced.into_iter().filter(|object| !object.is_shared_volume()) {
             let mut skip = |at: &str, what: &str| {
-                self.notes.push_skipped(at, format!("{what}the resource `{}`, whose role is in no file; add the output of Get-ClusterResource", resource.name()));
+                self.notes.push_skipped_input(at, format!("{what}the resource `{}`, whose role is in no file; add the output of Get-ClusterResource", resource.name()));
             };
             skip(&resource.at, "");
             resource
@@ -102,14 +102,15 @@ impl<'a> EstateBuilder<'a> {
             }
             self.sections.push(section);
         }
-        let standby_addresses = find_standby_addresses(&resources);
+        let standby_addresses = find_other_subnet_addresses(&resources);
         for resource in &resources {
             let mut section =
                 self.build_resource_section(resource, standby_addresses.contains(resource.name()));
             if let Some(name) = resource.text_fact("group").and_then(english) {
                 section.set_text("group", Some(name));
             }
-            let files = contents.take_tables(&StorageLocation::Disk(folded(resource.name())), &mut section);
+            let files = contents
+                .take_tables_for_location(&StorageLocation::Disk(folded(resource.name())), &mut section);
             self.sections.extend([section].into_iter().chain(files));
         }
         self.add_resource_types(&resources);
@@ -133,13 +134,13 @@ impl<'a> EstateBuilder<'a> {
 
     /// Whether the resource listing seems filtered: some role has no resources, although an empty role would
     /// be Offline.
-    pub(super) fn lacks_resources_of_a_role(&self, resources: &[&'a InventoryObject]) -> bool {
+    pub(super) fn has_role_with_missing_resources(&self, resources: &[&'a InventoryObject]) -> bool {
         let with_resources = role_names_of(resources);
         let is_built_in = |role: &InventoryObject| {
             matches!(role.number_fact("GroupType"), Some(1 | 2))
                 || BUILT_IN_GROUPS.iter().any(|name| same_name(name, role.name()))
         };
-        !self.inventory.complete_kinds.contains(&ObjectKind::Resource)
+        !self.inventory.fully_listed_kinds.contains(&ObjectKind::Resource)
             && self.inventory.objects_of_kind(ObjectKind::Group).into_iter().any(|role| {
                 !with_resources.contains(&folded(role.name()))
                     && role.text_fact("State") != Some("Offline")
@@ -185,14 +186,14 @@ impl<'a> EstateBuilder<'a> {
             section.set_value("persistent-state", FactValue::Number(1));
         }
         let nodes = inventory.objects_of_kind(ObjectKind::Node);
-        if inventory.listed_kinds.contains(&ObjectKind::Node)
+        if inventory.listed_object_kinds.contains(&ObjectKind::Node)
             && resource.list_fact("possible-owners").is_some_and(|owners| owners.len() == nodes.len())
         {
             section.set_value("possible-owners", FactValue::LeftOut);
         }
         match resource_type_of(resource) {
             Some(ResourceType::PhysicalDisk) => self.add_volumes(resource, &mut section),
-            Some(ResourceType::IpAddress) if self.is_outside_network(resource) => {
+            Some(ResourceType::IpAddress) if self.is_address_outside_subnet(resource) => {
                 section.mark_unknown_if_missing(&["network", "subnet-mask"]);
             }
             Some(ResourceType::IpAddress) => section.mark_unknown_if_missing(&["network"]),
@@ -239,9 +240,9 @@ impl<'a> EstateBuilder<'a> {
         section.mark_unknown_if_missing(&["volumes"]);
     }
 
-    /// Whether an IP address is outside its network. Only its subnet mask can then show that it belongs to a
-    /// load balancer.
-    fn is_outside_network(&self, resource: &InventoryObject) -> bool {
+    /// Whether an IP Address resource is outside the subnet of its cluster network. Only its subnet mask can
+    /// then show that the address belongs to a load balancer.
+    fn is_address_outside_subnet(&self, resource: &InventoryObject) -> bool {
         let networks = self.inventory.objects_of_kind(ObjectKind::Network);
         let is_own_network = |network: &&&InventoryObject| {
             resource.text_fact("network").is_none_or(|name| same_name(name, network.name()))
@@ -284,7 +285,7 @@ impl<'a> EstateBuilder<'a> {
                 .get(ObjectKind::Resource, &[checkpoint.parent_name()])
                 .is_some_and(has_known_role)
             {
-                self.notes.push_skipped(
+                self.notes.push_skipped_input(
                     &checkpoint.at,
                     format!("a checkpoint of `{}`, which is not in the estate", checkpoint.parent_name()),
                 );
@@ -306,7 +307,7 @@ pub(super) fn volume_paths(volume: &InventoryObject) -> BTreeSet<&str> {
 }
 
 /// Finds the IP addresses of other subnets, which are Offline by design while their network name is Online.
-fn find_standby_addresses<'t>(resources: &[&'t InventoryObject]) -> BTreeSet<&'t str> {
+fn find_other_subnet_addresses<'t>(resources: &[&'t InventoryObject]) -> BTreeSet<&'t str> {
     let has_type_and_state = |resource: &InventoryObject, kind, state| {
         resource.text_fact("State") == Some(state) && resource_type_of(resource) == Some(kind)
     };

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::import::inventory::{Fact, FactValue, InventoryObject};
 
 /// The keys that are written first in a TOML table, in this order. The others follow alphabetically.
-const LEADING_KEYS: [&str; 13] = [
+const KEYS_WRITTEN_FIRST: [&str; 13] = [
     "name",
     "windows-server",
     "resource",
@@ -26,17 +26,18 @@ pub(super) struct EstateSection {
     /// The table header, such as `[[node]]`; empty for the top of the file.
     pub(super) header: &'static str,
     /// The place in the exports that this TOML table comes from, as `file:line`.
-    pub(super) origin: String,
+    pub(super) source_place: String,
     pub(super) keys: BTreeMap<String, Fact>,
     pub(super) unknown_keys: BTreeSet<String>,
 }
 
 impl EstateSection {
     pub(super) fn new(heading: &'static str, at: &str) -> EstateSection {
-        EstateSection { header: heading, origin: at.to_owned(), ..EstateSection::default() }
+        EstateSection { header: heading, source_place: at.to_owned(), ..EstateSection::default() }
     }
 
-    /// Creates a TOML table with an object's name and those of its facts that are estate keys.
+    /// Creates a TOML table with a cluster object's name and those of its imported properties that are estate
+    /// keys.
     pub(super) fn from_object(heading: &'static str, object: &InventoryObject) -> EstateSection {
         let mut section =
             EstateSection { keys: object.facts.clone(), ..EstateSection::new(heading, &object.at) };
@@ -46,7 +47,7 @@ impl EstateSection {
     }
 
     pub(super) fn set_value(&mut self, key: &str, value: FactValue) {
-        self.keys.insert(key.to_owned(), Fact { value, at: self.origin.clone() });
+        self.keys.insert(key.to_owned(), Fact { value, at: self.source_place.clone() });
     }
 
     pub(super) fn set_text(&mut self, key: &str, text: Option<&str>) {
@@ -67,7 +68,8 @@ impl EstateSection {
             .contains(&self.header)
     }
 
-    /// Renders the table as lines, each paired with its key so that a finding can be traced back.
+    /// Renders the TOML table as lines, each paired with its key so that a validation error can be traced to
+    /// the key.
     pub(super) fn to_toml_lines(&self) -> Vec<(&str, String)> {
         let is_omitted = |key: &str, value: &FactValue| match value {
             FactValue::List(items) => {
@@ -89,7 +91,7 @@ impl EstateSection {
             })
             .collect();
         lines.sort_by_key(|(key, _)| {
-            LEADING_KEYS.iter().position(|first| first == key).unwrap_or(LEADING_KEYS.len())
+            KEYS_WRITTEN_FIRST.iter().position(|first| first == key).unwrap_or(KEYS_WRITTEN_FIRST.len())
         });
         if !self.unknown_keys.is_empty() {
             lines.push((

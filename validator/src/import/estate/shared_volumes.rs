@@ -2,7 +2,7 @@
 //! after the disk.
 
 use super::EstateBuilder;
-use super::artefacts::{FileTables, StorageLocation};
+use super::artefacts::{FileTablesByLocation, StorageLocation};
 use super::section::EstateSection;
 use crate::import::inventory::{FactValue, InventoryObject};
 use crate::import::record::ObjectKind;
@@ -10,8 +10,8 @@ use crate::words::names::folded;
 
 /// The mount point written for a Cluster Shared Volume whose real folder is in no export.
 const DEFAULT_MOUNT_FOLDER: &str = r"C:\ClusterStorage";
-/// The largest number of Cluster Shared Volumes that the import's remark lists by name.
-const MAX_VOLUMES_IN_REMARK: usize = 3;
+/// The largest number of Cluster Shared Volumes that the import lists by name in its message to the user.
+const MAX_VOLUMES_IN_MESSAGE: usize = 3;
 
 /// Whether a resource is a Cluster Shared Volume for which no export names a role.
 fn is_shared_volume_without_role(resource: &InventoryObject) -> bool {
@@ -29,7 +29,7 @@ pub(super) fn set_default_mount_folder(disk: &InventoryObject, section: &mut Est
 }
 
 impl EstateBuilder<'_> {
-    pub(super) fn add_shared_volumes(&mut self, contents: &mut FileTables) {
+    pub(super) fn add_shared_volumes(&mut self, contents: &mut FileTablesByLocation) {
         let mut volumes = self.inventory.objects_of_kind(ObjectKind::Resource);
         volumes.retain(|resource| resource.is_shared_volume());
         for volume in volumes.iter().filter(|volume| is_shared_volume_without_role(volume)) {
@@ -45,18 +45,19 @@ impl EstateBuilder<'_> {
             disk.set_value("group", FactValue::Text(name));
             // A Cluster Shared Volume can't depend on another resource.
             disk.unknown_keys.remove("depends-on");
-            let files = contents.take_tables(&StorageLocation::Disk(folded(volume.name())), &mut disk);
+            let files =
+                contents.take_tables_for_location(&StorageLocation::Disk(folded(volume.name())), &mut disk);
             self.sections.extend([role, disk].into_iter().chain(files));
         }
         if !volumes.is_empty() {
             let mut names: Vec<String> = volumes
                 .iter()
-                .take(MAX_VOLUMES_IN_REMARK)
+                .take(MAX_VOLUMES_IN_MESSAGE)
                 .map(|disk_object| format!("`{}`", disk_object.name()))
                 .collect();
             names.extend(
-                (volumes.len() > MAX_VOLUMES_IN_REMARK)
-                    .then(|| format!("{} more", volumes.len() - MAX_VOLUMES_IN_REMARK)),
+                (volumes.len() > MAX_VOLUMES_IN_MESSAGE)
+                    .then(|| format!("{} more", volumes.len() - MAX_VOLUMES_IN_MESSAGE)),
             );
             let remark = format!(
                 "each Cluster Shared Volume is a disk in a role of its own ({}); what its failure or move does to the roles that use it is not simulated",

@@ -14,8 +14,9 @@ impl FileMerger<'_> {
     ) -> Option<(ObjectKind, Vec<String>)> {
         let text = |column| record.get_text(column).map(str::to_owned);
         let named = |kind, column| {
-            let text = record.get_text(column).filter(|text| !self.names.is_unresolved_id(kind, text))?;
-            Some(self.names.resolve_name(kind, text))
+            let text =
+                record.get_text(column).filter(|text| !self.name_index.is_unresolved_id(kind, text))?;
+            Some(self.name_index.resolve_name(kind, text))
         };
         let node = || named(ObjectKind::Node, "node").or(self.default_node.map(str::to_owned));
         Some(match kind {
@@ -35,15 +36,15 @@ impl FileMerger<'_> {
             ObjectKind::Owners => {
                 // A listing has only roles or only resources, so the nearest unambiguous row decides.
                 let around = self
-                    .owner_list_kinds
+                    .owned_kind_by_line
                     .range(..record.line)
                     .next_back()
                     .into_iter()
-                    .chain(self.owner_list_kinds.range(record.line..).next());
+                    .chain(self.owned_kind_by_line.range(record.line..).next());
                 let nearest =
                     around.min_by_key(|(line, _)| line.abs_diff(record.line)).map(|(_, kind)| *kind);
                 (
-                    self.names.role_or_resource_kind(record.get_text("object")?).or(nearest)?,
+                    self.name_index.role_or_resource_kind(record.get_text("object")?).or(nearest)?,
                     vec![text("object")?],
                 )
             }
@@ -64,7 +65,7 @@ impl FileMerger<'_> {
             ),
             ObjectKind::Account if !is_account(record) => return None,
             ObjectKind::Account => {
-                (kind, vec![text("samaccountname").or_else(|| self.names.derive_logon_name(record))?])
+                (kind, vec![text("samaccountname").or_else(|| self.name_index.derive_logon_name(record))?])
             }
             _ => (kind, vec![text("name")?]),
         })
@@ -74,10 +75,10 @@ impl FileMerger<'_> {
     pub(super) fn report_unidentified_object(&mut self, kind: ObjectKind, record: &ExportRecord) {
         let is_cut = ["name", "object", "resource"]
             .iter()
-            .any(|column| record.get(column) == Some(&PropertyValue::Lost));
+            .any(|column| record.get(column) == Some(&PropertyValue::Unreadable));
         let why = match kind {
             _ if is_cut => {
-                self.incomplete_kinds.insert(kind);
+                self.partly_listed_kinds.insert(kind);
                 self.report_once(record.line, format!("a name {TRUNCATION_ADVICE}"));
                 "a row whose name is cut"
             }
@@ -96,6 +97,6 @@ impl FileMerger<'_> {
             ObjectKind::Checkpoint => "a checkpoint that is not of the registry",
             _ => "an object without its name",
         };
-        self.report_skipped(record.line, why.to_owned());
+        self.report_skipped_line(record.line, why.to_owned());
     }
 }

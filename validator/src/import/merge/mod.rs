@@ -1,5 +1,5 @@
-//! Combines the records of all files into one inventory. The first file to state a fact wins, and a conflict
-//! is a finding.
+//! Combines the records of all export files into one list of cluster objects. The first file to state a value
+//! wins, and a conflict is reported.
 
 mod identify;
 mod properties;
@@ -29,17 +29,19 @@ pub(super) fn merge_exports(
             .findings
             .iter()
             .for_each(|(line, text)| notes.push_finding(&format!("{}:{line}", export.name), text.clone()));
-        export
-            .skipped_items
-            .iter()
-            .for_each(|(line, text)| notes.push_skipped(&format!("{}:{line}", export.name), text.clone()));
-        if export.unlisted_skipped_count > 0 {
-            notes.push_skipped(&export.name, format!("further lines: {}", export.unlisted_skipped_count));
+        export.skipped_items.iter().for_each(|(line, text)| {
+            notes.push_skipped_input(&format!("{}:{line}", export.name), text.clone());
+        });
+        if export.skipped_overflow_count > 0 {
+            notes.push_skipped_input(
+                &export.name,
+                format!("further lines: {}", export.skipped_overflow_count),
+            );
         }
         // The exports are sorted newest first, so the inventory holds only newer facts at this point.
-        let newer = export.time.map(|_| inventory.coverage());
-        inventory.complete_kinds.extend(&export.complete_kinds);
-        inventory.listed_kinds.extend(&export.complete_kinds);
+        let newer = export.export_time.map(|_| inventory.export_coverage());
+        inventory.fully_listed_kinds.extend(&export.fully_listed_kinds);
+        inventory.listed_object_kinds.extend(&export.fully_listed_kinds);
         let node = names.node_of_file(&export.name).or(node);
         let owner_kinds = export
             .records
@@ -51,45 +53,45 @@ pub(super) fn merge_exports(
             .collect();
         let mut merger = FileMerger {
             export,
-            names,
+            name_index: names,
             default_node: node,
-            owner_list_kinds: owner_kinds,
-            newer_coverage: newer,
+            owned_kind_by_line: owner_kinds,
+            newer_export_coverage: newer,
             inventory: &mut inventory,
             notes,
             reported_messages: BTreeSet::new(),
-            listed_kinds: BTreeSet::new(),
-            incomplete_kinds: export.truncated_listing.iter().map(|(_, kind)| *kind).collect(),
-            is_transcript: false,
+            listed_object_kinds: BTreeSet::new(),
+            partly_listed_kinds: export.truncated_listing.iter().map(|(_, kind)| *kind).collect(),
+            is_console_transcript: false,
         };
         export.records.iter().for_each(|record| merger.merge_record(record));
-        export.unreadable_row_lines.iter().for_each(|line| merger.mark_incomplete(*line));
-        let whole = &merger.listed_kinds - &merger.incomplete_kinds;
-        inventory.listed_kinds.extend(whole);
+        export.unreadable_row_lines.iter().for_each(|line| merger.mark_table_incomplete(*line));
+        let whole = &merger.listed_object_kinds - &merger.partly_listed_kinds;
+        inventory.listed_object_kinds.extend(whole);
     }
     replicas::add_availability_groups(exports, &mut inventory, notes);
     inventory
 }
 
-/// The state of merging one file into the inventory.
+/// The state of merging one export file into the list of imported cluster objects.
 struct FileMerger<'a> {
     export: &'a ParsedExport,
-    names: &'a ObjectNameIndex,
+    name_index: &'a ObjectNameIndex,
     default_node: Option<&'a str>,
     /// For each line of `Get-ClusterOwnerNode` output whose object is unambiguous, whether that is a role or
     /// a resource.
-    owner_list_kinds: BTreeMap<usize, ObjectKind>,
+    owned_kind_by_line: BTreeMap<usize, ObjectKind>,
     /// The parts of the cluster that newer exports list completely.
-    newer_coverage: Option<ExportCoverage>,
+    newer_export_coverage: Option<ExportCoverage>,
     inventory: &'a mut Inventory,
     notes: &'a mut Notes,
     /// The messages already reported for this file.
     reported_messages: BTreeSet<String>,
-    listed_kinds: BTreeSet<ObjectKind>,
+    listed_object_kinds: BTreeSet<ObjectKind>,
     /// The kinds of object for which this file has a truncated name or an unreadable row.
-    incomplete_kinds: BTreeSet<ObjectKind>,
+    partly_listed_kinds: BTreeSet<ObjectKind>,
     /// Whether the current record is console output, where a later value replaces an earlier one.
-    is_transcript: bool,
+    is_console_transcript: bool,
 }
 
 impl FileMerger<'_> {
@@ -97,8 +99,8 @@ impl FileMerger<'_> {
         format!("{}:{line}", self.export.name)
     }
 
-    fn report_skipped(&mut self, line: usize, text: String) {
-        self.notes.push_skipped(&self.format_place(line), text);
+    fn report_skipped_line(&mut self, line: usize, text: String) {
+        self.notes.push_skipped_input(&self.format_place(line), text);
     }
 
     fn report_once(&mut self, line: usize, text: String) {
@@ -107,39 +109,41 @@ impl FileMerger<'_> {
         }
     }
 
-    /// Whether a newer, complete listing lacks the object, which means that it was removed.
-    fn is_removed(&self, kind: ObjectKind, names: &[&str]) -> bool {
-        self.newer_coverage.as_ref().is_some_and(|newer| newer.is_fully_listed(kind, names))
+    /// Whether a newer export lists all objects of this kind but not this one, which means that it was
+    /// removed from the cluster.
+    fn is_missing_from_newer_export(&self, kind: ObjectKind, names: &[&str]) -> bool {
+        self.newer_export_coverage.as_ref().is_some_and(|newer| newer.is_fully_listed(kind, names))
             && self.inventory.get(kind, names).is_none()
     }
 
     /// Adds an object that is known only because another record refers to it.
     fn add_referenced_object(&mut self, kind: ObjectKind, name: &str, line: usize) {
-        if !self.is_removed(kind, &[name]) && !self.names.is_unresolved_id(kind, name) {
+        if !self.is_missing_from_newer_export(kind, &[name]) && !self.name_index.is_unresolved_id(kind, name)
+        {
             self.inventory.get_or_insert(kind, &[name], &self.format_place(line));
         }
     }
 
     /// Marks the table around an unreadable row as incomplete. The row is assumed to describe the same kind
     /// of object as the nearest record.
-    fn mark_incomplete(&mut self, line: usize) {
+    fn mark_table_incomplete(&mut self, line: usize) {
         let records = &self.export.records;
         let next = records.partition_point(|record| record.line < line);
         let neighbors = records.iter().skip(next.saturating_sub(1)).take(2);
         let kind =
             neighbors.min_by_key(|record| record.line.abs_diff(line)).and_then(ExportRecord::infer_kind);
-        if self.incomplete_kinds.insert(kind.unwrap_or(ObjectKind::Other)) {
+        if self.partly_listed_kinds.insert(kind.unwrap_or(ObjectKind::Other)) {
             let text = "a row was not read, so the estate may lack what it names; export this list as CSV";
-            self.notes.push_doubt(&self.format_place(line), text.to_owned());
+            self.notes.push_unreliable_data_finding(&self.format_place(line), text.to_owned());
         }
     }
 
     fn merge_record(&mut self, record: &ExportRecord) {
-        self.is_transcript = record.listing_line > 0;
+        self.is_console_transcript = record.listing_start_line > 0;
         let Some(record_kind) = record.infer_kind().filter(|kind| *kind != ObjectKind::Other) else {
-            return self.report_skipped(
+            return self.report_skipped_line(
                 record.line,
-                match record.kind_hint {
+                match record.command_output_kind {
                     None => {
                         "an object of no kind that an estate has; if it is one, keep its command above it"
                     }
@@ -157,13 +161,14 @@ impl FileMerger<'_> {
             return self.report_unidentified_object(record_kind, record);
         };
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        if record_kind == ObjectKind::SharedVolume && !self.is_removed(record_kind, &names) {
+        if record_kind == ObjectKind::SharedVolume && !self.is_missing_from_newer_export(record_kind, &names)
+        {
             self.inventory.get_or_insert(kind, &names, &self.format_place(record.line));
         }
-        if self.is_removed(kind, &names) {
+        if self.is_missing_from_newer_export(kind, &names) {
             let text = format!("`{}` is left out, because a newer file does not have it", names.join("`, `"));
             if self.reported_messages.insert(text.clone()) {
-                self.notes.push_doubt(&self.format_place(record.line), text);
+                self.notes.push_unreliable_data_finding(&self.format_place(record.line), text);
             }
             return;
         }
@@ -174,8 +179,8 @@ impl FileMerger<'_> {
             );
         }
         self.inventory.get_or_insert(kind, &names, &self.format_place(record.line));
-        if record_kind == kind && !record.is_partial {
-            self.listed_kinds.insert(kind);
+        if record_kind == kind && !record.is_from_partial_listing {
+            self.listed_object_kinds.insert(kind);
         }
         if record_kind == ObjectKind::Parameter {
             return self.merge_private_property(kind, &names, record);

@@ -1,4 +1,4 @@
-//! Stores the properties of a record as facts of its object in the inventory.
+//! Stores the properties of an export's record with the imported cluster object that the record describes.
 
 use super::{FileMerger, TRUNCATION_ADVICE};
 use crate::import::inventory::{
@@ -46,7 +46,7 @@ impl FileMerger<'_> {
                 (ObjectKind::Resource, "ownernode", Some(role)) => {
                     self.merge_property(
                         ObjectKind::Group,
-                        &[&self.names.resolve_name(ObjectKind::Group, role)],
+                        &[&self.name_index.resolve_name(ObjectKind::Group, role)],
                         property,
                     );
                 }
@@ -63,7 +63,7 @@ impl FileMerger<'_> {
     pub(super) fn merge_private_property(&mut self, kind: ObjectKind, names: &[&str], record: &ExportRecord) {
         let (name, value) = (
             record.get_text("name").unwrap_or("?"),
-            record.get("value").cloned().unwrap_or(PropertyValue::Lost),
+            record.get("value").cloned().unwrap_or(PropertyValue::Unreadable),
         );
         // A private property can have the same name as a common property, and must not replace it.
         let column = Some(normalize_property_name(name))
@@ -91,7 +91,7 @@ impl FileMerger<'_> {
                 && value.to_list() != Some(Vec::new())
                 && self.reported_messages.insert(format!("{kind:?} {name}"))
             {
-                self.report_skipped(*line, text);
+                self.report_skipped_line(*line, text);
             }
             return;
         };
@@ -102,8 +102,9 @@ impl FileMerger<'_> {
                 return self.set_fact(kind, names, key, FactValue::from_text("Down"), *line);
             }
         }
-        match keys::parse_property_value(key, form, value, &|kind, text| self.names.resolve_name(kind, text))
-        {
+        match keys::parse_property_value(key, form, value, &|kind, text| {
+            self.name_index.resolve_name(kind, text)
+        }) {
             Ok(None) => {}
             Ok(Some(setting)) => {
                 let (referenced_kind, mentioned) = match (form, &setting) {
@@ -120,14 +121,14 @@ impl FileMerger<'_> {
                 }
                 self.set_fact(kind, names, key, setting, *line);
             }
-            Err(_) if *value == PropertyValue::Lost => {
+            Err(_) if *value == PropertyValue::Unreadable => {
                 if key == "group" {
                     self.report_once(*line, format!("a name {TRUNCATION_ADVICE}"));
                 }
-                self.report_skipped(*line, format!("`{name}`, whose value the export has cut or lost"));
+                self.report_skipped_line(*line, format!("`{name}`, whose value the export has cut or lost"));
             }
             Err(_) => {
-                self.report_skipped(*line, format!("`{name}`, whose value is not one that it can have"))
+                self.report_skipped_line(*line, format!("`{name}`, whose value is not one that it can have"));
             }
         }
     }
@@ -138,7 +139,7 @@ impl FileMerger<'_> {
         if let PropertyValue::Text(node) = value
             && !node.is_empty()
         {
-            let node = self.names.resolve_name(ObjectKind::Node, node);
+            let node = self.name_index.resolve_name(ObjectKind::Node, node);
             self.add_referenced_object(ObjectKind::Node, &node, *line);
             self.set_fact(ObjectKind::Resource, names, "OwnerNode", FactValue::Text(node), *line);
         }
@@ -165,7 +166,8 @@ impl FileMerger<'_> {
         }
     }
 
-    /// Adds the facts that follow from the record's presence rather than from one of its properties.
+    /// Adds the property values that follow from the mere presence of a record in an export, rather than from
+    /// one of its columns.
     pub(super) fn add_implied_facts(
         &mut self,
         record_kind: ObjectKind,
@@ -174,7 +176,7 @@ impl FileMerger<'_> {
         record: &ExportRecord,
     ) {
         let shows_all = |listed_kind| {
-            record_kind == ObjectKind::Computer && self.export.complete_kinds.contains(&listed_kind)
+            record_kind == ObjectKind::Computer && self.export.fully_listed_kinds.contains(&listed_kind)
         };
         for (key, holds) in [
             (OMITS_DEFAULTS, self.export.omits_defaults),
@@ -188,7 +190,7 @@ impl FileMerger<'_> {
         if let Some(cluster) = record.cluster_name() {
             self.set_fact(ObjectKind::Cluster, &[], "name", FactValue::from_text(cluster), record.line);
         }
-        if let (ObjectKind::Computer, Some(time)) = (record_kind, self.export.time) {
+        if let (ObjectKind::Computer, Some(time)) = (record_kind, self.export.export_time) {
             let fact =
                 Fact { value: FactValue::Number(time.as_second()), at: self.format_place(record.line) };
             self.inventory
@@ -226,7 +228,7 @@ impl FileMerger<'_> {
     fn set_down_reason(&mut self, names: &[&str], reason: Option<&str>, line: usize) {
         let has_reason =
             self.inventory.get(ObjectKind::Node, names).is_some_and(|node| node.has_fact(DOWN_REASON));
-        if self.is_removed(ObjectKind::Node, names) || reason.is_none() && !has_reason {
+        if self.is_missing_from_newer_export(ObjectKind::Node, names) || reason.is_none() && !has_reason {
             return;
         }
         let at = self.format_place(line);
@@ -240,12 +242,12 @@ impl FileMerger<'_> {
     /// Stores one property value of an object. If another file has stated a different value, keeps that and
     /// reports the conflict.
     fn set_fact(&mut self, kind: ObjectKind, names: &[&str], key: &str, value: FactValue, line: usize) {
-        if self.is_removed(kind, names) {
+        if self.is_missing_from_newer_export(kind, names) {
             return;
         }
         let at = self.format_place(line);
-        let is_superseded =
-            self.is_superseded(self.inventory.get(kind, names).and_then(|object| object.facts.get(key)));
+        let is_superseded = self
+            .is_from_earlier_output(self.inventory.get(kind, names).and_then(|object| object.facts.get(key)));
         let facts = &mut self.inventory.get_or_insert(kind, names, &at).facts;
         match facts.get(key) {
             None => {
@@ -262,27 +264,28 @@ impl FileMerger<'_> {
                     first.value, first.at
                 );
                 if self.reported_messages.insert(text.clone()) {
-                    self.notes.push_doubt(&at, text);
+                    self.notes.push_unreliable_data_finding(&at, text);
                 }
             }
         }
     }
 
-    /// Removes a fact about a resource if earlier output in the same console transcript stated it.
+    /// Removes an imported property of a resource if its value came from earlier output in the same console
+    /// transcript.
     pub(super) fn remove_superseded_fact(&mut self, names: &[&str], key: &str) {
         if self
             .inventory
             .get(ObjectKind::Resource, names)
-            .is_some_and(|resource| self.is_superseded(resource.facts.get(key)))
+            .is_some_and(|resource| self.is_from_earlier_output(resource.facts.get(key)))
         {
             self.inventory.get_or_insert(ObjectKind::Resource, names, "").facts.remove(key);
         }
     }
 
-    /// Whether a fact comes from earlier in the same console transcript, so that the current record replaces
-    /// it.
-    fn is_superseded(&self, fact: Option<&Fact>) -> bool {
+    /// Whether a property value comes from earlier in the same console transcript, so that the current record
+    /// replaces it.
+    fn is_from_earlier_output(&self, fact: Option<&Fact>) -> bool {
         let file = fact.and_then(|fact| fact.at.rsplit_once(':')).map(|(file, _)| file);
-        self.is_transcript && file == Some(&self.export.name)
+        self.is_console_transcript && file == Some(&self.export.name)
     }
 }

@@ -13,7 +13,7 @@ use crate::syntax::tree::{Node, Table, Tree};
 
 const MAX_NESTING_DEPTH: usize = 64;
 /// The size limit for a value that `<Ref>` repeats. Without it, a small file could expand without bound.
-const MAX_SHARED_SIZE: usize = 2048;
+const MAX_REFERENCED_VALUE_SIZE: usize = 2048;
 
 /// An XML element whose end tag has not been read yet.
 struct OpenElement {
@@ -98,7 +98,7 @@ fn close_element(
                 .children
                 .first()
                 .and_then(|(_, name)| name.text())
-                .filter(|name| name.len() <= MAX_SHARED_SIZE);
+                .filter(|name| name.len() <= MAX_REFERENCED_VALUE_SIZE);
             (
                 TYPE_KEY,
                 first.map(|name| {
@@ -119,10 +119,12 @@ fn close_element(
             let mut object = Tree { place, node: Node::Table(element.children) };
             let object = object.take(ITEMS_KEY).unwrap_or(object);
             let shared = match objects::convert_property_value(&object) {
-                PropertyValue::Text(text) if text.len() <= MAX_SHARED_SIZE => Some(Node::String(text)),
-                PropertyValue::List(items) => {
-                    Some(items.join("\n")).filter(|text| text.len() <= MAX_SHARED_SIZE).map(Node::String)
+                PropertyValue::Text(text) if text.len() <= MAX_REFERENCED_VALUE_SIZE => {
+                    Some(Node::String(text))
                 }
+                PropertyValue::List(items) => Some(items.join("\n"))
+                    .filter(|text| text.len() <= MAX_REFERENCED_VALUE_SIZE)
+                    .map(Node::String),
                 _ => None,
             };
             earlier.objects.extend(shared.map(|node| (element.ref_id, node)));

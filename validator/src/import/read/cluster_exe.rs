@@ -11,8 +11,8 @@ use super::words;
 use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
 use crate::import::states::{contains_state_name, is_state_name};
 
-const NAME_WIDTH: usize = 20;
-const NODE_WIDTH: usize = 15;
+const NAME_COLUMN_WIDTH: usize = 20;
+const NODE_COLUMN_WIDTH: usize = 15;
 /// The length limit for a row of `cluster.exe`, above that of a row with the longest possible names.
 const MAX_ROW_LENGTH: usize = 2048;
 
@@ -56,8 +56,10 @@ impl ListingKind {
     fn from_underline(rule: &str) -> Option<ListingKind> {
         match rule.split_whitespace().map(str::len).collect::<Vec<_>>()[..] {
             [14, 7, 21] => Some(ListingKind::Status(ObjectKind::Node)),
-            [NAME_WIDTH, NODE_WIDTH, _] => Some(ListingKind::Status(ObjectKind::Group)),
-            [NAME_WIDTH, NAME_WIDTH, NODE_WIDTH, _] => Some(ListingKind::Status(ObjectKind::Resource)),
+            [NAME_COLUMN_WIDTH, NODE_COLUMN_WIDTH, _] => Some(ListingKind::Status(ObjectKind::Group)),
+            [NAME_COLUMN_WIDTH, NAME_COLUMN_WIDTH, NODE_COLUMN_WIDTH, _] => {
+                Some(ListingKind::Status(ObjectKind::Resource))
+            }
             _ => None,
         }
     }
@@ -102,7 +104,7 @@ pub(super) fn read_listing(
         return Some(start + body.len());
     }
     if title.is_some_and(|title| title.contains("dependenc")) {
-        export.push_skipped(lines[0].number, "dependencies without their `and` and `or`");
+        export.push_skipped_item(lines[0].number, "dependencies without their `and` and `or`");
     }
     for row in rows {
         let (record, why) = match listing {
@@ -110,17 +112,19 @@ pub(super) fn read_listing(
                 parse_status_row(
                     kind,
                     row,
-                    is_translated && !context.is_unterminated(row.number),
+                    is_translated && !context.is_unterminated_last_line(row.number),
                     context.known_names,
                 ),
-                unread_row_reason(kind, row),
+                unreadable_row_message(kind, row),
             ),
             ListingKind::Properties(kind) | ListingKind::Owners(kind) => {
                 (parse_property_row(kind, row, subject), "a row that is no property")
             }
         };
         match record {
-            Some(record) => export.records.push(ExportRecord { is_partial: subject.is_some(), ..record }),
+            Some(record) => {
+                export.records.push(ExportRecord { is_from_partial_listing: subject.is_some(), ..record });
+            }
             None => export.push_skipped_row(
                 row.number,
                 matches!(listing, ListingKind::Status(_)) && is_damaged_row(row, context),
@@ -131,7 +135,7 @@ pub(super) fn read_listing(
     Some(start + body.len())
 }
 
-fn unread_row_reason(kind: ObjectKind, row: &ConsoleLine<'_>) -> &'static str {
+fn unreadable_row_message(kind: ObjectKind, row: &ConsoleLine<'_>) -> &'static str {
     match kind {
         ObjectKind::Resource if contains_state_name(row.text) => {
             "a row whose cells cannot be told apart; add the output of `cluster group`"
@@ -210,12 +214,12 @@ fn parse_status_row(
         (TableSchema::with_fixed_columns(kind, names), strip_row_remark(row.text).trim_start());
     let by_padding = split_padded_row(kind, text).filter(|cells| {
         let checked = &cells[..cells.len() - usize::from(is_translated)];
-        schema.allows_row(checked, CellSpacing::Separated)
+        schema.allows_row(checked, CellSpacing::ClearSeparators)
             && (is_translated || cells.last().is_some_and(|state| state.parse::<u8>().is_err()))
     });
     let cells = match by_padding {
         Some(cells) => cells.into_iter().map(str::to_owned).collect(),
-        None => words::split_by_content(text, &schema, known)?.cells,
+        None => words::split_row_by_content(text, &schema, known)?.cells,
     };
     Some(ExportRecord {
         kind: Some(kind),
@@ -249,7 +253,8 @@ fn split_resource_and_role(names: &str) -> Option<(&str, &str)> {
     }
     let fills_column = |blank: &usize| {
         let width = names[blank + 1..].chars().count();
-        *blank >= NAME_WIDTH && (width == NAME_WIDTH || width > NAME_WIDTH && !names.ends_with(' '))
+        *blank >= NAME_COLUMN_WIDTH
+            && (width == NAME_COLUMN_WIDTH || width > NAME_COLUMN_WIDTH && !names.ends_with(' '))
     };
     match names.trim_end().match_indices(' ').map(|(blank, _)| blank).filter(fills_column).collect::<Vec<_>>()
         [..]

@@ -17,7 +17,7 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
     };
     let (computer, gaps) = (records("computer").pop().unwrap_or_default(), records("not_read"));
     let node = computer.get_text("name").unwrap_or_default();
-    export.time = computer.get_text("time").and_then(|time| time.parse().ok());
+    export.export_time = computer.get_text("time").and_then(|time| time.parse().ok());
     for gap in &gaps {
         export.findings.push((
             gap.line,
@@ -36,18 +36,18 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
         match (name.value.as_str(), ObjectKind::from_name(&name.value)) {
             ("ssis_registry", _) => {
                 export.records.extend(records("ssis_registry").iter().flat_map(|row| registry_value_records(row, node)));
-                if is_whole() { export.complete_kinds.insert(ObjectKind::RegistryValue); }
+                if is_whole() { export.fully_listed_kinds.insert(ObjectKind::RegistryValue); }
             }
             ("ssis_dcom", _) => match dcom_remote_accounts(&records("ssis_dcom")) {
                 Some(access) => export.records.push(ExportRecord::new(ObjectKind::Computer, line).with_text("Name", node).with_list("DcomAccess", access)),
                 None if section_rows(part).is_empty() => {}
-                None => export.push_skipped(line, "DCOM permissions that are the computer's default, deny somebody, or differ between releases"),
+                None => export.push_skipped_item(line, "DCOM permissions that are the computer's default, deny somebody, or differ between releases"),
             },
             (_, Some(kind)) => {
                 export.records.extend(section_rows(part).iter().map(|row| record_from_row(kind, row, node, lines)));
-                if is_whole() { export.complete_kinds.insert(kind); }
+                if is_whole() { export.fully_listed_kinds.insert(kind); }
             }
-            (other, None) => export.push_skipped(line, format!("the part `{other}`")),
+            (other, None) => export.push_skipped_item(line, format!("the part `{other}`")),
         }
     }
 }
@@ -68,11 +68,13 @@ fn record_from_row(kind: ObjectKind, row: &Tree, node: &str, lines: &LineIndex) 
                 property.value = row
                     .get("Content")
                     .and_then(Tree::text)
-                    .map_or(PropertyValue::Lost, |text| PropertyValue::Text(text.to_owned()));
+                    .map_or(PropertyValue::Unreadable, |text| PropertyValue::Text(text.to_owned()));
             }
             column if security::is_binary_attribute(column) => {
                 property.value = parse_byte_list(&property.value)
-                    .map_or(PropertyValue::Lost, |bytes| security::decode_binary_attribute(column, &bytes));
+                    .map_or(PropertyValue::Unreadable, |bytes| {
+                        security::decode_binary_attribute(column, &bytes)
+                    });
             }
             _ => {}
         }

@@ -8,7 +8,7 @@ use crate::import::states::{is_state_name, is_valid_state_for};
 use crate::words::names::strip_prefix_ignore_case;
 
 const MAX_COMMAND_LENGTH: usize = 2048;
-const MAX_NESTING: usize = 4;
+const MAX_PIPELINE_NESTING: usize = 4;
 /// The verbs of the cluster cmdlets that print the objects they have read or changed.
 const CMDLET_VERBS: [&str; 9] = ["get", "start", "stop", "move", "add", "set", "new", "suspend", "resume"];
 /// The PowerShell commands that format, sort or copy the objects they receive in a pipeline.
@@ -19,32 +19,32 @@ const FILTERING_CMDLETS: &str = "? where where-object findstr select-string sls"
 /// Commands that print nothing.
 const SILENT_COMMANDS: [&str; 7] = ["import-module", "ipmo", "cd", "cls", "clear", "sleep", "start-sleep"];
 /// The cmdlets that print previously stored content, so that their name does not reveal the kind of output.
-const STORED_TEXT_CMDLETS: [&str; 4] = ["get-content", "get-clipboard", "get-variable", "get-history"];
+const CONTENT_READING_CMDLETS: [&str; 4] = ["get-content", "get-clipboard", "get-variable", "get-history"];
 
 /// A command that was found on a line of pasted console text.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct ConsoleCommand<'a> {
     pub(super) text: &'a str,
-    pub(super) source: CommandSource,
+    pub(super) appearance: CommandAppearance,
     /// The kind of object that the command prints. [`ObjectKind::Other`] for a cmdlet of another product.
-    pub(super) output_kind: Option<ObjectKind>,
+    pub(super) output_object_kind: Option<ObjectKind>,
     /// Whether the command may print only some of the cluster's objects of its kind.
     pub(super) is_filtered: bool,
 }
 
 /// The form in which a command appears in pasted console text.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum CommandSource {
+pub(super) enum CommandAppearance {
     #[default]
-    Prompt,
+    AfterPrompt,
     /// The command is on a line without a prompt, as in a script.
-    Script,
-    /// The cmdlet is only named in a sentence.
-    Mention,
+    WithoutPrompt,
+    /// The cmdlet is only named in a sentence of the pasted text, and not typed as a command.
+    NamedInSentence,
     /// The cmdlet is named in a PowerShell error message.
-    Error,
-    /// The `#TYPE` line of a CSV file.
-    TypeLine,
+    NamedInErrorMessage,
+    /// The kind of output is named by the `#TYPE` line of a CSV file, instead of by a command.
+    CsvTypeLine,
 }
 
 impl<'a> ConsoleCommand<'a> {
@@ -54,18 +54,21 @@ impl<'a> ConsoleCommand<'a> {
         if line.starts_with("#TYPE") {
             return Some(ConsoleCommand {
                 text: line,
-                source: CommandSource::TypeLine,
-                output_kind: ObjectKind::from_name(line),
+                appearance: CommandAppearance::CsvTypeLine,
+                output_object_kind: ObjectKind::from_name(line),
                 is_filtered: false,
             });
         }
         let (text, source) = match strip_prompt(line) {
-            Some(typed) => (typed, CommandSource::Prompt),
+            Some(typed) => (typed, CommandAppearance::AfterPrompt),
             None => parse_promptless_command(line)?,
         };
-        let (prints, is_filtered) =
-            if source == CommandSource::Error { (None, false) } else { infer_statement_output(text, 0) };
-        Some(ConsoleCommand { text, source, output_kind: prints, is_filtered })
+        let (prints, is_filtered) = if source == CommandAppearance::NamedInErrorMessage {
+            (None, false)
+        } else {
+            infer_statement_output(text, 0)
+        };
+        Some(ConsoleCommand { text, appearance: source, output_object_kind: prints, is_filtered })
     }
 
     /// Returns the cluster that the command addresses, unless that is a variable or this computer.
@@ -86,24 +89,25 @@ impl<'a> ConsoleCommand<'a> {
         })?;
         let name = name.trim_matches(['\'', '"', '|', ';']);
         let is_literal = name.starts_with(char::is_alphabetic) && !name.eq_ignore_ascii_case("localhost");
-        (is_literal && self.source != CommandSource::Mention && !name.contains('*')).then_some(name)
+        (is_literal && self.appearance != CommandAppearance::NamedInSentence && !name.contains('*'))
+            .then_some(name)
     }
 
     /// Returns the property of `(Get-Cluster).Property`, which prints a bare value.
-    pub(super) fn cluster_property(&self) -> Option<&'a str> {
+    pub(super) fn queried_cluster_property(&self) -> Option<&'a str> {
         strip_prefix_ignore_case(self.text, "(Get-Cluster).")
             .filter(|name| name.chars().all(char::is_alphanumeric))
     }
 
     /// Returns the kind of object that the command prints, if the record's properties fit that kind.
-    pub(super) fn kind_hint_for(&self, record: &ExportRecord) -> Option<ObjectKind> {
-        let kind = self.output_kind?;
+    pub(super) fn output_kind_if_matching(&self, record: &ExportRecord) -> Option<ObjectKind> {
+        let kind = self.output_object_kind?;
         let is_known = |name: &str, column: &str| {
             kind_has_property(kind, column)
                 && (kind == ObjectKind::Service || !name.eq_ignore_ascii_case("Status"))
         };
         let was_asked_for = |name: &str| {
-            self.source == CommandSource::TypeLine
+            self.appearance == CommandAppearance::CsvTypeLine
                 || self.text.contains('*')
                 || lowercase_alphanumerics(self.text).contains(&lowercase_alphanumerics(name))
         };
@@ -117,7 +121,7 @@ impl<'a> ConsoleCommand<'a> {
             && properties().any(|field| is_known(&field.name, &field.normalized_name))
             && properties()
                 .all(|field| is_known(&field.name, &field.normalized_name) || was_asked_for(&field.name))
-            && (self.source != CommandSource::Mention
+            && (self.appearance != CommandAppearance::NamedInSentence
                 || properties().any(|field| field.normalized_name != "name"));
         (fits || kind == ObjectKind::Other).then_some(kind)
     }
@@ -131,7 +135,7 @@ fn strip_prompt(line: &str) -> Option<&str> {
     Some(typed.trim_start_matches('>').trim())
 }
 
-fn parse_promptless_command(line: &str) -> Option<(&str, CommandSource)> {
+fn parse_promptless_command(line: &str) -> Option<(&str, CommandAppearance)> {
     let words = || line.split(|c: char| !c.is_alphanumeric() && c != '-');
     let first = line.trim_start_matches(['(', '$', ' ']);
     if strip_prefix_ignore_case(first, "Get-").is_some()
@@ -139,14 +143,14 @@ fn parse_promptless_command(line: &str) -> Option<(&str, CommandSource)> {
     {
         let has_arguments = line.contains(['|', '"', '\'']) || line.contains(" -");
         let source = match split_property_line(line) {
-            Some((_, message)) if !message.is_empty() => CommandSource::Error,
+            Some((_, message)) if !message.is_empty() => CommandAppearance::NamedInErrorMessage,
             _ if !has_arguments && line.split(' ').nth(2).is_some() && is_sentence(line) => {
-                CommandSource::Mention
+                CommandAppearance::NamedInSentence
             }
             _ if !has_arguments && line.split(' ').nth(1).is_some_and(|word| word.ends_with([':', 's'])) => {
-                CommandSource::Mention
+                CommandAppearance::NamedInSentence
             }
-            _ => CommandSource::Script,
+            _ => CommandAppearance::WithoutPrompt,
         };
         return Some((line.trim_start_matches(['$', ' ']).trim_end_matches(':'), source));
     }
@@ -156,7 +160,7 @@ fn parse_promptless_command(line: &str) -> Option<(&str, CommandSource)> {
     }
     let mut cmdlets = words().filter(|word| cluster_cmdlet_noun(word).is_some());
     let (only, other) = (cmdlets.next()?, cmdlets.next());
-    Some((if other.is_none() { only } else { "" }, CommandSource::Mention))
+    Some((if other.is_none() { only } else { "" }, CommandAppearance::NamedInSentence))
 }
 
 /// Returns the noun of a cmdlet of the module FailoverClusters.
@@ -224,13 +228,13 @@ fn infer_pipeline_output(pipeline: &str, depth: usize) -> (Option<ObjectKind>, b
             }
             _ => None,
         };
-        if let Some(inner) = inner.filter(|_| depth < MAX_NESTING) {
+        if let Some(inner) = inner.filter(|_| depth < MAX_PIPELINE_NESTING) {
             let (kind, filters) = infer_statement_output(inner.trim_end_matches('"'), depth + 1);
             return (kind, is_filtered || filters);
         }
         let selects = !name.starts_with("get-")
-            || has_object_arguments(arguments)
-            || stages[..at].iter().any(|stage| is_narrowing_stage(stage));
+            || selects_specific_objects(arguments)
+            || stages[..at].iter().any(|stage| is_filtering_pipeline_stage(stage));
         return (
             cmdlet_output_kind(&name, &lower, &stages[..at]),
             is_filtered || selects && cluster_cmdlet_noun(&name).is_some(),
@@ -240,7 +244,7 @@ fn infer_pipeline_output(pipeline: &str, depth: usize) -> (Option<ObjectKind>, b
 }
 
 /// Whether a cmdlet's arguments select particular objects, rather than only the cluster.
-fn has_object_arguments(arguments: &str) -> bool {
+fn selects_specific_objects(arguments: &str) -> bool {
     let mut words = split_top_level(arguments, ' ').into_iter();
     while let Some(word) = words.next() {
         if word.eq_ignore_ascii_case("-Cluster") {
@@ -253,9 +257,9 @@ fn has_object_arguments(arguments: &str) -> bool {
 }
 
 /// Whether a pipeline stage selects particular objects, so that later stages see only a part of the cluster.
-fn is_narrowing_stage(stage: &str) -> bool {
+fn is_filtering_pipeline_stage(stage: &str) -> bool {
     let (name, arguments) = stage.split_once(' ').unwrap_or((stage, ""));
-    !name.eq_ignore_ascii_case("Get-Cluster") && has_object_arguments(arguments)
+    !name.eq_ignore_ascii_case("Get-Cluster") && selects_specific_objects(arguments)
 }
 
 /// Returns the kind of object that a cmdlet prints. `name` and `arguments` must be in lower case.
@@ -266,7 +270,7 @@ fn cmdlet_output_kind(name: &str, arguments: &str, earlier: &[&str]) -> Option<O
     let Some(noun) = cluster_cmdlet_noun(name) else {
         return match name {
             "get-service" => Some(ObjectKind::Service),
-            _ => (name.starts_with("get-") && !STORED_TEXT_CMDLETS.contains(&name))
+            _ => (name.starts_with("get-") && !CONTENT_READING_CMDLETS.contains(&name))
                 .then_some(ObjectKind::Other),
         };
     };

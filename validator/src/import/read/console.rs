@@ -1,6 +1,6 @@
 //! Reads text as people copy it from a console: prompts, tables, lists, CSV and remarks, in any order.
 
-use super::command::{CommandSource, ConsoleCommand};
+use super::command::{CommandAppearance, ConsoleCommand};
 use super::known::{KnownNames, is_default_resource_name};
 use super::{cluster_exe, cut, delimited, directory, list, paste, query, table};
 use crate::import::keys;
@@ -24,13 +24,13 @@ pub(super) struct ListingContext<'a> {
     pub(super) command: ConsoleCommand<'a>,
     pub(super) known_names: &'a KnownNames,
     /// The number of the file's last line, if that has no line end.
-    unterminated_line: Option<usize>,
+    unterminated_last_line: Option<usize>,
 }
 
 impl ListingContext<'_> {
     /// Whether a line is the file's last and has no line end, so that it may be cut off.
-    pub(super) fn is_unterminated(&self, line: usize) -> bool {
-        self.unterminated_line == Some(line)
+    pub(super) fn is_unterminated_last_line(&self, line: usize) -> bool {
+        self.unterminated_last_line == Some(line)
     }
 }
 
@@ -64,24 +64,26 @@ fn read_command_blocks(
     for block in lines.chunk_by(|_, next| ConsoleCommand::parse(next.text).is_none()) {
         let typed = ConsoleCommand::parse(block[0].text);
         let mut command = typed.unwrap_or_default();
-        match command.source {
-            CommandSource::Error => export
+        match command.appearance {
+            CommandAppearance::NamedInErrorMessage => export
                 .findings
                 .push((block[0].number, "a command failed here, so its output is missing".to_owned())),
-            CommandSource::Mention => export.push_skipped(block[0].number, OUTSIDE_LISTING_MESSAGE),
+            CommandAppearance::NamedInSentence => {
+                export.push_skipped_item(block[0].number, OUTSIDE_LISTING_MESSAGE);
+            }
             // A script prints its output after its last command, and it is open which command printed what.
-            CommandSource::Script if awaits_output => command.output_kind = None,
+            CommandAppearance::WithoutPrompt if awaits_output => command.output_object_kind = None,
             _ => {}
         }
         let (body, first) = (&block[usize::from(typed.is_some())..], export.records.len());
         let prints_listing =
-            typed.is_some_and(|typed| typed.output_kind.is_some_and(|kind| kind != ObjectKind::Other));
-        awaits_output = command.source == CommandSource::Script
+            typed.is_some_and(|typed| typed.output_object_kind.is_some_and(|kind| kind != ObjectKind::Other));
+        awaits_output = command.appearance == CommandAppearance::WithoutPrompt
             && (prints_listing || awaits_output)
             && body.iter().all(|line| line.text.is_empty());
         read_command_output(
             body,
-            ListingContext { command, known_names: known, unterminated_line: unterminated },
+            ListingContext { command, known_names: known, unterminated_last_line: unterminated },
             &mut export,
         );
         directory::set_name_from_command(command.text, &mut export.records[first..]);
@@ -92,7 +94,7 @@ fn read_command_blocks(
                 .iter()
                 .any(|record| record.infer_kind() == Some(ObjectKind::Checkpoint))
         {
-            export.complete_kinds.insert(ObjectKind::Checkpoint);
+            export.fully_listed_kinds.insert(ObjectKind::Checkpoint);
         }
     }
     export
@@ -113,7 +115,7 @@ fn read_command_output(
             continue;
         }
         let first = export.records.len();
-        let as_table = read_bare_value(line, &context, export)
+        let as_table = read_single_property_output(line, &context, export)
             .or_else(|| directory::read_setspn(rest, export))
             .or_else(|| query::read_query_result(rest, export))
             .or_else(|| cluster_exe::read_listing(rest, &context, export))
@@ -133,21 +135,27 @@ fn read_command_output(
         // Each object of a list is read by itself, and the last one may be cut off.
         let is_list = as_table.is_none();
         let follows_list = std::mem::replace(&mut was_list, is_list);
-        let is_last = rest.iter().all(|line| line.text.is_empty() || context.is_unterminated(line.number));
-        let above =
-            earlier.last().filter(|above| is_list && follows_list && continues_list(above, sample, is_last));
+        let is_last =
+            rest.iter().all(|line| line.text.is_empty() || context.is_unterminated_last_line(line.number));
+        let above = earlier
+            .last()
+            .filter(|above| is_list && follows_list && has_same_properties(above, sample, is_last));
         let (hint, is_partial, listing) = match above {
-            Some(above) => (above.kind_hint, above.is_partial, above.listing_line),
-            None => (context.command.kind_hint_for(sample), context.command.is_filtered, line.number),
+            Some(above) => {
+                (above.command_output_kind, above.is_from_partial_listing, above.listing_start_line)
+            }
+            None => {
+                (context.command.output_kind_if_matching(sample), context.command.is_filtered, line.number)
+            }
         };
         for record in &mut *records {
-            (record.kind_hint, record.listing_line) = (hint, listing);
-            record.is_partial |= is_partial;
+            (record.command_output_kind, record.listing_start_line) = (hint, listing);
+            record.is_from_partial_listing |= is_partial;
             record.cluster_argument = cluster.map(str::to_owned);
             if record.infer_kind().is_some_and(|kind| {
                 !matches!(kind, ObjectKind::Account | ObjectKind::Replica | ObjectKind::Parameter)
             }) {
-                cut::mark_unbalanced_as_lost(record);
+                cut::mark_unclosed_brackets_unreadable(record);
             }
         }
         if records[0].infer_kind().is_some() {
@@ -156,9 +164,9 @@ fn read_command_output(
     }
 }
 
-/// Whether a record has the same properties as the one above it. The last record of a file may have only the
-/// first few.
-fn continues_list(above: &ExportRecord, record: &ExportRecord, is_last: bool) -> bool {
+/// Whether an object in `Format-List` output has the same properties as the one above it. The last object of
+/// a file may have only the first few.
+fn has_same_properties(above: &ExportRecord, record: &ExportRecord, is_last: bool) -> bool {
     let (count, whole) = (record.properties.len(), above.properties.len());
     (count == whole || is_last && count < whole)
         && record
@@ -169,12 +177,12 @@ fn continues_list(above: &ExportRecord, record: &ExportRecord, is_last: bool) ->
 }
 
 /// Reads the number that `(Get-Cluster).Property` prints.
-fn read_bare_value(
+fn read_single_property_output(
     line: &ConsoleLine<'_>,
     context: &ListingContext<'_>,
     export: &mut ParsedExport,
 ) -> Option<usize> {
-    let (name, value) = (context.command.cluster_property()?, line.text.trim());
+    let (name, value) = (context.command.queried_cluster_property()?, line.text.trim());
     keys::lookup_property(ObjectKind::Cluster, &normalize_property_name(name))
         .filter(|_| value.parse::<u32>().is_ok())?;
     export.records.push(ExportRecord::new(ObjectKind::Cluster, line.number).with_text(name, value));
@@ -184,7 +192,7 @@ fn read_bare_value(
 /// Infers the kind of object in tables that have no command and too few columns, from the names in their
 /// rows.
 fn infer_kinds_from_names(records: &mut [ExportRecord], known: &KnownNames) {
-    for listing in records.chunk_by_mut(|item, next| item.listing_line == next.listing_line) {
+    for listing in records.chunk_by_mut(|item, next| item.listing_start_line == next.listing_start_line) {
         let fits = |kind| {
             let has_state = |record: &ExportRecord| {
                 record.get_text("state").is_some_and(|state| is_valid_state_for(kind, state))
@@ -201,7 +209,7 @@ fn infer_kinds_from_names(records: &mut [ExportRecord], known: &KnownNames) {
         };
         // Roles and resources can both be listed with only their owner node.
         let is_resource = |record: &ExportRecord| {
-            record.kind_hint.is_none()
+            record.command_output_kind.is_none()
                 && record.infer_kind() == Some(ObjectKind::Group)
                 && record.get_text("name").is_some_and(is_default_resource_name)
         };
@@ -209,7 +217,7 @@ fn infer_kinds_from_names(records: &mut [ExportRecord], known: &KnownNames) {
         if let Some(kind) =
             [ObjectKind::Node, ObjectKind::Network].into_iter().find(|kind| fits(*kind)).or(by_names)
         {
-            listing.iter_mut().for_each(|record| record.kind_hint = Some(kind));
+            listing.iter_mut().for_each(|record| record.command_output_kind = Some(kind));
         }
     }
 }

@@ -7,18 +7,19 @@ use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValu
 const TRUNCATED_FILE_MESSAGE: &str =
     "the file ends in the middle of a listing, so the estate may lack the rest; copy it again";
 
-/// Marks names and expressions as lost if they open a bracket and don't close it.
-pub(super) fn mark_unbalanced_as_lost(record: &mut ExportRecord) {
+/// Marks the names and dependency expressions of a record as truncated if they open a bracket and don't close
+/// it.
+pub(super) fn mark_unclosed_brackets_unreadable(record: &mut ExportRecord) {
     for property in &mut record.properties {
         let is_name = ["name", "ownergroup", "resource", "object", "dependencyexpression"]
             .contains(&&*property.normalized_name);
         if is_name && matches!(&property.value, PropertyValue::Text(text) if !has_balanced_brackets(text)) {
-            property.value = PropertyValue::Lost;
+            property.value = PropertyValue::Unreadable;
         }
     }
 }
 
-/// Checks whether a file ends in the middle of its last record, and marks the incomplete value as lost.
+/// Checks whether a file ends in the middle of its last record, and marks the incomplete value as unreadable.
 /// `unterminated` is the number of the last line, if that has no line end.
 pub(super) fn check_truncated_end(
     export: &mut ParsedExport,
@@ -45,7 +46,7 @@ pub(super) fn check_truncated_end(
         .take_while(|field| field.value == PropertyValue::Text(String::new()));
     for property in trailing.filter(|field| Some(field.line) == unterminated) {
         if ["quorumresource", "dependencyexpression", "ownernodes"].contains(&&*property.normalized_name) {
-            property.value = PropertyValue::Lost;
+            property.value = PropertyValue::Unreadable;
         }
     }
     let is_filled = |field: &&mut RecordProperty| field.value != PropertyValue::Text(String::new());
@@ -53,7 +54,7 @@ pub(super) fn check_truncated_end(
         && Some(property.line) == unterminated
         && is_truncated_value(kind, property, known)
     {
-        property.value = PropertyValue::Lost;
+        property.value = PropertyValue::Unreadable;
         export.truncated_listing = Some((property.line, kind));
     }
     export
@@ -61,11 +62,12 @@ pub(super) fn check_truncated_end(
         .extend(export.truncated_listing.map(|(line, _)| (line, TRUNCATED_FILE_MESSAGE.to_owned())));
 }
 
-/// Whether a record has the first properties of another, but not all.
+/// Whether `record` has the first properties of the record `whole` but not all of them, as when a file is cut
+/// off.
 fn is_prefix_of_record(record: &ExportRecord, whole: &ExportRecord) -> bool {
     record.kind.is_none()
         && record.properties.len() < whole.properties.len()
-        && record.listing_line == whole.listing_line
+        && record.listing_start_line == whole.listing_start_line
         && record
             .properties
             .iter()
@@ -78,7 +80,7 @@ fn is_truncated_value(kind: ObjectKind, property: &RecordProperty, known: &Known
     let text = match &property.value {
         PropertyValue::Text(text) => text,
         PropertyValue::List(items) if !items.is_empty() => &items[items.len() - 1],
-        PropertyValue::List(_) | PropertyValue::Lost => return false,
+        PropertyValue::List(_) | PropertyValue::Unreadable => return false,
     };
     let refers_to = match property.normalized_name.as_str() {
         "ownernode" | "ownernodes" | "node" => ObjectKind::Node,

@@ -68,7 +68,7 @@ pub(super) fn read_delimited_table(lines: &[ConsoleLine<'_>], export: &mut Parse
         let layout = if could_be_sentence && is_sentence(text) {
             CellSpacing::SingleBlanks
         } else {
-            CellSpacing::Separated
+            CellSpacing::ClearSeparators
         };
         let is_cut_off = has_open_quote && rows.peek().is_none();
         let problem = if is_cut_off
@@ -83,7 +83,7 @@ pub(super) fn read_delimited_table(lines: &[ConsoleLine<'_>], export: &mut Parse
         if let Some(problem) = problem {
             let is_row = is_cut_off
                 || (cells.iter().any(|cell| is_state_name(cell))
-                    || cells.len() > 1 && (!has_states || schema.kind.is_some()))
+                    || cells.len() > 1 && (!has_states || schema.object_kind.is_some()))
                     && !is_sentence(text);
             export.push_skipped_row(line, is_row, problem);
             continue;

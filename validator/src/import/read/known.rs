@@ -91,7 +91,8 @@ impl KnownNames {
         KnownNames { names, was_consulted: Cell::new(false) }
     }
 
-    /// Whether any name was looked up, so that parsing again with more names could give another result.
+    /// Whether the parser looked up any object name here, so that parsing the file again with more known
+    /// names could give another result.
     pub(super) fn was_consulted(&self) -> bool {
         self.was_consulted.get()
     }

@@ -80,7 +80,7 @@ pub(super) fn read_list_object(lines: &[ConsoleLine<'_>], export: &mut ParsedExp
     }
     let mut record = ExportRecord { line: lines[0].number, ..ExportRecord::default() };
     found.into_iter().for_each(|(name, value, line)| {
-        record.push_property(name, PropertyValue::from_printed_text(&value), line)
+        record.push_property(name, PropertyValue::from_printed_text(&value), line);
     });
     export.records.push(record);
     Some(taken)

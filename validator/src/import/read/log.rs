@@ -16,22 +16,22 @@ use crate::logs::lines::for_each_line;
 const MAX_NAME_BYTES: usize = 512;
 const MAX_SECTION_BYTES: usize = 4 << 20;
 const MAX_RESOURCES: usize = 30_000;
-const MAX_MOVES: usize = 20;
-const MAX_STARTS_PER_MOVE: usize = 1_000;
+const MAX_ROLE_MOVES: usize = 20;
+const MAX_RESOURCE_STARTS_PER_MOVE: usize = 1_000;
 /// The longest plausible time to bring a resource online or take it offline. A longer one means that the log
 /// has a gap.
-const MAX_CALL_MS: u64 = 3_600_000;
+const MAX_START_OR_STOP_MS: u64 = 3_600_000;
 /// The time after a role's move within which a resource must start to count as part of that move.
-const MAX_MOVE_MS: i64 = 600_000;
+const MAX_ROLE_MOVE_MS: i64 = 600_000;
 /// The number of bytes at the start of a log line within which its timestamp must begin.
-const MAX_PREFIX_BYTES: usize = 64;
+const MAX_BYTES_BEFORE_TIMESTAMP: usize = 64;
 const ERROR_IO_PENDING: &str = "997";
 
 /// The start and stop times of resources, and the moves of roles, from all logs.
 #[derive(Debug, Default)]
-pub(in crate::import) struct LogHistory {
+pub(in crate::import) struct LoggedTimesAndMoves {
     /// The measured time to come online and to go offline, by resource name.
-    pub(in crate::import) durations: BTreeMap<(String, TransitionDirection), MeasuredDuration>,
+    pub(in crate::import) start_and_stop_durations: BTreeMap<(String, TransitionDirection), MeasuredDuration>,
     pub(in crate::import) moves: Vec<RoleMove>,
 }
 
@@ -45,8 +45,8 @@ pub(in crate::import) enum TransitionDirection {
 /// the first measurement.
 #[derive(Debug)]
 pub(in crate::import) struct MeasuredDuration {
-    pub(in crate::import) shortest: u64,
-    pub(in crate::import) longest: u64,
+    pub(in crate::import) shortest_ms: u64,
+    pub(in crate::import) longest_ms: u64,
     pub(in crate::import) file: String,
     pub(in crate::import) line: usize,
 }
@@ -55,9 +55,9 @@ pub(in crate::import) struct MeasuredDuration {
 #[derive(Debug)]
 pub(in crate::import) struct RoleMove {
     pub(in crate::import) role: String,
-    pub(in crate::import) from: String,
-    pub(in crate::import) to: String,
-    pub(in crate::import) is_node_down: bool,
+    pub(in crate::import) from_node: String,
+    pub(in crate::import) to_node: String,
+    pub(in crate::import) is_caused_by_node_down: bool,
     pub(in crate::import) time: DateTime,
     pub(in crate::import) file: String,
     pub(in crate::import) line: usize,
@@ -75,7 +75,8 @@ pub(super) fn is_cluster_log(start: &str) -> bool {
 
 /// Parses the time of a line that begins like `00000e1c.00001a40::2026/03/14-09:15:02.955`.
 fn parse_line_timestamp(line: &str) -> Option<DateTime> {
-    let start = line.find('/')?.checked_sub("2026".len()).filter(|start| *start < MAX_PREFIX_BYTES)?;
+    let start =
+        line.find('/')?.checked_sub("2026".len()).filter(|start| *start < MAX_BYTES_BEFORE_TIMESTAMP)?;
     let stamp = line.get(start..)?.get(..23).filter(|stamp| stamp.as_bytes()[10] == b'-')?;
     Timestamp::parse(stamp).filter(|(_, rest)| rest.is_empty()).map(|(time, _)| time.date_time)
 }
@@ -87,12 +88,12 @@ fn millis_between(earlier: DateTime, later: DateTime) -> i64 {
 pub(super) fn read_cluster_log(
     text: &mut dyn BufRead,
     export: &mut ParsedExport,
-    history: &mut LogHistory,
+    history: &mut LoggedTimesAndMoves,
 ) -> io::Result<()> {
     let mut log = ClusterLogParser {
         export,
-        history,
-        pending_calls: HashMap::new(),
+        times_and_moves: history,
+        pending_resource_transitions: HashMap::new(),
         moves: VecDeque::new(),
         current_section: None,
         section_bytes_left: MAX_SECTION_BYTES,
@@ -109,18 +110,18 @@ pub(super) fn read_cluster_log(
             1 => "a line that tells".to_owned(),
             _ => format!("{count} lines up to line {last} that tell"),
         };
-        log.export.push_skipped(first, format!("{lines} no start, stop or move"));
+        log.export.push_skipped_item(first, format!("{lines} no start, stop or move"));
     }
-    log.history.moves.extend(log.moves);
+    log.times_and_moves.moves.extend(log.moves);
     export.format = "cluster.log";
     Ok(())
 }
 
 struct ClusterLogParser<'a> {
     export: &'a mut ParsedExport,
-    history: &'a mut LogHistory,
+    times_and_moves: &'a mut LoggedTimesAndMoves,
     /// The direction and start time of each online or offline call that has not finished, by resource name.
-    pending_calls: HashMap<String, (TransitionDirection, DateTime)>,
+    pending_resource_transitions: HashMap<String, (TransitionDirection, DateTime)>,
     moves: VecDeque<RoleMove>,
     /// The `[=== ... ===]` section of the log that is being read: the kind of object that it lists, and its
     /// lines.
@@ -232,8 +233,10 @@ impl ClusterLogParser<'_> {
             TransitionDirection::Offline
         };
         match state {
-            "OnlineCallIssued" | "OfflineCallIssued" if self.pending_calls.len() < MAX_RESOURCES => {
-                self.pending_calls.insert(name.to_owned(), (direction, now));
+            "OnlineCallIssued" | "OfflineCallIssued"
+                if self.pending_resource_transitions.len() < MAX_RESOURCES =>
+            {
+                self.pending_resource_transitions.insert(name.to_owned(), (direction, now));
                 return;
             }
             "OnlinePending" | "OfflinePending" => return,
@@ -241,32 +244,37 @@ impl ClusterLogParser<'_> {
         }
         let has_succeeded = ["Online", "Offline", "OfflineSavingCheckpoints"].contains(&state);
         let Some((name, (_, began))) = self
-            .pending_calls
+            .pending_resource_transitions
             .remove_entry(name)
             .filter(|(_, (called, _))| has_succeeded && *called == direction)
         else {
             return;
         };
-        let Some(took) = u64::try_from(millis_between(began, now)).ok().filter(|took| *took <= MAX_CALL_MS)
+        let Some(took) =
+            u64::try_from(millis_between(began, now)).ok().filter(|took| *took <= MAX_START_OR_STOP_MS)
         else {
             return;
         };
         for role_move in self.moves.iter_mut().filter(|role_move| {
-            direction == TransitionDirection::Online && role_move.resource_starts.len() < MAX_STARTS_PER_MOVE
+            direction == TransitionDirection::Online
+                && role_move.resource_starts.len() < MAX_RESOURCE_STARTS_PER_MOVE
         }) {
             let start = millis_between(role_move.time, began);
-            if (0..=MAX_MOVE_MS).contains(&start) {
+            if (0..=MAX_ROLE_MOVE_MS).contains(&start) {
                 role_move.resource_starts.push((name.clone(), start, start + took as i64));
             }
         }
-        if self.history.durations.len() < 2 * MAX_RESOURCES {
-            let known = self.history.durations.entry((name, direction)).or_insert_with(|| MeasuredDuration {
-                shortest: took,
-                longest: took,
-                file: self.export.name.clone(),
-                line,
-            });
-            (known.shortest, known.longest) = (known.shortest.min(took), known.longest.max(took));
+        if self.times_and_moves.start_and_stop_durations.len() < 2 * MAX_RESOURCES {
+            let known =
+                self.times_and_moves.start_and_stop_durations.entry((name, direction)).or_insert_with(|| {
+                    MeasuredDuration {
+                        shortest_ms: took,
+                        longest_ms: took,
+                        file: self.export.name.clone(),
+                        line,
+                    }
+                });
+            (known.shortest_ms, known.longest_ms) = (known.shortest_ms.min(took), known.longest_ms.max(took));
         }
     }
 
@@ -279,14 +287,14 @@ impl ClusterLogParser<'_> {
         let (role, from) = rest.rsplit_once(" from ")?;
         let [from, to] = [from, to].map(|node| node.split('(').next().unwrap_or(node).to_owned());
         self.moves.retain(|earlier| earlier.role != role);
-        if self.moves.len() == MAX_MOVES {
+        if self.moves.len() == MAX_ROLE_MOVES {
             self.moves.pop_front();
         }
         self.moves.push_back(RoleMove {
             role: role.to_owned(),
-            from,
-            to,
-            is_node_down: kind.contains("NodeDown"),
+            from_node: from,
+            to_node: to,
+            is_caused_by_node_down: kind.contains("NodeDown"),
             time: at,
             file: self.export.name.clone(),
             line,

@@ -34,7 +34,7 @@ use crate::source::files::{Files, Origin};
 use crate::source::input::{self, FileFormat};
 use crate::source::{Sources, text};
 
-use log::LogHistory;
+use log::LoggedTimesAndMoves;
 
 /// Marker texts and descriptions of files that people mistake for exports. None of them holds cluster
 /// settings.
@@ -105,9 +105,10 @@ pub(super) fn read_export(
     files: &dyn Files,
     name: &str,
     origin: Origin,
-    history: &mut LogHistory,
+    history: &mut LoggedTimesAndMoves,
 ) -> Result<ParsedExport, String> {
-    let mut export = ParsedExport { name: name.to_owned(), is_recognized: true, ..ParsedExport::default() };
+    let mut export =
+        ParsedExport { name: name.to_owned(), has_known_format: true, ..ParsedExport::default() };
     let start = read_file_start(files, name, origin)?;
     if FileFormat::of("", &start) == FileFormat::Toml && log::is_cluster_log(&start) {
         let text: &mut dyn BufRead =
@@ -136,7 +137,7 @@ pub(super) fn read_export(
             export.format = "CLIXML";
             objects::read_object_tree(&clixml::parse(source, &text)?, &LineIndex::new(&text), &mut export);
         }
-        FileFormat::Xml if !has_cluster_listing(&start) => export.push_skipped(1, "the whole file"),
+        FileFormat::Xml if !has_cluster_listing(&start) => export.push_skipped_item(1, "the whole file"),
         FileFormat::Toml if directory::is_ldif(&start) => directory::read_ldif(&text, &mut export),
         FileFormat::Json | FileFormat::Toml | FileFormat::Xml => {
             export.format = "console output";
@@ -147,7 +148,7 @@ pub(super) fn read_export(
     }
     directory::normalize_accounts(&mut export);
     if export.findings.is_empty() && !export.records.iter().any(|record| record.infer_kind().is_some()) {
-        export.is_recognized = false;
+        export.has_known_format = false;
         let other = NON_EXPORT_MARKERS.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
         export.format =
             other.unwrap_or(if text.trim().is_empty() { "an empty file" } else { "no known export" });

@@ -23,11 +23,14 @@ fn collect_records(
 ) {
     match &tree.node {
         Node::Array(items) => {
-            items.iter().for_each(|item| collect_records(item, hint, is_nested, lines, export))
+            items.iter().for_each(|item| collect_records(item, hint, is_nested, lines, export));
         }
         Node::Table(entries) => {
-            let found =
-                ExportRecord { kind_hint: hint, is_partial: is_nested, ..record_from_object(tree, lines) };
+            let found = ExportRecord {
+                command_output_kind: hint,
+                is_from_partial_listing: is_nested,
+                ..record_from_object(tree, lines)
+            };
             let kind = found.infer_kind();
             let is_quorum = found.get("quorumtype").or(found.get("quorumresource")).is_some();
             if kind.is_some() && (!is_nested || is_quorum || found.get_text("name").is_some()) {
@@ -56,8 +59,10 @@ fn collect_records(
             }
         }
         _ if is_nested => {}
-        _ => export
-            .push_skipped(lines.line_at_offset(tree.place.span().start), "a value outside any known object"),
+        _ => export.push_skipped_item(
+            lines.line_at_offset(tree.place.span().start),
+            "a value outside any known object",
+        ),
     }
 }
 
@@ -121,7 +126,7 @@ pub(super) fn convert_property_value(tree: &Tree) -> PropertyValue {
                 _ => None,
             })
             .collect::<Option<_>>()
-            .map_or(PropertyValue::Lost, PropertyValue::List),
+            .map_or(PropertyValue::Unreadable, PropertyValue::List),
         Node::Table(_) => [
             "FriendlyVolumeName",
             "Name",
@@ -134,6 +139,6 @@ pub(super) fn convert_property_value(tree: &Tree) -> PropertyValue {
         ]
         .iter()
         .find_map(|key| tree.get(key))
-        .map_or(PropertyValue::Lost, convert_property_value),
+        .map_or(PropertyValue::Unreadable, convert_property_value),
     }
 }

@@ -1,4 +1,5 @@
-//! Reads the result of the replica query from sqlcmd or Management Studio, with or without its heading.
+//! Reads the result of the T-SQL query for availability replicas from sqlcmd or Management Studio, with or
+//! without its heading.
 
 use super::console::ConsoleLine;
 use super::table::is_underline;
@@ -36,18 +37,19 @@ const QUERY_COLUMNS: [&str; 25] = [
 ];
 const DATABASE_COLUMN: usize = 5;
 const GROUP_ID_COLUMN: usize = 9;
-/// The four columns of the replica query that callboard 0.1.0 printed.
-const SHORT_QUERY_COLUMNS: [&str; 4] =
+/// The four columns of the shorter T-SQL query for availability replicas that callboard 0.1.0 told users to
+/// run.
+const LEGACY_QUERY_COLUMNS: [&str; 4] =
     ["name", "replica_server_name", "availability_mode_desc", "failover_mode_desc"];
 /// The possible cell separators. A blank stands for any number of blanks.
-const SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
+const CELL_SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
 const FORMAT_NAME: &str = "the query for replicas";
 
-/// Reads one result of the replica query, and returns the number of lines consumed. Returns `None` if another
-/// reader must handle the layout.
+/// Reads one result of the T-SQL query for availability replicas, and returns the number of lines consumed.
+/// Returns `None` if another reader must handle the layout.
 pub(super) fn read_query_result(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<usize> {
     let first = lines.first()?.text;
-    let has_heading = SEPARATORS.iter().any(|separator| {
+    let has_heading = CELL_SEPARATORS.iter().any(|separator| {
         first.contains(QUERY_COLUMNS[0]) && is_query_heading(&split_cells(first, *separator))
     });
     let is_dashes = |line: &ConsoleLine<'_>| is_underline(&line.text.replace([',', ';', '|'], " "));
@@ -75,7 +77,7 @@ fn is_query_heading(cells: &[String]) -> bool {
         cells.iter().zip(columns).all(|(cell, name)| cell.trim().eq_ignore_ascii_case(name))
     };
     cells.len() > GROUP_ID_COLUMN + 1 && begins_with(&QUERY_COLUMNS)
-        || cells.len() == SHORT_QUERY_COLUMNS.len() && begins_with(&SHORT_QUERY_COLUMNS)
+        || cells.len() == LEGACY_QUERY_COLUMNS.len() && begins_with(&LEGACY_QUERY_COLUMNS)
 }
 
 /// Whether a line contains an availability mode, as every row of the replica query does.
@@ -102,10 +104,11 @@ fn parse_replica_row(line: &ConsoleLine<'_>) -> Option<ExportRecord> {
     if !contains_availability_mode(line.text) {
         return None;
     }
-    let (names, values) = SEPARATORS.into_iter().find_map(|separator| {
+    let (names, values) = CELL_SEPARATORS.into_iter().find_map(|separator| {
         let (cells, separator_text) = (split_cells(line.text, separator), char::from(separator).to_string());
-        let long = parse_full_query_row(&cells, &separator_text).map(|values| (&QUERY_COLUMNS[..], values));
-        long.or_else(|| Some((&SHORT_QUERY_COLUMNS[..], parse_short_query_row(&cells, &separator_text)?)))
+        let long =
+            parse_current_query_row(&cells, &separator_text).map(|values| (&QUERY_COLUMNS[..], values));
+        long.or_else(|| Some((&LEGACY_QUERY_COLUMNS[..], parse_legacy_query_row(&cells, &separator_text)?)))
     })?;
     let mut record = ExportRecord::new(ObjectKind::Replica, line.number);
     for (name, value) in names.iter().zip(values) {
@@ -114,9 +117,9 @@ fn parse_replica_row(line: &ConsoleLine<'_>) -> Option<ExportRecord> {
     Some(record)
 }
 
-/// Splits a row of the full replica query into its values. Database and group names may contain the
-/// separator, so the cells around them delimit them.
-fn parse_full_query_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
+/// Splits a result row of `query.sql` into its values. Database and availability group names may contain the
+/// separator, so their ends are found from the neighboring cells.
+fn parse_current_query_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
     let id = GROUP_ID_COLUMN + cells.get(GROUP_ID_COLUMN..)?.iter().position(|cell| is_guid(cell.trim()))?;
     let is_flag = |cell: &String| {
         ["0", "1", "", "null", "true", "false", "wahr", "falsch"]
@@ -139,7 +142,7 @@ fn parse_full_query_row(cells: &[String], separator: &str) -> Option<Vec<String>
     )
 }
 
-fn parse_short_query_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
+fn parse_legacy_query_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
     let [name @ .., replica, availability, failover] = cells else { return None };
     let is_failover_mode = ["AUTOMATIC", "MANUAL", "EXTERNAL"].contains(&failover.trim());
     (!name.is_empty() && is_availability_mode(availability.trim()) && is_failover_mode)

@@ -27,7 +27,7 @@ const SECRET_NAME_WORDS: [&str; 8] =
 pub(super) fn read_registry_export(source: SourceId, text: &str, export: &mut ParsedExport) {
     let (lines, (file, problems)) = (LineIndex::new(text), registry_export::read(source, text));
     problems.iter().for_each(|problem| {
-        export.push_skipped(
+        export.push_skipped_item(
             lines.line_at_offset(problem.place.span().start),
             "a line that `reg export` does not write",
         );
@@ -56,7 +56,7 @@ fn record_from_key(key: &ExportedKey, lines: &LineIndex) -> ExportRecord {
             ExportedData::MultiSz(items) => {
                 PropertyValue::List(items.iter().filter(|item| !item.is_empty()).cloned().collect())
             }
-            ExportedData::Binary { .. } | ExportedData::Deleted => PropertyValue::Lost,
+            ExportedData::Binary { .. } | ExportedData::Deleted => PropertyValue::Unreadable,
         };
         record.push_property(
             exported.name.as_ref().map_or("@", |name| &name.value),
@@ -127,7 +127,7 @@ fn read_cluster_hive(keys: &[&ExportedKey], root: &str, lines: &LineIndex, expor
                 continue;
             }
             _ => {
-                export.push_skipped(found.line, "a registry key whose form is not known");
+                export.push_skipped_item(found.line, "a registry key whose form is not known");
                 continue;
             }
         };
@@ -150,7 +150,7 @@ fn read_node_key(key: &ExportedKey, lines: &LineIndex, export: &mut ParsedExport
     let is_read = is_of_service || IMPORTED_NODE_KEYS.iter().any(|read| is_at_or_below(path, read));
     // A parent key is kept too: it proves that a key below it is missing rather than not exported.
     if !is_read && !IMPORTED_NODE_KEYS.iter().any(|read| is_at_or_below(read, path)) {
-        return export.push_skipped(found.line, "a registry key that no rule reads");
+        return export.push_skipped_item(found.line, "a registry key that no rule reads");
     }
     let value = |line| ExportRecord::new(ObjectKind::RegistryValue, line).with_text("Key", path);
     export.records.push(value(found.line));
@@ -171,7 +171,7 @@ fn read_node_key(key: &ExportedKey, lines: &LineIndex, export: &mut ParsedExport
                         .with_text(if is_number { "Dword" } else { "Data" }, text),
                 );
             }
-            _ => export.push_skipped(
+            _ => export.push_skipped_item(
                 property.line,
                 format!("the registry value `{}`, which could be a secret", property.name),
             ),

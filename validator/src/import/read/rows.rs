@@ -22,7 +22,7 @@ pub(super) fn strip_row_remark(row: &str) -> &str {
 
 /// Whether an unreadable line in a table is more likely a damaged row than somebody's remark.
 pub(super) fn is_damaged_row(line: &ConsoleLine<'_>, context: &ListingContext<'_>) -> bool {
-    let is_cut_off = context.is_unterminated(line.number) && !is_prose(line.text.trim());
+    let is_cut_off = context.is_unterminated_last_line(line.number) && !is_prose(line.text.trim());
     let has_printed_state =
         line.text.split_whitespace().any(|word| !word.starts_with(char::is_lowercase) && is_state_name(word));
     let is_elision = line.text.trim().trim_matches(['.', '\u{2026}', '[', ']', '(', ')']).is_empty();
@@ -34,7 +34,7 @@ pub(super) struct RowReader<'a> {
     pub(super) schema: &'a TableSchema,
     /// The screen positions of the blanks between the table's columns.
     pub(super) column_borders: Vec<usize>,
-    pub(super) widths: ColumnWidths,
+    pub(super) column_widths: ColumnWidths,
     /// Whether the table still has the blanks that align its columns.
     pub(super) is_aligned: bool,
     pub(super) context: &'a ListingContext<'a>,
@@ -77,7 +77,8 @@ impl RowReader<'_> {
                 words::split_joined_rows(text, self.schema, self.context.known_names)
             {
                 rows.extend(several.into_iter().map(|cells| TableRow::new(line, cells)));
-            } else if let Some(cells) = lines.get(at).and_then(|next| self.split_broken_row(text, next.text))
+            } else if let Some(cells) =
+                lines.get(at).and_then(|next| self.split_two_line_row(text, next.text))
             {
                 rows.push(TableRow::new(line, cells));
                 at += 1;
@@ -92,11 +93,11 @@ impl RowReader<'_> {
                 follows_row = false;
             }
         }
-        let is_listing = self.schema.kind.is_some_and(|kind| kind != ObjectKind::Parameter)
+        let is_listing = self.schema.object_kind.is_some_and(|kind| kind != ObjectKind::Parameter)
             && (!rows.is_empty()
-                || lines
-                    .iter()
-                    .any(|line| contains_state_name(line.text) || self.context.is_unterminated(line.number)));
+                || lines.iter().any(|line| {
+                    contains_state_name(line.text) || self.context.is_unterminated_last_line(line.number)
+                }));
         for line in unread {
             let is_row =
                 is_listing && is_damaged_row(line, self.context) || contains_availability_mode(line.text);
@@ -106,7 +107,7 @@ impl RowReader<'_> {
     }
 
     fn add_records(&self, rows: &[TableRow], export: &mut ParsedExport) {
-        let wrapping = self.widths.infer_wrap_style(rows.iter().map(|row| &row.cells[..]));
+        let wrapping = self.column_widths.infer_wrap_style(rows.iter().map(|row| &row.cells[..]));
         // Every resource has a type, so a row without one is cut off, and its last cell may be too.
         let types = self
             .schema
@@ -116,13 +117,13 @@ impl RowReader<'_> {
         let lacks_type = |row: &TableRow| types.is_some_and(|at| row.cells[at][0].is_empty());
         let has_types = !rows.iter().all(lacks_type);
         for row in rows {
-            if lacks_type(row) && (has_types || self.context.is_unterminated(row.line)) {
+            if lacks_type(row) && (has_types || self.context.is_unterminated_last_line(row.line)) {
                 export.push_skipped_row(row.line, true, ROW_MISMATCH_MESSAGE);
                 continue;
             }
             let columns = self.schema.columns.iter().copied().enumerate();
             let values = columns.zip(&row.cells).map(|(column, pieces)| {
-                self.widths.join_wrapped_cell(column, pieces, wrapping, self.context.known_names)
+                self.column_widths.join_wrapped_cell(column, pieces, wrapping, self.context.known_names)
             });
             export.records.push(self.schema.build_record(values, row.line));
         }
@@ -131,9 +132,10 @@ impl RowReader<'_> {
     /// Splits a table row into cells: at its wide gaps, else by column position, else by content.
     fn split_row(&self, text: &str, is_first: bool) -> Option<Vec<String>> {
         let columns = &self.schema.columns;
-        let layout = if has_wide_gap(text) { CellSpacing::Separated } else { CellSpacing::SingleBlanks };
+        let layout =
+            if has_wide_gap(text) { CellSpacing::ClearSeparators } else { CellSpacing::SingleBlanks };
         // The cmdlets for the cluster's own settings print one row.
-        if self.schema.kind == Some(ObjectKind::Cluster)
+        if self.schema.object_kind == Some(ObjectKind::Cluster)
             && columns.len() > 1
             && !is_first
             && layout == CellSpacing::SingleBlanks
@@ -147,9 +149,12 @@ impl RowReader<'_> {
         };
         let by_gaps: Vec<String> = split_at_gaps(text).into_iter().map(str::to_owned).collect();
         let by_content = || {
-            let split = words::split_by_content(text, self.schema, self.context.known_names)
-                .filter(|_| self.has_typed_column())?;
-            (layout == CellSpacing::Separated || !self.is_aligned || is_first || split.score > 0)
+            let split = words::split_row_by_content(text, self.schema, self.context.known_names)
+                .filter(|_| self.has_restricted_column())?;
+            (layout == CellSpacing::ClearSeparators
+                || !self.is_aligned
+                || is_first
+                || split.plausibility_score > 0)
                 .then_some(split.cells)
         };
         Some(by_gaps)
@@ -159,8 +164,8 @@ impl RowReader<'_> {
     }
 
     /// Whether any column of the table restricts its values, for example to states or node names.
-    fn has_typed_column(&self) -> bool {
-        self.schema.columns.iter().any(|column| *column != ColumnType::Any)
+    fn has_restricted_column(&self) -> bool {
+        self.schema.columns.iter().any(|column| *column != ColumnType::AnyText)
     }
 
     /// Whether all columns of the table hold names, so that a sentence could be mistaken for a row.
@@ -175,8 +180,8 @@ impl RowReader<'_> {
         // Collapsed blanks can fall on the borders by chance.
         let mut cells = ScreenLine::new(text)
             .split_at_borders(&self.column_borders)
-            .filter(|_| self.is_aligned || !self.has_typed_column())?;
-        if self.schema.columns.last() != Some(&ColumnType::Any) {
+            .filter(|_| self.is_aligned || !self.has_restricted_column())?;
+        if self.schema.columns.last() != Some(&ColumnType::AnyText) {
             // A wide gap after the last cell begins a remark.
             let last = cells.last_mut()?;
             last.truncate(last.find("  ").unwrap_or(last.len()));
@@ -184,8 +189,8 @@ impl RowReader<'_> {
         Some(cells)
     }
 
-    /// Whether cells form a whole row: they have a name, any required state, and more than a short remark in
-    /// the first column.
+    /// Whether cells form a whole table row: they have an object's name, a state if the table requires one,
+    /// and more than a short remark in the first column.
     fn is_complete_row(&self, cells: &[String], is_first: bool) -> bool {
         let others = || self.schema.columns.iter().zip(cells).skip(1);
         let expects_more = others().any(|(column, _)| {
@@ -195,7 +200,7 @@ impl RowReader<'_> {
         !cells[0].is_empty()
             && !cells[0].ends_with('=')
             && others().all(|(column, cell)| *column != ColumnType::State || !cell.is_empty())
-            && (is_first && self.schema.kind == Some(ObjectKind::Cluster)
+            && (is_first && self.schema.object_kind == Some(ObjectKind::Cluster)
                 || !expects_more
                 || others().any(|(_, cell)| !cell.is_empty()))
     }
@@ -224,14 +229,14 @@ impl RowReader<'_> {
         let is_alone = cells[1..].iter().all(String::is_empty);
         let looks_like_name = cells[0].ends_with(')')
             && (cells[0].starts_with('(') || !has_balanced_brackets(&cells[0]))
-            || !self.context.is_unterminated(number)
-                && (cells[0].contains(char::is_numeric) || self.widths.are_all_equal());
+            || !self.context.is_unterminated_last_line(number)
+                && (cells[0].contains(char::is_numeric) || self.column_widths.are_all_equal());
         if is_alone && (is_prose(&cells[0]) || !is_wrap_likely && !looks_like_name) {
             return false;
         }
         let continues = !self.is_complete_row(&cells, false)
             && !cells[0].ends_with('=')
-            && self.widths.is_continuation(&above.cells, &cells);
+            && self.column_widths.is_continuation(&above.cells, &cells);
         if continues {
             above
                 .cells
@@ -244,7 +249,7 @@ impl RowReader<'_> {
     }
 
     /// Reads a row that was broken in two by hand or by a mail program.
-    fn split_broken_row(&self, first: &str, second: &str) -> Option<Vec<String>> {
+    fn split_two_line_row(&self, first: &str, second: &str) -> Option<Vec<String>> {
         let (first, second) = (first.trim(), second.trim());
         let joined = match second.starts_with('(') {
             true => format!("{first} {second}"),
@@ -258,15 +263,15 @@ impl RowReader<'_> {
             false => return None,
         };
         Some(
-            words::split_by_content(&joined, self.schema, self.context.known_names)
-                .filter(|_| self.has_typed_column())?
+            words::split_row_by_content(&joined, self.schema, self.context.known_names)
+                .filter(|_| self.has_restricted_column())?
                 .cells,
         )
     }
 
     fn is_wrapped_name_end(&self, text: &str) -> bool {
         let text = text.trim();
-        self.schema.kind.is_some_and(|kind| matches!(kind, ObjectKind::Group | ObjectKind::Resource))
+        self.schema.object_kind.is_some_and(|kind| matches!(kind, ObjectKind::Group | ObjectKind::Resource))
             && !contains_state_name(text)
             && !is_prose(text)
             && text.split(' ').next().is_some_and(|word| {

@@ -12,22 +12,22 @@ pub(super) enum ColumnType {
     State,
     /// The name of a node or a cluster.
     HostName,
-    /// A number or a GUID.
+    /// A table column that holds an object's id: a number or a GUID.
     Id,
-    /// A number or the name of an enumeration member.
-    Word,
+    /// A table column that holds a number or the name of an enumeration member.
+    NumberOrKeyword,
     /// The name of a cluster object, which may contain blanks.
     ObjectName(ObjectKind),
-    /// A dependency expression, or a list in braces.
-    Bracketed,
-    Any,
+    /// A table column that holds a dependency expression, or a list in braces.
+    DependencyOrList,
+    AnyText,
 }
 
 /// The way in which the cells of a table row are separated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum CellSpacing {
     /// Cells are separated by wide gaps, tabs or quotes, which no sentence has.
-    Separated,
+    ClearSeparators,
     /// Cells are separated only by single blanks, so their content must show that the line is a row.
     SingleBlanks,
 }
@@ -37,7 +37,7 @@ pub(super) struct TableSchema {
     headings: Vec<String>,
     pub(super) columns: Vec<ColumnType>,
     /// The kind of cluster object in the table's rows, if the heading or the command shows it.
-    pub(super) kind: Option<ObjectKind>,
+    pub(super) object_kind: Option<ObjectKind>,
 }
 
 impl TableSchema {
@@ -52,10 +52,10 @@ impl TableSchema {
                 record.with_text(name, value)
             })
         };
-        let hint = command.kind_hint_for(&sample("0"));
+        let hint = command.output_kind_if_matching(&sample("0"));
         let by_columns = ["Up", "Online"]
             .into_iter()
-            .find_map(|state| ExportRecord { kind_hint: hint, ..sample(state) }.infer_kind());
+            .find_map(|state| ExportRecord { command_output_kind: hint, ..sample(state) }.infer_kind());
         let kind = hint.filter(|hint| *hint != ObjectKind::Other).or(by_columns).filter(|kind| {
             !matches!(
                 kind,
@@ -75,9 +75,9 @@ impl TableSchema {
             None if names == ["Name", "State"] => {
                 vec![ColumnType::ObjectName(ObjectKind::Network), ColumnType::State]
             }
-            None => vec![ColumnType::Any; names.len()],
+            None => vec![ColumnType::AnyText; names.len()],
         };
-        TableSchema { headings: names, columns, kind }
+        TableSchema { headings: names, columns, object_kind: kind }
     }
 
     /// Builds the schema of a table whose object kind and columns are known in advance.
@@ -89,7 +89,7 @@ impl TableSchema {
         TableSchema {
             headings: names.iter().map(|name| (*name).to_owned()).collect(),
             columns,
-            kind: Some(kind),
+            object_kind: Some(kind),
         }
     }
 
@@ -104,14 +104,17 @@ impl TableSchema {
             || self.columns.iter().zip(cells.iter().map(AsRef::as_ref)).filter(|(_, cell)| !cell.is_empty());
         // Where no column has a fixed vocabulary, ordinary words in a later cell are the only sign of a
         // sentence.
-        let is_checked = filled()
-            .any(|(column, _)| matches!(column, ColumnType::State | ColumnType::Id | ColumnType::Bracketed));
+        let is_checked = filled().any(|(column, _)| {
+            matches!(column, ColumnType::State | ColumnType::Id | ColumnType::DependencyOrList)
+        });
         let continues_sentence = |(column, cell): (&ColumnType, &str)| {
-            matches!(column, ColumnType::ObjectName(_) | ColumnType::Word)
+            matches!(column, ColumnType::ObjectName(_) | ColumnType::NumberOrKeyword)
                 && cell.split(' ').all(is_lowercase_word)
         };
         filled().all(|(column, cell)| self.allows_cell(*column, cell, layout))
-            && (layout == CellSpacing::Separated || is_checked || !filled().skip(1).any(continues_sentence))
+            && (layout == CellSpacing::ClearSeparators
+                || is_checked
+                || !filled().skip(1).any(continues_sentence))
     }
 
     /// Whether a row has a label but no state and no owner, like the total below a spreadsheet.
@@ -126,7 +129,7 @@ impl TableSchema {
     }
 
     pub(super) fn allows_cell(&self, column: ColumnType, cell: &str, layout: CellSpacing) -> bool {
-        let is_separated = layout == CellSpacing::Separated;
+        let is_separated = layout == CellSpacing::ClearSeparators;
         let is_word = !cell.contains(' ');
         match column {
             ColumnType::State => self.allows_state(cell, layout),
@@ -136,20 +139,21 @@ impl TableSchema {
             ColumnType::Id => {
                 is_word && (is_separated || cell.contains(|c: char| c.is_ascii_digit()) && !is_prose(cell))
             }
-            ColumnType::Word => is_separated || is_word && !is_prose(cell),
+            ColumnType::NumberOrKeyword => is_separated || is_word && !is_prose(cell),
             ColumnType::ObjectName(_) => {
                 is_separated || cell.contains(char::is_alphanumeric) && !is_prose(cell)
             }
-            ColumnType::Bracketed => is_separated || cell.starts_with(['(', '[', '{']),
-            ColumnType::Any => true,
+            ColumnType::DependencyOrList => is_separated || cell.starts_with(['(', '[', '{']),
+            ColumnType::AnyText => true,
         }
     }
 
     fn allows_state(&self, cell: &str, layout: CellSpacing) -> bool {
         // Failover Cluster Manager adds details, as in `Online (Redirected Access)`.
-        let state = cell.split(" (").next().filter(|_| layout == CellSpacing::Separated).unwrap_or(cell);
+        let state =
+            cell.split(" (").next().filter(|_| layout == CellSpacing::ClearSeparators).unwrap_or(cell);
         let is_named = is_state_name(state)
-            || self.kind.is_some_and(|kind| is_valid_state_for(kind, state))
+            || self.object_kind.is_some_and(|kind| is_valid_state_for(kind, state))
             || ["Unknown", "Isolated", "Draining", "Inherited"].contains(&state);
         match layout {
             CellSpacing::SingleBlanks => {
@@ -158,9 +162,9 @@ impl TableSchema {
                     && state.ends_with(char::is_alphabetic)
                     && state.starts_with(char::is_alphabetic)
             }
-            CellSpacing::Separated => {
-                let is_truncated =
-                    !state.contains(' ') && PropertyValue::from_printed_text(state) == PropertyValue::Lost;
+            CellSpacing::ClearSeparators => {
+                let is_truncated = !state.contains(' ')
+                    && PropertyValue::from_printed_text(state) == PropertyValue::Unreadable;
                 is_named || is_truncated || state.parse::<i16>().is_ok() || !state.is_ascii()
             }
         }
@@ -183,8 +187,8 @@ impl ColumnType {
             ("state", _) => ColumnType::State,
             ("name", ObjectKind::Node | ObjectKind::Cluster)
             | ("ownernode" | "node" | "cluster" | "pscomputername", _) => ColumnType::HostName,
-            ("name", ObjectKind::Parameter) => ColumnType::Word,
-            ("name", ObjectKind::Checkpoint) => ColumnType::Any,
+            ("name", ObjectKind::Parameter) => ColumnType::NumberOrKeyword,
+            ("name", ObjectKind::Checkpoint) => ColumnType::AnyText,
             ("name", _) => ColumnType::ObjectName(kind),
             ("ownergroup", _) | ("object", ObjectKind::PreferredOwners) => {
                 ColumnType::ObjectName(ObjectKind::Group)
@@ -195,24 +199,24 @@ impl ColumnType {
             }
             ("network", _) => ColumnType::ObjectName(ObjectKind::Network),
             ("id" | "nodeweight" | "dynamicweight" | "metric" | "buildnumber", _) => ColumnType::Id,
-            ("dependencyexpression" | "ownernodes", _) => ColumnType::Bracketed,
-            ("type", ObjectKind::Group) => ColumnType::Any,
+            ("dependencyexpression" | "ownernodes", _) => ColumnType::DependencyOrList,
+            ("type", ObjectKind::Group) => ColumnType::AnyText,
             (
                 "type" | "parametertype" | "grouptype" | "quorumtype" | "address" | "addressmask" | "domain",
                 _,
-            ) => ColumnType::Word,
+            ) => ColumnType::NumberOrKeyword,
             _ => match keys::lookup_property(kind, column) {
                 Some((
                     _,
                     ValueSyntax::Number | ValueSyntax::NumberOrKeyword(_) | ValueSyntax::EnumMember(_),
-                )) => ColumnType::Word,
-                _ => ColumnType::Any,
+                )) => ColumnType::NumberOrKeyword,
+                _ => ColumnType::AnyText,
             },
         }
     }
 
     /// Whether the values in this kind of column never contain a blank.
     pub(super) fn is_single_word(self) -> bool {
-        matches!(self, ColumnType::HostName | ColumnType::Id | ColumnType::Word)
+        matches!(self, ColumnType::HostName | ColumnType::Id | ColumnType::NumberOrKeyword)
     }
 }

@@ -25,9 +25,9 @@ pub(super) fn is_binary_attribute(column: &str) -> bool {
 
 pub(super) fn decode_binary_attribute(column: &str, bytes: &[u8]) -> PropertyValue {
     match column {
-        "sid" => parse_sid(bytes).map_or(PropertyValue::Lost, PropertyValue::Text),
+        "sid" => parse_sid(bytes).map_or(PropertyValue::Unreadable, PropertyValue::Text),
         _ if bytes.is_empty() => PropertyValue::List(Vec::new()),
-        _ => parse_allowed_sids(bytes).map_or(PropertyValue::Lost, |entries| {
+        _ => parse_allowed_sids(bytes).map_or(PropertyValue::Unreadable, |entries| {
             PropertyValue::List(entries.into_iter().map(|(sid, _)| sid).collect())
         }),
     }

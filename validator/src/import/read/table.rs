@@ -57,7 +57,7 @@ pub(super) fn read_table(
     let schema = TableSchema::new(heading.names, &context.command);
     let body = &lines[heading.line_count..];
     let continues_after_gap = |next: &str| {
-        let is_row = || words::split_by_content(next, &schema, context.known_names).is_some();
+        let is_row = || words::split_row_by_content(next, &schema, context.known_names).is_some();
         let has_states = schema.columns.contains(&ColumnType::State);
         has_wide_gap(next) && (contains_state_name(next) || heading.is_double_spaced)
             || (has_states || heading.is_double_spaced)
@@ -82,7 +82,7 @@ pub(super) fn read_table(
     let is_aligned = has_wide_gap(lines[0].text)
         || rows.iter().take(2).any(|row| has_wide_gap(row.text) || row.text.starts_with("   "));
     let widths = ColumnWidths::new(heading.spans[0].start, &borders);
-    RowReader { schema: &schema, column_borders: borders, widths, is_aligned, context }
+    RowReader { schema: &schema, column_borders: borders, column_widths: widths, is_aligned, context }
         .read_rows(&rows, export);
     Some(heading.line_count + length)
 }

@@ -9,11 +9,11 @@ use super::wrap::has_balanced_brackets;
 use crate::import::record::ObjectKind;
 use crate::import::states::is_state_name;
 
-const MAX_WORDS: usize = 48;
+const MAX_WORDS_PER_ROW: usize = 48;
 /// The limit on candidate cells that are tried when splitting one row. Real rows need fewer than a hundred.
 const MAX_SEARCH_STEPS: usize = 600;
-/// The score for a cell that is a known resource type. It outweighs a known name, which may be the start of a
-/// longer one.
+/// The plausibility score for a table cell that is a known resource type. It is higher than that of a known
+/// object name, which may be only the start of a longer name.
 const RESOURCE_TYPE_SCORE: usize = 100;
 
 /// Splits a line at tabs and at runs of blanks.
@@ -28,31 +28,32 @@ pub(super) fn split_at_gaps(text: &str) -> Vec<&str> {
 /// One way to divide a table row into cells, with its plausibility.
 pub(super) struct RowSplit {
     pub(super) cells: Vec<String>,
-    /// The plausibility of this division into cells, which grows with the number of words in known names.
-    pub(super) score: usize,
+    /// The plausibility of this division into cells. It grows with the number of words that belong to names
+    /// of known cluster objects.
+    pub(super) plausibility_score: usize,
 }
 
 /// Splits a line into the cells of a row, preferring the division with the most known names. `None` if none
 /// fits or the best two tie.
-pub(super) fn split_by_content(text: &str, schema: &TableSchema, known: &KnownNames) -> Option<RowSplit> {
+pub(super) fn split_row_by_content(text: &str, schema: &TableSchema, known: &KnownNames) -> Option<RowSplit> {
     let parts = split_at_gaps(text);
     let words = parts.iter().flat_map(|part| part.split(' ').enumerate().map(|(at, word)| (word, at == 0)));
-    let words: Vec<(&str, bool)> = words.take(MAX_WORDS + 1).collect();
-    if words.is_empty() || words.len() > MAX_WORDS {
+    let words: Vec<(&str, bool)> = words.take(MAX_WORDS_PER_ROW + 1).collect();
+    if words.is_empty() || words.len() > MAX_WORDS_PER_ROW {
         return None;
     }
-    let mut search = SplitSearch {
+    let mut search = RowSplitSearch {
         words,
         schema,
         known_names: known,
         cells: Vec::new(),
-        candidates: Vec::new(),
+        candidate_splits: Vec::new(),
         step_count: 0,
     };
     search.fill_next_column(0, 0);
-    search.candidates.sort_by_key(|split| Reverse(split.score));
-    let is_tied = matches!(&search.candidates[..], [best, second, ..] if best.score == second.score);
-    search.candidates.into_iter().next().filter(|_| !is_tied && search.step_count <= MAX_SEARCH_STEPS)
+    search.candidate_splits.sort_by_key(|split| Reverse(split.plausibility_score));
+    let is_tied = matches!(&search.candidate_splits[..], [best, second, ..] if best.plausibility_score == second.plausibility_score);
+    search.candidate_splits.into_iter().next().filter(|_| !is_tied && search.step_count <= MAX_SEARCH_STEPS)
 }
 
 /// Splits several rows that stand on one line. Only the first column may have blanks, and the rows must have
@@ -71,39 +72,39 @@ pub(super) fn split_joined_rows(
     while !rest.is_empty() {
         let end = rest.iter().position(|word| is_state_name(word))? + schema.columns.len() - state;
         let (row, others) = rest.split_at_checked(end)?;
-        rows.push(split_by_content(&row.join(" "), schema, known)?.cells);
+        rows.push(split_row_by_content(&row.join(" "), schema, known)?.cells);
         rest = others;
     }
     (rows.len() > 1).then_some(rows)
 }
 
 /// A depth-first search for all ways to distribute a row's words over the table's columns.
-struct SplitSearch<'a> {
+struct RowSplitSearch<'a> {
     /// Each word of the row, and whether a wide gap precedes it.
     words: Vec<(&'a str, bool)>,
     schema: &'a TableSchema,
     known_names: &'a KnownNames,
     cells: Vec<String>,
-    candidates: Vec<RowSplit>,
+    candidate_splits: Vec<RowSplit>,
     step_count: usize,
 }
 
-impl SplitSearch<'_> {
-    /// Tries every cell for the next column that begins at the word `start`.
+impl RowSplitSearch<'_> {
+    /// Tries each run of words that begins at the word `start` as the cell of the row's next column.
     fn fill_next_column(&mut self, start: usize, score: usize) {
         let Some(&column) = self.schema.columns.get(self.cells.len()) else {
             if start == self.words.len() && self.schema.allows_row(&self.cells, CellSpacing::SingleBlanks) {
-                self.candidates.push(RowSplit { cells: self.cells.clone(), score });
+                self.candidate_splits.push(RowSplit { cells: self.cells.clone(), plausibility_score: score });
             }
             return;
         };
         let unbroken =
             self.words[start..].iter().enumerate().take_while(|(at, (_, gap))| *at == 0 || !gap).count();
         let longest = if column.is_single_word() { unbroken.min(1) } else { unbroken };
-        let is_witness = self.schema.kind == Some(ObjectKind::Cluster)
+        let is_witness = self.schema.object_kind == Some(ObjectKind::Cluster)
             && column == ColumnType::ObjectName(ObjectKind::Resource);
         let may_be_empty = !self.cells.is_empty()
-            && (matches!(column, ColumnType::Any | ColumnType::Bracketed) || is_witness);
+            && (matches!(column, ColumnType::AnyText | ColumnType::DependencyOrList) || is_witness);
         let is_last = self.cells.len() + 1 == self.schema.columns.len();
         for end in start + usize::from(!may_be_empty)..=start + longest {
             if is_last && end < self.words.len() {
@@ -147,7 +148,7 @@ impl SplitSearch<'_> {
             ColumnType::ObjectName(kind) if self.is_known_name(kind, cell) => Some(length),
             // Without this, the last word of a role would become the type in a row that is cut off.
             ColumnType::ObjectName(ObjectKind::ResourceType)
-                if !self.words[start].1 && self.follows_unknown_name() =>
+                if !self.words[start].1 && self.is_previous_cell_unknown_name() =>
             {
                 None
             }
@@ -168,12 +169,12 @@ impl SplitSearch<'_> {
     }
 
     fn is_known_name(&self, kind: ObjectKind, name: &str) -> bool {
-        let has_owners = self.schema.kind == Some(ObjectKind::Owners);
+        let has_owners = self.schema.object_kind == Some(ObjectKind::Owners);
         self.known_names.contains(kind, name)
             || has_owners && self.known_names.contains(ObjectKind::Group, name)
     }
 
-    fn follows_unknown_name(&self) -> bool {
+    fn is_previous_cell_unknown_name(&self) -> bool {
         let previous = self.schema.columns.iter().zip(&self.cells).next_back();
         matches!(previous, Some((ColumnType::ObjectName(kind), name)) if !self.is_known_name(*kind, name))
     }

@@ -16,7 +16,7 @@ pub(super) fn has_balanced_brackets(text: &str) -> bool {
     [('(', ')'), ('[', ']')]
         .iter()
         .all(|(open, close)| text.matches(*open).count() == text.matches(*close).count())
-        || PropertyValue::from_printed_text(text) == PropertyValue::Lost
+        || PropertyValue::from_printed_text(text) == PropertyValue::Unreadable
 }
 
 /// The widths of a table's columns, except for the last, which has no right edge.
@@ -74,8 +74,8 @@ impl ColumnWidths {
         found
     }
 
-    /// Joins the lines of a wrapped cell in column `at`. The value is lost if it is unclear whether a blank
-    /// belongs between them.
+    /// Joins the lines of a wrapped cell in column `at`. The value is marked as unreadable if it is unclear
+    /// whether a blank belongs between the lines.
     pub(super) fn join_wrapped_cell(
         &self,
         (at, column): (usize, ColumnType),
@@ -83,7 +83,7 @@ impl ColumnWidths {
         wrapping: Option<WrapStyle>,
         known: &KnownNames,
     ) -> PropertyValue {
-        let [first, others @ ..] = pieces else { return PropertyValue::Lost };
+        let [first, others @ ..] = pieces else { return PropertyValue::Unreadable };
         if let (ColumnType::ObjectName(kind), [_, ..]) = (column, others)
             && let Some(name) =
                 [pieces.join(" "), pieces.concat()].into_iter().find(|name| known.contains(kind, name))
@@ -99,7 +99,7 @@ impl ColumnWidths {
                 _ if piece.starts_with('(') => true,
                 (Some(false), _) | (_, Some(WrapStyle::BetweenWords)) | (None, None) => true,
                 (_, Some(WrapStyle::InsideWords)) => false,
-                (Some(true), None) => return PropertyValue::Lost,
+                (Some(true), None) => return PropertyValue::Unreadable,
             };
             text.extend(has_blank.then_some(' '));
             text.push_str(piece);

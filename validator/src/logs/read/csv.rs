@@ -11,9 +11,9 @@ const MAX_ROW_LINES: usize = 200;
 
 /// The result of passing one line to the CSV reader for events.
 pub(super) enum CsvLineResult {
-    Complete(LogRecord),
+    CompleteRow(LogRecord),
     /// A quoted cell continues in the next line.
-    Incomplete,
+    RowContinues,
     /// The line is not a row of the CSV table that is being read.
     NotARow,
 }
@@ -58,10 +58,10 @@ impl CsvEventReader {
         self.pending_row.push_str(text);
         let (cells, is_in_quotes) = split_csv_row(&self.pending_row, self.separator);
         if is_in_quotes && line - self.first_line < MAX_ROW_LINES && self.pending_row.len() < MAX_LINE_BYTES {
-            return CsvLineResult::Incomplete;
+            return CsvLineResult::RowContinues;
         }
         self.pending_row.clear();
-        self.record_from_cells(&cells).map_or(CsvLineResult::NotARow, CsvLineResult::Complete)
+        self.record_from_cells(&cells).map_or(CsvLineResult::NotARow, CsvLineResult::CompleteRow)
     }
 
     /// Returns the event in the last CSV row, if the file ends inside that row.

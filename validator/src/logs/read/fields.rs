@@ -15,9 +15,9 @@ pub(super) enum EventField {
     Provider,
     Computer,
     Message,
-    Log,
+    LogName,
     Level,
-    Index,
+    RecordIndex,
 }
 
 /// The labels of each event property in English and German Windows.
@@ -32,9 +32,9 @@ const EVENT_FIELD_NAMES: [(EventField, &[&str]); 10] = [
     (EventField::Provider, &["Source", "ProviderName", "Event Source", "SourceName", "Quelle"]),
     (EventField::Computer, &["Computer", "MachineName", "ComputerName"]),
     (EventField::Message, &["Message", "Description", "Beschreibung"]),
-    (EventField::Log, &["Log Name", "LogName", "Protokollname"]),
+    (EventField::LogName, &["Log Name", "LogName", "Protokollname"]),
     (EventField::Level, &["Level", "LevelDisplayName", "EntryType", "Event Type", "Ebene"]),
-    (EventField::Index, &["Index"]),
+    (EventField::RecordIndex, &["Index"]),
 ];
 
 impl EventField {
@@ -58,14 +58,14 @@ impl EventField {
             EventField::Provider => record.provider = EventProvider::from_name(value),
             EventField::Computer => record.computer = value.split('.').next().and_then(clean_name),
             EventField::Message => record.append_text(value),
-            EventField::Log | EventField::Level | EventField::Index => {}
+            EventField::LogName | EventField::Level | EventField::RecordIndex => {}
         }
     }
 }
 
 /// One `name: value` line of a Windows event.
 pub(super) struct FieldLine<'a> {
-    column: EventField,
+    field: EventField,
     value: &'a str,
 }
 
@@ -82,7 +82,7 @@ pub(super) fn parse_field_line(line: &str) -> Option<FieldLine<'_>> {
         EventField::Id => value.starts_with(|c: char| c.is_ascii_digit()),
         _ => !line[end..].starts_with(|c: char| c.is_ascii_digit()),
     };
-    (is_valid && !is_table_header).then_some(FieldLine { column, value })
+    (is_valid && !is_table_header).then_some(FieldLine { field: column, value })
 }
 
 /// Collects the `name: value` lines of one Windows event into a log record.
@@ -103,19 +103,19 @@ impl EventBuilder {
 
     /// Whether a field belongs to this event. A repeated field begins the next one.
     pub(super) fn accepts_field(&self, field: &FieldLine<'_>) -> bool {
-        !self.seen_fields.contains(&field.column)
+        !self.seen_fields.contains(&field.field)
     }
 
     pub(super) fn add_field(&mut self, field: &FieldLine<'_>) {
-        self.seen_fields.push(field.column);
-        match field.column {
+        self.seen_fields.push(field.field);
+        match field.field {
             EventField::Date => field.value.clone_into(&mut self.date),
             EventField::TimeOfDay => {
                 EventField::Date.store_in_record(&format!("{} {}", self.date, field.value), &mut self.record);
             }
             _ => {}
         }
-        field.column.store_in_record(field.value, &mut self.record);
+        field.field.store_in_record(field.value, &mut self.record);
     }
 
     pub(super) fn append_message(&mut self, text: &str) {

@@ -17,9 +17,9 @@ const MAX_RECORD_BYTES: usize = 2_048;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LogKind {
     /// The debug log of the Cluster service, cluster.log.
-    Cluster,
+    ClusterLog,
     /// SQL Server's error log.
-    ErrorLog,
+    SqlErrorLog,
     /// An event log as text or CSV, with local times.
     Events,
     /// An event log as XML, with times in UTC.
@@ -32,7 +32,7 @@ pub(super) enum EventProvider {
     Cluster,
     Other,
     #[default]
-    Unstated,
+    Unknown,
 }
 
 impl EventProvider {
@@ -42,7 +42,7 @@ impl EventProvider {
         if ["failoverclu", "failover clu", "clussvc"].iter().any(|part| name.contains(part)) {
             EventProvider::Cluster
         } else if "microsoft-windows-failoverclustering".starts_with(shortened) {
-            EventProvider::Unstated
+            EventProvider::Unknown
         } else {
             EventProvider::Other
         }
@@ -57,8 +57,8 @@ fn event_id_from_instance_id(instance_id: u32) -> u32 {
 /// One entry of a log, with its wrapped lines joined.
 #[derive(Debug, Default)]
 pub(super) struct LogRecord {
-    /// The kind of log that the record's prefix shows. `None` for a message pasted alone, or somebody's
-    /// remark.
+    /// The kind of log, as recognized from the start of the record's first line. `None` for a message pasted
+    /// alone, or somebody's remark.
     pub(super) kind: Option<LogKind>,
     pub(super) line: usize,
     pub(super) time: Option<Timestamp>,
@@ -83,33 +83,42 @@ impl LogRecord {
 
 /// An unfinished log record, which further lines may extend.
 enum PendingRecord {
-    Line(LogRecord),
-    Fields(EventBuilder),
+    FromLogLine(LogRecord),
+    FromEventFields(EventBuilder),
 }
 
 /// Assembles the lines of a log into records, and passes each to a callback.
 pub(super) struct RecordReader<'a> {
-    emit: &'a mut dyn FnMut(LogRecord),
-    pending: Option<PendingRecord>,
+    on_record: &'a mut dyn FnMut(LogRecord),
+    pending_record: Option<PendingRecord>,
     csv: Option<csv::CsvEventReader>,
     xml: xml::XmlEventReader,
     /// The provider that `Get-WinEvent` printed above the current table.
-    table_provider: EventProvider,
+    table_event_provider: EventProvider,
 }
 
 impl<'a> RecordReader<'a> {
     pub(super) fn new(emit: &'a mut dyn FnMut(LogRecord)) -> Self {
         let xml = xml::XmlEventReader::default();
-        RecordReader { emit, pending: None, csv: None, xml, table_provider: EventProvider::Unstated }
+        RecordReader {
+            on_record: emit,
+            pending_record: None,
+            csv: None,
+            xml,
+            table_event_provider: EventProvider::Unknown,
+        }
     }
 
     pub(super) fn push_line(&mut self, line: LogLine<'_>) {
-        if self.xml.is_open() && !line.is_continuation && begins_other_record(line.text.trim()) {
-            self.xml.finish(self.emit);
+        if self.xml.is_inside_event_or_line()
+            && !line.is_continuation
+            && begins_non_xml_record(line.text.trim())
+        {
+            self.xml.finish(self.on_record);
         }
         if self.xml.accepts_line(line.text) {
             self.flush();
-            return self.xml.push_line(line, self.emit);
+            return self.xml.push_line(line, self.on_record);
         }
         let text = line.text.trim().trim_start_matches(['>', ' ']);
         if line.is_continuation {
@@ -120,11 +129,11 @@ impl<'a> RecordReader<'a> {
             return self.xml.skip_next_event();
         }
         match self.csv.as_mut().map(|table| table.push_line(text, line.number)) {
-            Some(csv::CsvLineResult::Complete(record)) => {
+            Some(csv::CsvLineResult::CompleteRow(record)) => {
                 self.flush();
-                return (self.emit)(record);
+                return (self.on_record)(record);
             }
-            Some(csv::CsvLineResult::Incomplete) => return,
+            Some(csv::CsvLineResult::RowContinues) => return,
             Some(csv::CsvLineResult::NotARow) | None => {}
         }
         for part in prefix::split_joined_records(text) {
@@ -135,15 +144,17 @@ impl<'a> RecordReader<'a> {
     /// Emits the records that are still unfinished at the end of the log.
     pub(super) fn finish(mut self) {
         self.flush();
-        self.xml.finish(self.emit);
-        self.csv.and_then(csv::CsvEventReader::finish).into_iter().for_each(self.emit);
+        self.xml.finish(self.on_record);
+        self.csv.and_then(csv::CsvEventReader::finish).into_iter().for_each(self.on_record);
     }
 
     fn push_text(&mut self, text: &str, line: usize) {
         if let Some(field) = fields::parse_field_line(text) {
-            match &mut self.pending {
-                Some(PendingRecord::Fields(list)) if list.accepts_field(&field) => list.add_field(&field),
-                _ => self.start_record(PendingRecord::Fields(EventBuilder::new(&field, line))),
+            match &mut self.pending_record {
+                Some(PendingRecord::FromEventFields(list)) if list.accepts_field(&field) => {
+                    list.add_field(&field);
+                }
+                _ => self.start_record(PendingRecord::FromEventFields(EventBuilder::new(&field, line))),
             }
         } else if let Some(record) = prefix::parse_record_start(text, line) {
             self.push_record(record);
@@ -151,61 +162,63 @@ impl<'a> RecordReader<'a> {
             self.flush();
             self.csv = Some(table);
         } else {
-            match &mut self.pending {
-                Some(PendingRecord::Fields(list)) => list.append_message(text),
+            match &mut self.pending_record {
+                Some(PendingRecord::FromEventFields(list)) => list.append_message(text),
                 _ if text.is_empty() => self.flush(),
-                Some(PendingRecord::Line(record)) if !record.text.ends_with('.') => record.append_text(text),
+                Some(PendingRecord::FromLogLine(record)) if !record.text.ends_with('.') => {
+                    record.append_text(text);
+                }
                 _ => {
                     let mut record = LogRecord { line, ..LogRecord::default() };
                     record.append_text(text);
-                    self.start_record(PendingRecord::Line(record));
+                    self.start_record(PendingRecord::FromLogLine(record));
                 }
             }
         }
     }
 
     fn push_record(&mut self, mut record: LogRecord) {
-        match &mut self.pending {
+        match &mut self.pending_record {
             // The line was wrapped before a second component, such as `[hadrag]`.
-            Some(PendingRecord::Line(start))
+            Some(PendingRecord::FromLogLine(start))
                 if start.text.ends_with(':') && record.text.starts_with('[') && record.is_error.is_none() =>
             {
                 return start.append_text(&record.text);
             }
             // The line was wrapped directly after its time or level.
-            Some(PendingRecord::Line(start)) if start.text.is_empty() && record.time.is_none() => {
+            Some(PendingRecord::FromLogLine(start)) if start.text.is_empty() && record.time.is_none() => {
                 (record.line, record.time) = (start.line, start.time);
                 record.is_error = record.is_error.or(start.is_error);
-                self.pending = None;
+                self.pending_record = None;
             }
-            Some(PendingRecord::Fields(list)) => self.table_provider = list.provider(),
+            Some(PendingRecord::FromEventFields(list)) => self.table_event_provider = list.provider(),
             _ => {}
         }
-        if record.kind == Some(LogKind::Cluster) {
+        if record.kind == Some(LogKind::ClusterLog) {
             self.csv = None;
         }
-        if record.provider == EventProvider::Unstated {
-            record.provider = self.table_provider;
+        if record.provider == EventProvider::Unknown {
+            record.provider = self.table_event_provider;
         }
-        self.start_record(PendingRecord::Line(record));
+        self.start_record(PendingRecord::FromLogLine(record));
     }
 
     fn start_record(&mut self, next: PendingRecord) {
         self.flush();
-        self.pending = Some(next);
+        self.pending_record = Some(next);
     }
 
     fn flush(&mut self) {
-        match self.pending.take() {
-            Some(PendingRecord::Line(record)) => (self.emit)(record),
-            Some(PendingRecord::Fields(list)) => (self.emit)(list.into_record()),
+        match self.pending_record.take() {
+            Some(PendingRecord::FromLogLine(record)) => (self.on_record)(record),
+            Some(PendingRecord::FromEventFields(list)) => (self.on_record)(list.into_record()),
             None => {}
         }
     }
 }
 
 /// Whether a line can't be part of an event in XML, so that the XML before it was cut short.
-fn begins_other_record(line: &str) -> bool {
+fn begins_non_xml_record(line: &str) -> bool {
     line.starts_with("Log Name:")
         || !line.contains('<')
             && prefix::parse_record_start(line, 0).is_some_and(|record| record.kind.is_some())

@@ -6,7 +6,7 @@ use crate::logs::timestamp::Timestamp;
 
 /// The number of bytes at the start of a line within which a timestamp must begin. Search tools put a file
 /// name and a line number before it.
-const MAX_PREFIX_BYTES: usize = 120;
+const MAX_BYTES_BEFORE_TIMESTAMP: usize = 120;
 
 /// The length of `0000088c.00001038`, the process and thread in cluster.log.
 const THREAD_ID_BYTES: usize = 17;
@@ -48,17 +48,17 @@ pub(super) fn parse_record_start(text: &str, line: usize) -> Option<LogRecord> {
     let (first, after_first) = split_first_word(rest);
     let is_level = ["INFO", "WARN", "ERR", "DBG"].contains(&first);
     let has_thread = has_thread || before.ends_with("::");
-    let is_trace = starts_with_component(after_first)
+    let is_trace = starts_with_component_tag(after_first)
         || after_first.contains("(status = ")
         || time.is_some() && first == "ERR";
     let message = if is_level && (has_thread || is_trace) {
-        (record.kind, record.is_error) = (Some(LogKind::Cluster), Some(first == "ERR"));
+        (record.kind, record.is_error) = (Some(LogKind::ClusterLog), Some(first == "ERR"));
         after_first
-    } else if has_thread || starts_with_known_component(rest) {
-        record.kind = Some(LogKind::Cluster);
+    } else if has_thread || starts_with_known_component_tag(rest) {
+        record.kind = Some(LogKind::ClusterLog);
         rest
     } else if is_sql_session_id(first) || time.is_some() && ["Server", "Logon", "Backup"].contains(&first) {
-        record.kind = Some(LogKind::ErrorLog);
+        record.kind = Some(LogKind::SqlErrorLog);
         after_first
     } else if let Some((id, provider, message)) = time.and_then(|_| parse_event_row(before, rest)) {
         (record.kind, record.event_id, record.provider) = (Some(LogKind::Events), Some(id), provider);
@@ -74,19 +74,19 @@ pub(super) fn parse_record_start(text: &str, line: usize) -> Option<LogRecord> {
 
 /// Finds the timestamp near the start of a log line, and returns it between the texts before and after it.
 fn find_timestamp(text: &str) -> Option<(&str, Timestamp, &str)> {
-    const MAX_WORDS_BEFORE: usize = 3;
-    if starts_with_known_component(text) || starts_with_component(split_first_word(text).1) {
+    const MAX_WORDS_BEFORE_TIMESTAMP: usize = 3;
+    if starts_with_known_component_tag(text) || starts_with_component_tag(split_first_word(text).1) {
         return Timestamp::parse(text).map(|(time, rest)| ("", time, rest));
     }
     let bytes = text.as_bytes();
     let begins_word = |at: &usize| {
         bytes[*at].is_ascii_alphanumeric() && (*at == 0 || !bytes[at - 1].is_ascii_alphanumeric())
     };
-    (0..text.len().min(MAX_PREFIX_BYTES)).filter(begins_word).find_map(|at| {
+    (0..text.len().min(MAX_BYTES_BEFORE_TIMESTAMP)).filter(begins_word).find_map(|at| {
         let (time, rest) = Timestamp::parse(&text[at..])?;
         let before = &text[..at];
         (before.ends_with("::") && time.has_full_date()
-            || before.split_whitespace().count() <= MAX_WORDS_BEFORE)
+            || before.split_whitespace().count() <= MAX_WORDS_BEFORE_TIMESTAMP)
             .then_some((before, time, rest))
     })
 }
@@ -101,11 +101,11 @@ fn split_first_word(text: &str) -> (&str, &str) {
 }
 
 /// Whether a text begins with a component tag of cluster.log, such as `[RES]` or `[IM - Cluster Network 1]`.
-fn starts_with_component(text: &str) -> bool {
-    matches!(text.as_bytes(), [b'[', b'A'..=b'Z', b'A'..=b'Z', ..]) || starts_with_known_component(text)
+fn starts_with_component_tag(text: &str) -> bool {
+    matches!(text.as_bytes(), [b'[', b'A'..=b'Z', b'A'..=b'Z', ..]) || starts_with_known_component_tag(text)
 }
 
-fn starts_with_known_component(text: &str) -> bool {
+fn starts_with_known_component_tag(text: &str) -> bool {
     let name = text.strip_prefix('[').and_then(|rest| rest.split([']', ' ']).next());
     name.is_some_and(|name| CLUSTER_LOG_COMPONENTS.contains(&name))
 }

@@ -14,7 +14,7 @@ pub(super) struct XmlEventReader {
     buffer: String,
     first_line: usize,
     /// Whether the text read so far ends inside an `<Event>` element or inside a line.
-    is_open: bool,
+    is_inside_event_or_line: bool,
     skips_next_event: bool,
 }
 
@@ -25,11 +25,11 @@ fn has_event_start_tag(text: &str) -> bool {
 impl XmlEventReader {
     /// Whether a line begins or continues an `<Event>` element.
     pub(super) fn accepts_line(&self, text: &str) -> bool {
-        self.is_open || has_event_start_tag(text)
+        self.is_inside_event_or_line || has_event_start_tag(text)
     }
 
-    pub(super) fn is_open(&self) -> bool {
-        self.is_open
+    pub(super) fn is_inside_event_or_line(&self) -> bool {
+        self.is_inside_event_or_line
     }
 
     pub(super) fn skip_next_event(&mut self) {
@@ -37,7 +37,7 @@ impl XmlEventReader {
     }
 
     pub(super) fn push_line(&mut self, line: LogLine<'_>, emit: &mut dyn FnMut(LogRecord)) {
-        if !self.is_open {
+        if !self.is_inside_event_or_line {
             self.buffer.clear();
             self.first_line = line.number;
         }
@@ -50,19 +50,20 @@ impl XmlEventReader {
                 self.emit_event(event, emit);
                 self.first_line = line.number;
             }
-            self.is_open = has_event_start_tag(&self.buffer) || !line.text.ends_with(['\n', '\r']);
+            self.is_inside_event_or_line =
+                has_event_start_tag(&self.buffer) || !line.text.ends_with(['\n', '\r']);
         } else if self.buffer.len() > 2 * MAX_LINE_BYTES {
             self.finish(emit);
-            self.is_open = line.is_continuation;
+            self.is_inside_event_or_line = line.is_continuation;
         } else {
-            self.is_open = true;
+            self.is_inside_event_or_line = true;
         }
     }
 
     /// Emits the buffered XML event, although it lacks its end tag.
     pub(super) fn finish(&mut self, emit: &mut dyn FnMut(LogRecord)) {
         let event = std::mem::take(&mut self.buffer);
-        self.is_open = false;
+        self.is_inside_event_or_line = false;
         self.emit_event(&event, emit);
     }
 

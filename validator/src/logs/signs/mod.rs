@@ -14,49 +14,54 @@ use super::cause::Cause;
 use super::pattern::{MentionedNames, MessagePattern, NormalizedText, clean_name, leading_quoted_text};
 use super::read::{EventProvider, LogKind, LogRecord};
 
-/// The shortest pattern that may match text without the prefix of a log line. A shorter one could match
-/// somebody's remark.
-const MIN_DISTINCTIVE_LENGTH: usize = 20;
+/// The length that a message pattern needs to match text that has no log line prefix, such as a timestamp. A
+/// shorter pattern could match somebody's remark.
+const MIN_STANDALONE_PATTERN_LENGTH: usize = 20;
 
-/// The lowest event id that is not the Cluster service's. Ids from here on are distinctive enough without a
-/// provider.
+/// The lowest Windows event id that is not the Cluster service's. Ids from here on identify an event even if
+/// the log does not name its provider.
 const FIRST_NON_CLUSTER_EVENT_ID: u32 = 7000;
 
 /// The strength with which a log record points to the cause of an incident.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Evidence {
-    /// The record shows the cause beyond doubt.
-    Proof(Cause),
-    /// The record shows the cause, unless the node or SQL Server was stopped in an orderly way.
-    Likely(Cause),
-    /// The record suggests the cause, but healthy clusters write it too. It counts in a log excerpt, and
-    /// beside a failure that fits it.
-    Suspicion(Cause),
-    /// The record may mark the start of an incident with this cause. It counts as evidence only if its own
-    /// resource fails.
+    /// The log record proves this cause of an incident.
+    ProvenCause(Cause),
+    /// The log record shows this cause of an incident, unless the node or SQL Server was stopped in an
+    /// orderly way.
+    LikelyCause(Cause),
+    /// The log record suggests this cause, but healthy clusters write it too. It counts only in a short,
+    /// hand-picked log excerpt, or beside a failure that fits the cause.
+    PossibleCause(Cause),
+    /// The log record may mark the start of an incident with this cause. It counts as evidence only if the
+    /// resource that it names fails.
     EarlyWarning(Cause),
-    /// Something failed or changed its node, and the record does not say why.
-    Failure,
+    /// The log record shows that something failed or moved to another node, but not why.
+    UnexplainedFailure,
     /// The record has an error code from a resource. It is shown only if that resource then fails.
     ErrorCode(u32),
     /// The record points to no cause, and is only shown in the timeline of an incident.
-    Context,
-    /// The record is harmless and is ignored, although a later signature would match it.
-    Noise,
+    TimelineContext,
+    /// The log record is harmless and is ignored, although a pattern further down in the table of known
+    /// messages would match it.
+    HarmlessMessage,
 }
 
 impl Evidence {
     pub(super) fn begins_incident(self) -> bool {
-        matches!(self, Evidence::Proof(_) | Evidence::Likely(_) | Evidence::Failure)
+        matches!(self, Evidence::ProvenCause(_) | Evidence::LikelyCause(_) | Evidence::UnexplainedFailure)
     }
 
     pub(super) fn cause(self) -> Option<Cause> {
         match self {
-            Evidence::Proof(cause)
-            | Evidence::Likely(cause)
-            | Evidence::Suspicion(cause)
+            Evidence::ProvenCause(cause)
+            | Evidence::LikelyCause(cause)
+            | Evidence::PossibleCause(cause)
             | Evidence::EarlyWarning(cause) => Some(cause),
-            Evidence::Failure | Evidence::ErrorCode(_) | Evidence::Context | Evidence::Noise => None,
+            Evidence::UnexplainedFailure
+            | Evidence::ErrorCode(_)
+            | Evidence::TimelineContext
+            | Evidence::HarmlessMessage => None,
         }
     }
 }
@@ -66,7 +71,7 @@ impl Evidence {
 pub(super) struct LogSignature {
     pub(super) evidence: Evidence,
     /// The summary of the message in an incident's timeline, with the same placeholders as the patterns.
-    pub(super) description: &'static str,
+    pub(super) summary_template: &'static str,
     /// The text patterns of the message. One must match, unless the record has one of the event ids.
     patterns: &'static [&'static str],
     event_ids: &'static [u32],
@@ -82,7 +87,7 @@ const fn signature(
 ) -> LogSignature {
     LogSignature {
         evidence,
-        description,
+        summary_template: description,
         patterns,
         event_ids: &[],
         required_pattern: "",
@@ -128,7 +133,7 @@ static COMPILED_SIGNATURES: LazyLock<Vec<CompiledSignature>> = LazyLock::new(|| 
 pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignature, MentionedNames)> {
     let text = NormalizedText::new(&record.text);
     let event_id = record.event_id.filter(|id| *id >= FIRST_NON_CLUSTER_EVENT_ID || is_cluster_event(record));
-    let has_prefix = matches!(record.kind, Some(LogKind::Cluster | LogKind::ErrorLog));
+    let has_prefix = matches!(record.kind, Some(LogKind::ClusterLog | LogKind::SqlErrorLog));
     let is_error = record.is_error.unwrap_or_else(|| contains_any_word(record, &["fail", "error", "unable"]));
     // Nearly all of a cluster.log is the trace of its components, which quotes other messages only as errors.
     let is_trace = record.is_error == Some(false) && record.text.starts_with('[');
@@ -142,7 +147,7 @@ pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignatur
                 return None;
             }
             let is_allowed = |pattern: &&MessagePattern| {
-                has_prefix || subject.is_some() || pattern.literal_length() >= MIN_DISTINCTIVE_LENGTH
+                has_prefix || subject.is_some() || pattern.literal_length() >= MIN_STANDALONE_PATTERN_LENGTH
             };
             let by_text =
                 patterns.iter().filter(is_allowed).find_map(|pattern| pattern.match_and_extract(&text));
@@ -157,8 +162,8 @@ pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignatur
             Some((*sign, by_text.or_else(by_id)?))
         },
     )?;
-    names.resource = names.resource.or_else(|| parse_logging_resource(&record.text));
-    (sign.evidence != Evidence::Noise).then_some((sign, names))
+    names.resource = names.resource.or_else(|| parse_reporting_resource_name(&record.text));
+    (sign.evidence != Evidence::HarmlessMessage).then_some((sign, names))
 }
 
 fn contains_any_word(record: &LogRecord, words: &[&str]) -> bool {
@@ -172,14 +177,14 @@ fn is_cluster_event(record: &LogRecord) -> bool {
     match record.provider {
         EventProvider::Cluster => true,
         EventProvider::Other => false,
-        EventProvider::Unstated => {
+        EventProvider::Unknown => {
             !record.text.contains(' ') || contains_any_word(record, &["clust", "witness"])
         }
     }
 }
 
 /// Extracts the resource name from a message such as `[RES] Physical Disk <Cluster Disk 1>: ...`.
-fn parse_logging_resource(text: &str) -> Option<String> {
+fn parse_reporting_resource_name(text: &str) -> Option<String> {
     let rest = text.strip_prefix("[RES]")?;
     leading_quoted_text(&rest[rest.find(['<', ':'])?..]).and_then(clean_name)
 }

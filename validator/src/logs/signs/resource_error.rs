@@ -1,6 +1,6 @@
 //! Recognizes the error codes that resources of any type write to cluster.log.
 
-use super::{Evidence, parse_logging_resource};
+use super::{Evidence, parse_reporting_resource_name};
 use crate::logs::pattern::MentionedNames;
 use crate::logs::read::LogRecord;
 
@@ -18,8 +18,10 @@ pub(in crate::logs) fn recognize_resource_error(
     if record.is_error != Some(true) || record.text.contains("ODBC") {
         return None;
     }
-    let names =
-        MentionedNames { resource: Some(parse_logging_resource(&record.text)?), ..MentionedNames::default() };
+    let names = MentionedNames {
+        resource: Some(parse_reporting_resource_name(&record.text)?),
+        ..MentionedNames::default()
+    };
     let (_, message) = record.text.split_once(':')?;
     Some((Evidence::ErrorCode(find_error_code(message)?), ERROR_DESCRIPTION, names))
 }

@@ -12,10 +12,15 @@ use crate::words::accounts;
 impl Survey {
     pub(super) fn resolve_files(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         for (node, facts) in document.node.iter().enumerate() {
-            self.resolve_files_at(FileLocation::Local(node), &facts.value.file, &facts.value.folder, reader);
+            self.resolve_files_at_location(
+                FileLocation::Local(node),
+                &facts.value.file,
+                &facts.value.folder,
+                reader,
+            );
         }
         for (resource, facts) in document.resource.iter().enumerate() {
-            self.resolve_files_at(
+            self.resolve_files_at_location(
                 FileLocation::Disk(resource),
                 &facts.value.file,
                 &facts.value.folder,
@@ -23,13 +28,18 @@ impl Survey {
             );
         }
         for share in &document.share {
-            self.resolve_files_at(FileLocation::Share, &share.value.file, &share.value.folder, reader);
+            self.resolve_files_at_location(
+                FileLocation::Share,
+                &share.value.file,
+                &share.value.folder,
+                reader,
+            );
         }
         let disks = document.resource.iter().zip(0..).map(|(disk, at)| (disk.place, FileLocation::Disk(at)));
         let shares = document.share.iter().map(|share| (share.place, FileLocation::Share));
         let with_file_lists = disks
             .chain(shares)
-            .filter(|(place, _)| reader.tables_with_files.contains(place))
+            .filter(|(place, _)| reader.tables_listing_files.contains(place))
             .map(|(_, at)| at);
         self.locations_with_file_lists = with_file_lists
             .chain(self.files.iter().map(|file| file.at))
@@ -37,7 +47,7 @@ impl Survey {
             .collect();
     }
 
-    fn resolve_files_at(
+    fn resolve_files_at_location(
         &mut self,
         at: FileLocation,
         files: &[Located<FileDocument>],
@@ -45,7 +55,7 @@ impl Survey {
         reader: &mut Reader<'_>,
     ) {
         for file in files {
-            let Some(path) = required_path(reader, &file.value.path, file.place) else { continue };
+            let Some(path) = path_or_report_missing(reader, &file.value.path, file.place) else { continue };
             self.check_path_location(at, &path, reader);
             let content = match file.value.from.located() {
                 Some(from) => {
@@ -59,10 +69,12 @@ impl Survey {
                     None
                 }
             };
-            self.files.push(FileFacts::new(self.effective_location(at, &path.value), path, content));
+            self.files.push(FileFacts::new(self.effective_file_location(at, &path.value), path, content));
         }
         for folder in folders {
-            let Some(path) = required_path(reader, &folder.value.path, folder.place) else { continue };
+            let Some(path) = path_or_report_missing(reader, &folder.value.path, folder.place) else {
+                continue;
+            };
             self.check_path_location(at, &path, reader);
             let packages = folder.value.packages.iter().map(|package| package.value.clone()).collect();
             let grants = (!folder.value.grant.is_empty()).then(|| {
@@ -75,7 +87,7 @@ impl Survey {
                 folder.value.grant.iter().flat_map(|grant| entries(&grant.value)).collect()
             });
             self.folders.push(FolderFacts {
-                at: self.effective_location(at, &path.value),
+                at: self.effective_file_location(at, &path.value),
                 path,
                 packages,
                 grants,
@@ -95,7 +107,7 @@ impl Survey {
 
     /// Returns the effective location of a file or folder. One on a Cluster Shared Volume counts as being on
     /// a share.
-    fn effective_location(&self, at: FileLocation, path: &str) -> FileLocation {
+    fn effective_file_location(&self, at: FileLocation, path: &str) -> FileLocation {
         match at {
             FileLocation::Disk(disk) if self.is_on_shared_volume(disk, path) => FileLocation::Share,
             at => at,
@@ -149,7 +161,7 @@ impl Survey {
     }
 }
 
-fn required_path(
+fn path_or_report_missing(
     reader: &mut Reader<'_>,
     path: &Field<String>,
     table_place: Place,

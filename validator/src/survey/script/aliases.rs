@@ -3,12 +3,13 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::world::World;
 
-use super::asked::{RequestedAction, normalize_words};
+use super::asked::{RequestedAction, normalize_action_words};
 use crate::survey::Survey;
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::{find_keyword, same_word};
 
-/// Each verb alias as (spellings, replacement if the target is a node, replacement for other targets).
+/// The command-line shorthands for script verbs, as (spellings, verb if the target is a node, verb for other
+/// targets).
 const VERB_ALIASES: [(&[&str], &[&str], Option<&str>); 7] = [
     (&["reboot"], &["node-reboot"], Some("node-reboot")),
     (&["restart"], &["node-reboot"], None),
@@ -19,7 +20,8 @@ const VERB_ALIASES: [(&[&str], &[&str], Option<&str>); 7] = [
     (&["failover"], &["drain"], Some("move")),
 ];
 
-/// A callback that simulates some actions, and returns the resulting configuration and state.
+/// A callback that simulates command-line actions, and returns the cluster's resulting configuration and
+/// state.
 pub(crate) type SimulateActions<'a> = &'a dyn Fn(&[RequestedAction]) -> Option<(Estate, World)>;
 
 /// Expands command-line shorthands such as `reboot` and `patch` to script verbs. The word `then` separates
@@ -37,12 +39,12 @@ pub(crate) fn expand_aliases(
         let mut at = action.at.clone();
         for words in action.words.split(|word| word == "then" && !is_name(word)) {
             let action = RequestedAction { words: words.to_vec(), at: at.take() };
-            let normalized = normalize_words(&action, survey);
+            let normalized = normalize_action_words(&action, survey);
             match normalized.words.split_first() {
                 Some((verb, rest)) if same_word(verb, "patch") => {
                     // The order of a rolling upgrade depends on where the primaries are by then.
                     let state = if survey.replicas.is_empty() { None } else { state_after(&expanded) };
-                    expanded.extend(expand_patch(rest, normalized.at.clone(), survey, state));
+                    expanded.extend(expand_patch_shorthand(rest, normalized.at.clone(), survey, state));
                 }
                 _ => expanded.push(expand_verb_alias(&action, normalized, survey)),
             }
@@ -90,10 +92,10 @@ fn expand_verb_alias(
     }
 }
 
-/// Expands `patch`: drains, restarts and resumes each named node in turn, or all nodes. Before Windows Server
-/// 2012 there is no drain, so the shutdown moves the roles. With replicas, it plans a rolling upgrade from
-/// `state`.
-fn expand_patch(
+/// Expands the command-line shorthand `patch`: drains, restarts and resumes each named node in turn, or all
+/// nodes. Before Windows Server 2012 there is no drain, so the shutdown moves the roles. With availability
+/// group replicas, it plans a rolling upgrade from the cluster's state, which `state` simulates.
+fn expand_patch_shorthand(
     words: &[String],
     mut at: Option<String>,
     survey: &Survey,

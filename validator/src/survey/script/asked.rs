@@ -39,7 +39,7 @@ pub(crate) fn parse_actions(
     reader: &mut Reader<'_>,
 ) -> Vec<Vec<Located<ScriptDocument>>> {
     let requested: Vec<RequestedAction> =
-        requested.iter().map(|action| normalize_words(action, survey)).collect();
+        requested.iter().map(|action| normalize_action_words(action, survey)).collect();
     let mut text = String::new();
     let spans: Vec<WordSpans> =
         requested.iter().map(|action| WordSpans::append_action(action, &mut text)).collect();
@@ -53,8 +53,9 @@ pub(crate) fn parse_actions(
 
 /// Normalizes a command-line action to one word per target and argument. Handles `N1,N2`, `To=N2`, `to = N2`,
 /// and unquoted names with spaces.
-pub(super) fn normalize_words(requested: &RequestedAction, survey: &Survey) -> RequestedAction {
-    /// The maximum number of words that are joined into one unquoted name.
+pub(super) fn normalize_action_words(requested: &RequestedAction, survey: &Survey) -> RequestedAction {
+    /// The maximum number of command-line words that are joined into one name with spaces, if the user left
+    /// out the quotes.
     const MAX_WORDS_IN_NAME: usize = 8;
     let is_name = |name: &str| {
         let lookups = [
@@ -105,7 +106,7 @@ fn parse_leading_argument(words: &[String]) -> Option<(String, usize)> {
 
 /// The byte ranges of an action's words in the text of the command line.
 struct WordSpans {
-    words: Vec<std::ops::Range<usize>>,
+    word_ranges: Vec<std::ops::Range<usize>>,
     time_span: Option<std::ops::Range<usize>>,
 }
 
@@ -118,7 +119,7 @@ impl WordSpans {
             span
         };
         WordSpans {
-            words: requested.words.iter().map(&mut put).collect(),
+            word_ranges: requested.words.iter().map(&mut put).collect(),
             time_span: requested.at.as_ref().map(&mut put),
         }
     }
@@ -126,7 +127,7 @@ impl WordSpans {
 
 /// An action from the command line, split into targets and keys.
 struct ActionWords<'a> {
-    place: Place,
+    source_location: Place,
     targets: Vec<Located<&'a str>>,
     /// The action's verb and arguments, as the keys and values of a script step.
     key_values: Vec<(Located<&'a str>, Located<&'a str>)>,
@@ -135,12 +136,13 @@ struct ActionWords<'a> {
 impl<'a> ActionWords<'a> {
     fn new(requested: &'a RequestedAction, spans: &WordSpans, source: SourceId) -> Self {
         let place = |span: &std::ops::Range<usize>| Place::new(source, span.clone());
-        let words = requested.words.iter().zip(&spans.words);
+        let words = requested.words.iter().zip(&spans.word_ranges);
         let mut words = words.map(|(word, span)| Located::new(word.as_str(), place(span)));
         let verb = words.next();
-        let (start, end) = (spans.words.first(), spans.words.last());
+        let (start, end) = (spans.word_ranges.first(), spans.word_ranges.last());
         let whole = start.zip(end).map_or(0..0, |(start, end)| start.start..end.end);
-        let mut line = ActionWords { place: place(&whole), targets: Vec::new(), key_values: Vec::new() };
+        let mut line =
+            ActionWords { source_location: place(&whole), targets: Vec::new(), key_values: Vec::new() };
         line.key_values.extend(verb.map(|verb| (Located::new("do", verb.place), verb)));
         for word in words {
             match split_argument(word) {
@@ -158,7 +160,7 @@ impl<'a> ActionWords<'a> {
     fn to_script_steps(&self, reader: &mut Reader<'_>) -> Vec<Located<ScriptDocument>> {
         if self.key_values.first().is_none_or(|(key, _)| key.value != "do") {
             let help = "for example `node-power-off N1`";
-            reader.report("SYN005", "verb", self.place, "the verb is missing").help(help);
+            reader.report("SYN005", "verb", self.source_location, "the verb is missing").help(help);
             return Vec::new();
         }
         if let Some(twice) = self.find_duplicate_key() {
@@ -189,8 +191,9 @@ impl<'a> ActionWords<'a> {
         let target = target.map(|target| (Located::new("target", target.place), *target));
         let table: Table =
             target.iter().chain(&self.key_values).map(|(key, value)| to_table_entry(*key, *value)).collect();
-        let document = reader.deserialize_document(Tree { place: self.place, node: Node::Table(table) });
-        Located::new(document, self.place)
+        let document =
+            reader.deserialize_document(Tree { place: self.source_location, node: Node::Table(table) });
+        Located::new(document, self.source_location)
     }
 }
 
@@ -212,7 +215,7 @@ fn to_table_entry(key: Located<&str>, value: Located<&str>) -> (Located<String>,
     };
     let read = match read.node {
         Node::String(ref sides) if key.value == "between" => {
-            Tree { node: parse_sides(sides, value.place), ..read }
+            Tree { node: parse_partition_sides(sides, value.place), ..read }
         }
         _ => read,
     };
@@ -220,7 +223,7 @@ fn to_table_entry(key: Located<&str>, value: Located<&str>) -> (Located<String>,
 }
 
 /// Parses the sides of a network cut from `N1,N2+N3` or `[N1, [N2, N3]]`.
-fn parse_sides(sides: &str, place: Place) -> Node {
+fn parse_partition_sides(sides: &str, place: Place) -> Node {
     let mut depth = 0_usize;
     let flattened = sides.chars().filter_map(|character| match character {
         '[' | ']' => {

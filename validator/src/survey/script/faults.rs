@@ -6,7 +6,7 @@ impl StepParser<'_, '_> {
     /// Builds the script step for a fault. Without the key `lasts`, the fault persists to the end of the
     /// simulation.
     pub(super) fn parse_fault_step(&mut self, fault: FaultRef) -> Option<Step> {
-        let written = self.line.value.lasts.located();
+        let written = self.step_document.value.lasts.located();
         let lasts = match written {
             Some(written) => Some(self.parse_duration(written)?),
             None => None,
@@ -17,7 +17,7 @@ impl StepParser<'_, '_> {
     /// Limits a fault to the duration in the step's `lasts` key, if it has one. Otherwise the fault persists
     /// until another step ends it.
     pub(super) fn with_optional_duration(&mut self, fault: Step) -> Option<Step> {
-        match self.line.value.lasts.located() {
+        match self.step_document.value.lasts.located() {
             Some(written) => {
                 Some(Step::Interruption { fault: Box::new(fault), lasts: self.parse_duration(written)? })
             }
@@ -27,7 +27,7 @@ impl StepParser<'_, '_> {
 
     pub(super) fn parse_resource_fault(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
         let resource = self.resolve_resource(target)?;
-        let node = match self.line.value.node.located() {
+        let node = match self.step_document.value.node.located() {
             Some(node) => Some(self.resolve_node(node)?),
             None => None,
         };

@@ -6,25 +6,26 @@ use crate::words::registry;
 impl StepParser<'_, '_> {
     pub(super) fn parse_registry_edit(&mut self, target: Located<&String>) -> Option<Step> {
         let node = self.resolve_node(target)?;
-        let key = self.line.value.key.located()?;
+        let key = self.step_document.value.key.located()?;
         if key.value.starts_with('\\') {
             let message = "the key begins with a backslash".to_owned();
-            self.report_invalid(key.place, message).help("write it relative to HKEY_LOCAL_MACHINE");
+            self.report_invalid_step(key.place, message).help("write it relative to HKEY_LOCAL_MACHINE");
             return None;
         }
         let relative = registry::key(key.value);
-        let value_name = registry::value_name(self.line.value.value_name.text().unwrap_or("")).to_owned();
-        let data = self.line.value.data.located().map(|data| data.map(Clone::clone));
+        let value_name =
+            registry::value_name(self.step_document.value.value_name.text().unwrap_or("")).to_owned();
+        let data = self.step_document.value.data.located().map(|data| data.map(Clone::clone));
         Some(Step::RegistryEdit { node, key: relative, value_name, data })
     }
 
     pub(super) fn parse_file_edit(&mut self, target: Located<&String>) -> Option<Step> {
-        let at = match (self.survey.path_kind(target.value), self.line.value.node.located()) {
+        let at = match (self.survey.path_kind(target.value), self.step_document.value.node.located()) {
             (PathKind::Disk(disk), None) => FileLocation::Disk(disk),
             (PathKind::Unc | PathKind::ClusterStorage, None) => FileLocation::Share,
             (PathKind::Local, Some(node)) => FileLocation::Local(self.resolve_node(node)?),
             (PathKind::Local, None) => {
-                self.report_missing(
+                self.report_missing_key(
                     "node",
                     "add the node, because a local path is a different file on each node",
                 );
@@ -32,16 +33,16 @@ impl StepParser<'_, '_> {
             }
             (PathKind::Disk(_) | PathKind::Unc | PathKind::ClusterStorage, Some(node)) => {
                 let message = "a file on shared storage does not belong to a node".to_owned();
-                self.report_invalid(node.place, message).help("remove `node`");
+                self.report_invalid_step(node.place, message).help("remove `node`");
                 return None;
             }
             (PathKind::Empty | PathKind::Relative, _) => {
                 let message = format!("`{}` is not the full path of a file", target.value);
-                self.report_invalid(target.place, message).help("start with the drive letter");
+                self.report_invalid_step(target.place, message).help("start with the drive letter");
                 return None;
             }
         };
-        let content = match self.line.value.from.located() {
+        let content = match self.step_document.value.from.located() {
             None => None,
             Some(from) => {
                 let name = resolve(&self.reader.sources.get(from.place.source).name, from.value);

@@ -18,14 +18,14 @@ pub(crate) fn find_overwritten_edits(survey: &Survey, script: &Script, ssis: usi
 /// Tracks an SSIS resource and its registry checkpoint through the steps of a script.
 struct CheckpointTracker<'a> {
     survey: Survey,
-    ssis: usize,
-    version: SqlVersion,
+    ssis_resource: usize,
+    sql_version: SqlVersion,
     resource_state: ResourceTracker,
     /// The configuration path that the checkpoint has saved. The outer `None` means that there is no
     /// checkpoint.
-    saved_path: Option<Option<String>>,
+    checkpointed_config_path: Option<Option<String>>,
     /// The registry edits made while the resource was offline, which the checkpoint has not saved.
-    unsaved_edits: Vec<(Place, Option<String>)>,
+    uncheckpointed_edits: Vec<(Place, Option<String>)>,
     original_survey: &'a Survey,
 }
 
@@ -35,31 +35,31 @@ impl<'a> CheckpointTracker<'a> {
         state.owner = state.owner.or(Some(0));
         let mut tracker = CheckpointTracker {
             survey: survey.clone(),
-            ssis,
-            version,
+            ssis_resource: ssis,
+            sql_version: version,
             resource_state: state,
-            saved_path: None,
-            unsaved_edits: Vec::new(),
+            checkpointed_config_path: None,
+            uncheckpointed_edits: Vec::new(),
             original_survey: survey,
         };
         if tracker.has_configuration_checkpoint() {
             let stated = survey.checkpointed_path_value(ssis, version).map(|value| value.data.clone());
-            tracker.saved_path = Some(stated.or_else(|| tracker.path_on_owner_node()));
+            tracker.checkpointed_config_path = Some(stated.or_else(|| tracker.path_on_owner_node()));
         }
         tracker
     }
 
     fn has_configuration_checkpoint(&self) -> bool {
-        let key = self.version.literals().configuration_key;
+        let key = self.sql_version.ssis_names().configuration_key;
         self.survey
-            .checkpoints_of(self.ssis)
-            .any(|checkpoint| keys::checkpoint_covers(&checkpoint.key.value, key))
+            .checkpoints_of(self.ssis_resource)
+            .any(|checkpoint| keys::checkpoint_covers_key(&checkpoint.key.value, key))
     }
 
     fn path_on_owner_node(&self) -> Option<String> {
         let owner = self.resource_state.owner?;
         self.survey
-            .configuration_values(self.ssis, self.version)
+            .configuration_values(self.ssis_resource, self.sql_version)
             .into_iter()
             .find(|found| found.node == owner)
             .map(|found| found.value.data.clone())
@@ -74,29 +74,29 @@ impl<'a> CheckpointTracker<'a> {
         }
         match &line.step {
             Step::CheckpointAdd { resource, .. }
-                if *resource == self.ssis
+                if *resource == self.ssis_resource
                     && self.has_configuration_checkpoint()
-                    && self.saved_path.is_none() =>
+                    && self.checkpointed_config_path.is_none() =>
             {
-                self.saved_path = Some(self.path_on_owner_node());
+                self.checkpointed_config_path = Some(self.path_on_owner_node());
             }
             Step::CheckpointRemove { resource, .. }
-                if *resource == self.ssis && !self.has_configuration_checkpoint() =>
+                if *resource == self.ssis_resource && !self.has_configuration_checkpoint() =>
             {
-                self.saved_path = None;
+                self.checkpointed_config_path = None;
             }
             Step::RegistryEdit { node, key, value_name, data, .. }
-                if keys::is_configuration_path_value(self.version, key, value_name) =>
+                if keys::is_configuration_path_value(self.sql_version, key, value_name) =>
             {
                 let data = data.as_ref().map(|data| data.value.clone());
-                match &mut self.saved_path {
+                match &mut self.checkpointed_config_path {
                     Some(saved_path)
                         if self.resource_state.is_online && Some(*node) == self.resource_state.owner =>
                     {
                         *saved_path = data;
                     }
                     Some(_) if Some(*node) == self.resource_state.owner => {
-                        self.unsaved_edits.push((line.place, data))
+                        self.uncheckpointed_edits.push((line.place, data));
                     }
                     _ => {}
                 }
@@ -107,13 +107,13 @@ impl<'a> CheckpointTracker<'a> {
     }
 
     fn restore_checkpoint(&mut self) -> Option<Place> {
-        let saved_path = self.saved_path.as_ref()?;
+        let saved_path = self.checkpointed_config_path.as_ref()?;
         let lost = self
-            .unsaved_edits
+            .uncheckpointed_edits
             .iter()
             .find(|(_, data)| data.as_deref().map(canonical) != saved_path.as_deref().map(canonical))
             .map(|(place, _)| *place);
-        self.unsaved_edits.clear();
+        self.uncheckpointed_edits.clear();
         lost
     }
 }

@@ -129,7 +129,7 @@ pub fn read(lines: &[Located<ScriptDocument>], survey: &Survey, reader: &mut Rea
     let mut read: Vec<Line> = lines
         .iter()
         .filter_map(|line| {
-            let mut parser = StepParser { line, survey, reader, syntax: StepSyntax::File };
+            let mut parser = StepParser { step_document: line, survey, reader, syntax: StepSyntax::File };
             let (at, step) = (parser.parse_step_time(), parser.parse_step());
             Some(Line { at: at?, place: line.place, step: step? })
         })
@@ -144,7 +144,7 @@ pub(crate) fn parse_step(
     survey: &Survey,
     reader: &mut Reader<'_>,
 ) -> Option<Step> {
-    StepParser { line, survey, reader, syntax: StepSyntax::File }.parse_step()
+    StepParser { step_document: line, survey, reader, syntax: StepSyntax::File }.parse_step()
 }
 
 /// Parses a step from the command line, where the time is optional. Reports an invalid step and returns
@@ -154,7 +154,7 @@ pub(crate) fn read_from_command_line(
     survey: &Survey,
     reader: &mut Reader<'_>,
 ) -> Option<(Option<SimTime>, Step)> {
-    let mut parser = StepParser { line, survey, reader, syntax: StepSyntax::CommandLine };
+    let mut parser = StepParser { step_document: line, survey, reader, syntax: StepSyntax::CommandLine };
     let at = match line.value.at.0 {
         Some(_) => Some(parser.parse_step_time()?),
         None => None,
@@ -164,8 +164,8 @@ pub(crate) fn read_from_command_line(
 
 impl<'a> StepParser<'a, '_> {
     fn parse_step(&mut self) -> Option<Step> {
-        let Some(written) = self.line.value.verb.located() else {
-            self.report_missing("do", "say what happens, for example `do = \"node-power-off\"`");
+        let Some(written) = self.step_document.value.verb.located() else {
+            self.report_missing_key("do", "say what happens, for example `do = \"node-power-off\"`");
             return None;
         };
         let Some(verb) = Verb::named(written.value) else {
@@ -194,10 +194,10 @@ impl<'a> StepParser<'a, '_> {
                     .and_then(|node| self.parse_fault_step(FaultRef::NodeHang(node)));
             }
             Verb::NodeStop => {
-                Step::NodeStop { node: self.resolve_node(target?)?, how: self.parse_stop_kind()? }
+                Step::NodeStop { node: self.resolve_node(target?)?, how: self.parse_node_stop_kind()? }
             }
             Verb::NodeStart => {
-                Step::NodeStart { node: self.resolve_node(target?)?, how: self.parse_start_kind()? }
+                Step::NodeStart { node: self.resolve_node(target?)?, how: self.parse_node_start_kind()? }
             }
             Verb::NodeReboot => Step::NodeReboot(self.resolve_node(target?)?),
             Verb::Pause => Step::Pause(self.resolve_node(target?)?),
@@ -206,14 +206,14 @@ impl<'a> StepParser<'a, '_> {
                 Step::Resume { node: self.resolve_node(target?)?, failback: self.parse_failback()? }
             }
             Verb::Drain => self.parse_drain(target?)?,
-            Verb::ServiceKill => match self.line.value.node.located() {
+            Verb::ServiceKill => match self.step_document.value.node.located() {
                 Some(node) if crate::survey::same_name(target?.value, CLUSTER_SERVICE) => {
                     Step::ClusterServiceKill(self.resolve_node(node)?)
                 }
                 _ => Step::ServiceKill(self.resolve_service(target?)?),
             },
             Verb::ServiceHang => {
-                let hung = match self.line.value.node.located() {
+                let hung = match self.step_document.value.node.located() {
                     Some(node) if crate::survey::same_name(target?.value, CLUSTER_SERVICE) => {
                         FaultRef::ClusterServiceHang(self.resolve_node(node)?)
                     }
@@ -226,7 +226,7 @@ impl<'a> StepParser<'a, '_> {
             }
             Verb::Online | Verb::Offline => return self.parse_online_or_offline(verb, target?),
             Verb::Move => {
-                let to = match self.line.value.to.located() {
+                let to = match self.step_document.value.to.located() {
                     Some(to) => Some(self.resolve_node(to)?),
                     None => None,
                 };
@@ -238,11 +238,11 @@ impl<'a> StepParser<'a, '_> {
             Verb::FileEdit => self.parse_file_edit(target?)?,
             Verb::CheckpointAdd => Step::CheckpointAdd {
                 resource: self.resolve_resource(target?)?,
-                key: self.line.value.key.text()?.to_owned(),
+                key: self.step_document.value.key.text()?.to_owned(),
             },
             Verb::CheckpointRemove => Step::CheckpointRemove {
                 resource: self.resolve_resource(target?)?,
-                key: self.line.value.key.text()?.to_owned(),
+                key: self.step_document.value.key.text()?.to_owned(),
             },
             Verb::PackageRun => self.parse_package_run(target?)?,
             Verb::ClientList => self.parse_client_request(target?, RequestAction::List)?,
@@ -258,7 +258,7 @@ impl<'a> StepParser<'a, '_> {
     /// Returns the `target` of the step. `Some(None)` if the verb needs none, and `None` if a required one is
     /// missing.
     fn parse_target(&mut self, verb: Verb) -> Option<Option<Located<&'a String>>> {
-        let line = self.line;
+        let line = self.step_document;
         match (verb.info().target, line.value.target.located()) {
             (TargetKind::None, Some(target)) => {
                 let message = format!("`{}` takes no `target`", verb.info().name);
@@ -267,7 +267,7 @@ impl<'a> StepParser<'a, '_> {
             }
             (TargetKind::None | TargetKind::Network, target) => Some(target),
             (_, None) => {
-                self.report_missing("target", "add the name of the object that it applies to");
+                self.report_missing_key("target", "add the name of the object that it applies to");
                 None
             }
             (_, target) => Some(target),
@@ -294,8 +294,8 @@ impl<'a> StepParser<'a, '_> {
 
     fn parse_package_run(&mut self, target: Located<&String>) -> Option<Step> {
         let service = self.resolve_service(target);
-        let package = self.line.value.package.text()?.to_owned();
-        let lasts = self.line.value.lasts.located()?;
+        let package = self.step_document.value.package.text()?.to_owned();
+        let lasts = self.step_document.value.lasts.located()?;
         let lasts = self.parse_duration(lasts)?;
         Some(Step::PackageRun { service: service?, package, lasts })
     }
@@ -306,9 +306,9 @@ impl<'a> StepParser<'a, '_> {
             let names = self.survey.clients.iter().map(|client| client.name.value.as_str());
             report_unknown_name(self.reader, "client", target, names);
         }
-        let store = self.line.value.store.located()?;
+        let store = self.step_document.value.store.located()?;
         let store = parse_store_name(self.reader, store)?;
-        let package = self.line.value.package.text().map(str::to_owned);
+        let package = self.step_document.value.package.text().map(str::to_owned);
         if action != RequestAction::List && package.is_none() {
             return None;
         }

@@ -6,8 +6,8 @@ use crate::reader::names::report_unknown_name;
 use crate::source::Located;
 use crate::words::keywords::same_word;
 
-/// The network connections that a script step cuts or restores. Nodes and networks are indexes into the
-/// survey.
+/// The network connections that a script step cuts or restores. Nodes and networks are given by their
+/// positions in the estate file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Cut {
     /// All connections in all networks.
@@ -35,15 +35,15 @@ pub enum Cut {
 impl StepParser<'_, '_> {
     /// Parses a `network-cut` step.
     pub(super) fn parse_network_cut(&mut self) -> Option<Step> {
-        if self.line.value.target.0.is_none() && self.line.value.between.0.is_none() {
-            self.report_missing("target", "name a network, a node, or the two sides in `between`");
+        if self.step_document.value.target.0.is_none() && self.step_document.value.between.0.is_none() {
+            self.report_missing_key("target", "name a network, a node, or the two sides in `between`");
             return None;
         }
-        let step = match (self.parse_connections()?, self.line.value.how.located()) {
+        let step = match (self.parse_affected_connections()?, self.step_document.value.how.located()) {
             (cut, None) => Step::NetworkCut(cut),
             (cut @ Cut::Between { .. }, Some(how)) if same_word(how.value, "one-way") => Step::OneWayCut(cut),
             (_, Some(how)) => {
-                self.report_invalid(how.place, format!("`{}` does not fit this cut", how.value)).help(
+                self.report_invalid_step(how.place, format!("`{}` does not fit this cut", how.value)).help(
                     "with `between`, `one-way` means that only the first side stops hearing the second",
                 );
                 return None;
@@ -54,16 +54,16 @@ impl StepParser<'_, '_> {
 
     /// Parses a `network-heal` step. Without a target or network, it restores all connections.
     pub(super) fn parse_network_heal(&mut self) -> Option<Step> {
-        self.parse_connections().map(Step::NetworkHeal)
+        self.parse_affected_connections().map(Step::NetworkHeal)
     }
 
-    fn parse_connections(&mut self) -> Option<Cut> {
-        let on = match self.line.value.on.located() {
+    fn parse_affected_connections(&mut self) -> Option<Cut> {
+        let on = match self.step_document.value.on.located() {
             Some(on) => Some(self.resolve_network(on)?),
             None => None,
         };
-        let target = self.line.value.target.located();
-        let Some(between) = self.line.value.between.located() else {
+        let target = self.step_document.value.target.located();
+        let Some(between) = self.step_document.value.between.located() else {
             return match target {
                 None => Some(on.map_or(Cut::Everything, Cut::Network)),
                 Some(target) => self.resolve_network_or_node(target, on),
@@ -78,11 +78,15 @@ impl StepParser<'_, '_> {
                 1 => "`between` names only one side".to_owned(),
                 count => format!("`between` names {count} sides"),
             };
-            let help = self.syntax.two_sides_help();
-            self.report_invalid(between.place, message).help(help);
+            let help = self.syntax.partition_sides_help();
+            self.report_invalid_step(between.place, message).help(help);
             return None;
         };
-        Some(Cut::Between { these: self.resolve_side(these)?, those: self.resolve_side(those)?, on: network })
+        Some(Cut::Between {
+            these: self.resolve_partition_side(these)?,
+            those: self.resolve_partition_side(those)?,
+            on: network,
+        })
     }
 
     fn resolve_network_or_node(&mut self, target: Located<&String>, on: Option<usize>) -> Option<Cut> {
@@ -108,7 +112,7 @@ impl StepParser<'_, '_> {
     }
 
     /// Resolves one side of a network cut to node indexes. Each name is a node or a site.
-    fn resolve_side(&mut self, side: &Located<Side>) -> Option<Vec<usize>> {
+    fn resolve_partition_side(&mut self, side: &Located<Side>) -> Option<Vec<usize>> {
         let mut nodes = Vec::new();
         for name in &side.value.0 {
             let of_site = self.survey.nodes_of_site(name);

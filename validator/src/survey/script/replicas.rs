@@ -17,7 +17,7 @@ impl StepParser<'_, '_> {
             if self.survey.node(target.value).is_none() {
                 self.resolve_role(target)?;
             }
-            self.report_invalid(
+            self.report_invalid_step(
                 target.place,
                 format!("`{}` is not an availability group with replicas", target.value),
             )
@@ -38,16 +38,19 @@ impl StepParser<'_, '_> {
     /// Resolves `target` and `node` to an availability group and a node that hosts one of its replicas.
     fn resolve_replica(&mut self, target: Located<&String>) -> Option<(usize, usize)> {
         let group = self.resolve_availability_group(target)?;
-        let Some(name) = self.line.value.node.located() else {
-            self.report_missing("node", "add the node of the replica");
+        let Some(name) = self.step_document.value.node.located() else {
+            self.report_missing_key("node", "add the node of the replica");
             return None;
         };
         let node = self.resolve_replica_node(group, name)?;
         if self.survey.replica_on_node(group, node).is_none() {
             let names: Vec<&str> =
                 self.survey.replicas_of(group).map(|replica| replica.name.value.as_str()).collect();
-            self.report_invalid(name.place, format!("`{}` has no replica on `{}`", target.value, name.value))
-                .help(format!("its replicas: {}", names.join(", ")));
+            self.report_invalid_step(
+                name.place,
+                format!("`{}` has no replica on `{}`", target.value, name.value),
+            )
+            .help(format!("its replicas: {}", names.join(", ")));
             return None;
         }
         Some((group, node))
@@ -55,11 +58,11 @@ impl StepParser<'_, '_> {
 
     pub(super) fn parse_failover(&mut self, target: Located<&String>) -> Option<Step> {
         let availability_group = self.resolve_availability_group(target)?;
-        let allow_data_loss = self.line.value.allow_data_loss.value().is_some_and(|allows| allows.0);
-        let to = match self.line.value.to.located() {
+        let allow_data_loss = self.step_document.value.allow_data_loss.value().is_some_and(|allows| allows.0);
+        let to = match self.step_document.value.to.located() {
             Some(to) => Some(self.resolve_replica_node(availability_group, to)?),
             None if allow_data_loss => {
-                self.report_missing(
+                self.report_missing_key(
                     "to",
                     "a forced failover can lose data, so name the replica to go on with",
                 );
@@ -72,15 +75,16 @@ impl StepParser<'_, '_> {
 
     /// Whether a `resume` or `set` step applies to an availability group replica.
     pub(super) fn targets_replica(&self, target: Located<&String>) -> bool {
-        let is_mode = self.line.value.property.text().is_none_or(|key| ModeChange::KEYS.contains(&key));
+        let is_mode =
+            self.step_document.value.property.text().is_none_or(|key| ModeChange::KEYS.contains(&key));
         let is_group = self.survey.node(target.value).is_none()
             && self.survey.find_availability_group(target.value).is_some();
-        self.line.value.node.0.is_some() || is_mode && is_group
+        self.step_document.value.node.0.is_some() || is_mode && is_group
     }
 
     pub(super) fn parse_resume_replica(&mut self, target: Located<&String>) -> Option<Step> {
-        if let Some(place) = self.line.value.failback.place() {
-            self.report_invalid(place, "data movement has no `failback`".to_owned()).help("remove it");
+        if let Some(place) = self.step_document.value.failback.place() {
+            self.report_invalid_step(place, "data movement has no `failback`".to_owned()).help("remove it");
         }
         let (availability_group, node) = self.resolve_replica(target)?;
         Some(Step::ResumeReplica { availability_group, node })
@@ -88,8 +92,8 @@ impl StepParser<'_, '_> {
 
     pub(super) fn parse_modify_replica(&mut self, target: Located<&String>) -> Option<Step> {
         let (availability_group, node) = self.resolve_replica(target)?;
-        let property = self.line.value.property.located()?;
-        let value = Tree::from(*self.line.value.value.0.clone()?);
+        let property = self.step_document.value.property.located()?;
+        let value = Tree::from(*self.step_document.value.value.0.clone()?);
         let written =
             self.reader.sources.get(value.place.source).text.get(value.place.span()).unwrap_or_default();
         let word = Field::of(Located::new(value.text().unwrap_or(written).to_owned(), value.place));
@@ -99,7 +103,7 @@ impl StepParser<'_, '_> {
             }
             Some(_) => ModeChange::Failover(parse_sql_keyword(self.reader, &word, FailoverMode::NAMED)?),
             None => {
-                self.report_invalid(
+                self.report_invalid_step(
                     property.place,
                     format!("`set` cannot change `{}` of a replica", property.value),
                 )
@@ -117,7 +121,7 @@ impl StepParser<'_, '_> {
             ServiceRef::Resource(resource)
                 if self.survey.resources[resource].kind != ResourceType::AvailabilityGroup =>
             {
-                self.report_invalid(target.place, format!("the cluster starts `{}`", target.value))
+                self.report_invalid_step(target.place, format!("the cluster starts `{}`", target.value))
                     .help("use `online`");
                 None
             }

@@ -8,7 +8,8 @@ pub(crate) struct ResourceTracker {
     pub(crate) is_online: bool,
     /// The resource's owner node. `None` if the estate and script do not determine it.
     pub(crate) owner: Option<usize>,
-    /// The dependency that took the resource offline. The resource comes back online with it.
+    /// The dependency of the tracked resource that took it offline by going offline itself. The resource
+    /// comes back online with that dependency.
     offline_dependency: Option<usize>,
 }
 

@@ -3,7 +3,7 @@
 use callboard_sim::model::effect::SettingSideEffects;
 
 use super::{Step, StepParser};
-use crate::document::keys::{Key, TableKind, UNKNOWN_KEY};
+use crate::document::keys::{Key, TableKind, UNREAD_KEYS_LIST_KEY};
 use crate::document::spelling::normalize_value;
 use crate::reader::names::report_unknown_name;
 use crate::source::Located;
@@ -14,7 +14,7 @@ use crate::syntax::tree::{Node, Tree};
 #[derive(Debug, Clone, PartialEq)]
 pub struct PropertyAssignment {
     /// The cluster, node, role or resource that has the property.
-    pub of: Settable,
+    pub of: PropertyOwner,
     /// The name of the property, as a key of an estate file.
     pub property: Located<String>,
     /// The new value of the property.
@@ -30,36 +30,42 @@ pub struct PropertyAssignment {
 #[doc(hidden)]
 pub use PropertyAssignment as Setting;
 
-/// An object whose properties `set` can change. The numbers are indexes into the survey.
+/// An object whose properties the script step `set` can change. The numbers are positions in the estate's
+/// lists of nodes, roles and resources.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are kinds of objects")]
-pub enum Settable {
+pub enum PropertyOwner {
     Cluster,
     Node(usize),
     Group(usize),
     Resource(usize),
 }
 
-impl Settable {
+/// Former name of [`PropertyOwner`].
+#[deprecated(note = "renamed: `PropertyOwner`")]
+#[doc(hidden)]
+pub use self::PropertyOwner as Settable;
+
+impl PropertyOwner {
     /// Finds an estate key of this cluster, node, role or resource by name. The keys of `[quorum]` belong to
     /// the cluster.
     fn find_key(self, name: &str) -> Option<Key> {
         match self {
-            Settable::Cluster => TableKind::Cluster.key(name).or_else(|| TableKind::Quorum.key(name)),
-            Settable::Node(_) => TableKind::Node.key(name),
-            Settable::Group(_) => TableKind::Role.key(name),
-            Settable::Resource(_) => TableKind::Resource.key(name),
+            PropertyOwner::Cluster => TableKind::Cluster.key(name).or_else(|| TableKind::Quorum.key(name)),
+            PropertyOwner::Node(_) => TableKind::Node.key(name),
+            PropertyOwner::Group(_) => TableKind::Role.key(name),
+            PropertyOwner::Resource(_) => TableKind::Resource.key(name),
         }
     }
 }
 
 /// Returns the help text for a key that a `set` step can never change. `None` for other keys.
-fn rejection_help(name: &str) -> Option<&'static str> {
+fn help_for_unsettable_key(name: &str) -> Option<&'static str> {
     let mut keys = TableKind::ALL.iter().filter_map(|table| table.key(name));
-    if name == UNKNOWN_KEY {
+    if name == UNREAD_KEYS_LIST_KEY {
         Some("set the key itself")
     } else {
-        keys.find_map(|key| key.row().set_rejection_help)
+        keys.find_map(|key| key.row().why_not_settable)
     }
 }
 
@@ -70,8 +76,8 @@ impl PropertyAssignment {
     }
 
     /// Whether this step sets a resource property to the value that it already has in `estate`.
-    pub(crate) fn is_no_op_in(&self, estate: &Tree) -> bool {
-        let (Some(key), Settable::Resource(resource)) = (self.key(), self.of) else { return false };
+    pub(crate) fn is_already_set_in(&self, estate: &Tree) -> bool {
+        let (Some(key), PropertyOwner::Resource(resource)) = (self.key(), self.of) else { return false };
         let stored = |value: &Tree| {
             let mut value = value.clone();
             normalize_value(key.row(), &mut value);
@@ -82,7 +88,7 @@ impl PropertyAssignment {
                 _ => return None,
             };
             let number =
-                key.row().value_type.stored_number(&text).filter(|_| key.row().value_type.is_number());
+                key.row().value_type.to_windows_number(&text).filter(|_| key.row().value_type.is_number());
             Some(number.map_or(text, |number| number.to_string()))
         };
         let Some(Node::Array(resources)) = estate.get(Key::Resources.name()).map(|all| &all.node) else {
@@ -107,10 +113,10 @@ impl PropertyAssignment {
         };
         let put = |table: &mut Tree| table.put(self.property.clone(), self.value.clone());
         match self.of {
-            Settable::Node(node) => list(estate, "node", node, &put),
-            Settable::Group(group) => list(estate, "group", group, &put),
-            Settable::Resource(resource) => list(estate, "resource", resource, &put),
-            Settable::Cluster => {
+            PropertyOwner::Node(node) => list(estate, "node", node, &put),
+            PropertyOwner::Group(group) => list(estate, "group", group, &put),
+            PropertyOwner::Resource(resource) => list(estate, "resource", resource, &put),
+            PropertyOwner::Cluster => {
                 let is_of_quorum = self.key().is_some_and(|key| key.row().table == TableKind::Quorum);
                 let table = if is_of_quorum { Key::Quorum } else { Key::Cluster }.name();
                 if let Some(table) = estate.table_at(table, place) {
@@ -124,11 +130,11 @@ impl PropertyAssignment {
 impl StepParser<'_, '_> {
     pub(super) fn parse_set(&mut self, target: Located<&String>) -> Option<Step> {
         let of = self.resolve_set_target(target);
-        let property = *self.line.value.property.0.clone()?;
-        let value = *self.line.value.value.0.clone()?;
-        if let Some(help) = rejection_help(&property.value) {
+        let property = *self.step_document.value.property.0.clone()?;
+        let value = *self.step_document.value.value.0.clone()?;
+        if let Some(help) = help_for_unsettable_key(&property.value) {
             let message = format!("`set` cannot change `{}`", property.value);
-            self.report_invalid(property.place, message).help(help);
+            self.report_invalid_step(property.place, message).help(help);
             return None;
         }
         let source = &self.reader.sources.get(value.place.source).text;
@@ -138,32 +144,32 @@ impl StepParser<'_, '_> {
         if let Some(why) =
             key.zip(value.text()).and_then(|(key, text)| key.row().value_type.address_syntax_error(text))
         {
-            self.report_invalid(value.place, why).help("Windows would reject it");
+            self.report_invalid_step(value.place, why).help("Windows would reject it");
             return None;
         }
         let resource_type = match of {
-            Settable::Resource(resource) => self.survey.resources[resource].kind,
+            PropertyOwner::Resource(resource) => self.survey.resources[resource].kind,
             _ => ResourceType::Other,
         };
-        let consequence = key.map(|key| key.change_consequence(resource_type)).unwrap_or_default();
+        let consequence = key.map(|key| key.side_effects_of_change(resource_type)).unwrap_or_default();
         Some(Step::Set(PropertyAssignment { of, property, value, text, consequence }))
     }
 
-    fn resolve_set_target(&mut self, target: Located<&String>) -> Option<Settable> {
+    fn resolve_set_target(&mut self, target: Located<&String>) -> Option<PropertyOwner> {
         let own_name = self.survey.document.cluster.name.text();
         let is_cluster =
             same_name(target.value, "cluster") || own_name.is_some_and(|name| same_name(name, target.value));
-        let found: Vec<Settable> = [
-            self.survey.group(target.value).map(Settable::Group),
-            is_cluster.then_some(Settable::Cluster),
-            self.survey.node(target.value).map(Settable::Node),
-            self.survey.resource(target.value).map(Settable::Resource),
+        let found: Vec<PropertyOwner> = [
+            self.survey.group(target.value).map(PropertyOwner::Group),
+            is_cluster.then_some(PropertyOwner::Cluster),
+            self.survey.node(target.value).map(PropertyOwner::Node),
+            self.survey.resource(target.value).map(PropertyOwner::Resource),
         ]
         .into_iter()
         .flatten()
         .collect();
         // If several objects share the name, prefer one that has the property, and the role among those.
-        let property = self.line.value.property.text().unwrap_or_default();
+        let property = self.step_document.value.property.text().unwrap_or_default();
         match found.iter().find(|candidate| candidate.find_key(property).is_some()).or(found.first()) {
             Some(candidate) => Some(*candidate),
             None => {

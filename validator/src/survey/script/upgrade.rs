@@ -31,7 +31,7 @@ pub(super) fn rolling_upgrade_actions(
         )
     };
     let to_words = |step| match step {
-        UpgradeStep::SetMode(replica, change) => {
+        UpgradeStep::SetReplicaMode(replica, change) => {
             let ((group, node), (key, value)) = (group_and_node(replica), change.key_and_value());
             vec![vec![
                 "set".to_owned(),
@@ -45,10 +45,10 @@ pub(super) fn rolling_upgrade_actions(
             let (group, node) = group_and_node(replica);
             vec![vec!["failover".to_owned(), group, format!("to={node}")]]
         }
-        UpgradeStep::MoveInstance(role, to) => {
+        UpgradeStep::MoveClusteredInstance(role, to) => {
             vec![vec!["move".to_owned(), estate.groups[role].name.clone(), format!("to={}", name(to))]]
         }
-        UpgradeStep::Patch(node) => patch_node(name(node)),
+        UpgradeStep::PatchNode(node) => patch_node(name(node)),
     };
     Some(rolling_upgrade(estate, world, &nodes).into_iter().flat_map(to_words).collect())
 }

@@ -53,7 +53,7 @@ impl StepSyntax {
     }
 
     /// Returns the help text that shows how to name the two sides of a network cut with `between`.
-    pub(super) fn two_sides_help(self) -> &'static str {
+    pub(super) fn partition_sides_help(self) -> &'static str {
         match self {
             StepSyntax::File => "name two sides: `between = [\"N1\", [\"N2\", \"N3\"]]`",
             StepSyntax::CommandLine => "name two sides: `'between=N1,N2+N3'`",
@@ -63,7 +63,7 @@ impl StepSyntax {
 
 /// The parser for one script step.
 pub(super) struct StepParser<'a, 'r> {
-    pub(super) line: &'a Located<ScriptDocument>,
+    pub(super) step_document: &'a Located<ScriptDocument>,
     pub(super) survey: &'a Survey,
     pub(super) reader: &'a mut Reader<'r>,
     pub(super) syntax: StepSyntax,
@@ -71,35 +71,35 @@ pub(super) struct StepParser<'a, 'r> {
 
 impl StepParser<'_, '_> {
     pub(super) fn parse_step_time(&mut self) -> Option<SimTime> {
-        let Some(at) = self.line.value.at.located() else {
-            self.report_missing("at", "say when, for example `at = \"0s\"`");
+        let Some(at) = self.step_document.value.at.located() else {
+            self.report_missing_key("at", "say when, for example `at = \"0s\"`");
             return None;
         };
         let time = at.value.time(Unit::Milliseconds);
         if time.is_none() {
-            self.report_invalid(at.place, format!("`{}` is not a duration", at.value))
+            self.report_invalid_step(at.place, format!("`{}` is not a duration", at.value))
                 .help("for example \"60s\", \"1.5s\", \"15min\"");
         }
         time.map(|time| SimTime(time.0))
     }
 
-    pub(super) fn report_missing(&mut self, key: &str, help: &str) {
-        let (verb, message) = match self.line.value.verb.text() {
+    pub(super) fn report_missing_key(&mut self, key: &str, help: &str) {
+        let (verb, message) = match self.step_document.value.verb.text() {
             Some(verb) => (verb, self.syntax.missing_key_message(verb, key)),
             None => ("a step", format!("a step needs the key `{key}`")),
         };
-        self.reader.report("SYN005", verb, self.line.place, message).help(help);
+        self.reader.report("SYN005", verb, self.step_document.place, message).help(help);
     }
 
-    pub(super) fn report_invalid(&mut self, place: Place, message: String) -> &mut Finding {
-        let verb = self.line.value.verb.text().unwrap_or("a step").to_owned();
+    pub(super) fn report_invalid_step(&mut self, place: Place, message: String) -> &mut Finding {
+        let verb = self.step_document.value.verb.text().unwrap_or("a step").to_owned();
         self.reader.report("SYN003", verb, place, message)
     }
 
     pub(super) fn parse_duration(&mut self, written: Located<&Quantity>) -> Option<Millis> {
         let time = written.value.time(Unit::Milliseconds);
         if time.is_none() {
-            self.report_invalid(written.place, format!("`{}` is not a duration", written.value))
+            self.report_invalid_step(written.place, format!("`{}` is not a duration", written.value))
                 .help("for example \"10min\"");
         }
         time
@@ -108,7 +108,7 @@ impl StepParser<'_, '_> {
     /// Reports keys that this verb does not accept, and required keys that are missing.
     pub(super) fn check_step_keys(&mut self, verb: Verb) {
         let info = verb.info();
-        let document = &self.line.value;
+        let document = &self.step_document.value;
         let present: Vec<(&'static str, Option<Place>)> = vec![
             ("to", document.to.place()),
             ("how", document.how.place()),
@@ -137,7 +137,7 @@ impl StepParser<'_, '_> {
                     self.reader.report("SYN002", info.name, place, message).help(help);
                 }
                 None if info.required.contains(&key) => {
-                    self.report_missing(key, &self.syntax.missing_key_help(info));
+                    self.report_missing_key(key, &self.syntax.missing_key_help(info));
                 }
                 _ => {}
             }
@@ -184,11 +184,11 @@ impl StepParser<'_, '_> {
 
     /// Resolves a step's target to a resource, or to a service on the node that the step's `node` key names.
     pub(super) fn resolve_service(&mut self, target: Located<&String>) -> Option<ServiceRef> {
-        let Some(node) = self.line.value.node.located() else {
+        let Some(node) = self.step_document.value.node.located() else {
             return match self.survey.resource(target.value) {
                 Some(resource) => Some(ServiceRef::Resource(resource)),
                 None if self.is_service_on_any_node(target.value) => {
-                    self.report_missing(
+                    self.report_missing_key(
                         "node",
                         "add the node that runs the service, or name its cluster resource instead",
                     );

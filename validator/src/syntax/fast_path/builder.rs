@@ -9,34 +9,35 @@ type KeyPositions = HashMap<String, usize>;
 
 /// An ordered list of entries with lookup by key.
 pub(super) struct KeyedList<T> {
-    pub(super) list: Vec<(Located<String>, T)>,
+    pub(super) entries: Vec<(Located<String>, T)>,
     /// A hash index from key to list position, built only when there are many entries.
-    positions: Option<Box<KeyPositions>>,
+    positions_by_key: Option<Box<KeyPositions>>,
 }
 
 impl<T> Default for KeyedList<T> {
     fn default() -> Self {
-        KeyedList { list: Vec::new(), positions: None }
+        KeyedList { entries: Vec::new(), positions_by_key: None }
     }
 }
 
 impl<T> KeyedList<T> {
-    const INDEX_THRESHOLD: usize = 24;
+    const HASH_INDEX_THRESHOLD: usize = 24;
 
     pub(super) fn position(&self, key: &str) -> Option<usize> {
-        match &self.positions {
+        match &self.positions_by_key {
             Some(positions) => positions.get(key).copied(),
-            None => self.list.iter().position(|(known, _)| known.value == key),
+            None => self.entries.iter().position(|(known, _)| known.value == key),
         }
     }
 
     pub(super) fn push(&mut self, key: Located<String>, value: T) -> usize {
-        self.list.push((key, value));
-        let count = self.list.len();
-        if count > Self::INDEX_THRESHOLD {
-            let new = if count == Self::INDEX_THRESHOLD + 1 { 0 } else { count - 1 };
-            let new = self.list[new..].iter().enumerate().map(|(at, (key, _))| (key.value.clone(), new + at));
-            self.positions.get_or_insert_default().extend(new);
+        self.entries.push((key, value));
+        let count = self.entries.len();
+        if count > Self::HASH_INDEX_THRESHOLD {
+            let new = if count == Self::HASH_INDEX_THRESHOLD + 1 { 0 } else { count - 1 };
+            let new =
+                self.entries[new..].iter().enumerate().map(|(at, (key, _))| (key.value.clone(), new + at));
+            self.positions_by_key.get_or_insert_default().extend(new);
         }
         count - 1
     }
@@ -46,7 +47,7 @@ impl<T> KeyedList<T> {
 pub(super) struct TableBuilder {
     pub(super) place: Place,
     /// Whether the table was only created as a parent, as `a` is by the header `[a.b]`.
-    pub(super) implicit: bool,
+    pub(super) is_implicit_parent: bool,
     pub(super) values: KeyedList<Tree>,
     /// The subtables that `[header]` lines have created in this table.
     pub(super) subtables: KeyedList<Subtable>,
@@ -60,7 +61,12 @@ pub(super) enum Subtable {
 
 impl TableBuilder {
     pub(super) fn new(place: Place, implicit: bool) -> Self {
-        TableBuilder { place, implicit, values: KeyedList::default(), subtables: KeyedList::default() }
+        TableBuilder {
+            place,
+            is_implicit_parent: implicit,
+            values: KeyedList::default(),
+            subtables: KeyedList::default(),
+        }
     }
 
     pub(super) fn is_key_unused(&self, key: &str) -> bool {
@@ -74,16 +80,16 @@ impl TableBuilder {
 
     /// Returns the subtable at an index. For an array of tables, returns the last one.
     pub(super) fn subtable_mut(&mut self, at: usize) -> &mut TableBuilder {
-        match &mut self.subtables.list[at].1 {
+        match &mut self.subtables.entries[at].1 {
             Subtable::Table(table) => table,
             Subtable::ArrayOfTables(_, tables) => tables.last_mut().expect("a header makes the first"),
         }
     }
 
     pub(super) fn into_table(self) -> Table {
-        let mut table = self.values.list;
-        if !self.subtables.list.is_empty() {
-            table.extend(self.subtables.list.into_iter().map(|(key, part)| (key, part.into_tree())));
+        let mut table = self.values.entries;
+        if !self.subtables.entries.is_empty() {
+            table.extend(self.subtables.entries.into_iter().map(|(key, part)| (key, part.into_tree())));
             table.sort_by_key(|(key, _)| key.place);
         }
         table
@@ -114,7 +120,7 @@ mod tests {
     fn every_key_is_found_however_many_there_are() {
         let place = Place::from_parts(0, 0, 0);
         let mut keyed = KeyedList::default();
-        for count in 0..3 * KeyedList::<()>::INDEX_THRESHOLD {
+        for count in 0..3 * KeyedList::<()>::HASH_INDEX_THRESHOLD {
             keyed.push(Located::new(count.to_string(), place), ());
             let found: Vec<_> = (0..=count).map(|key| keyed.position(&key.to_string())).collect();
             assert_eq!(found, (0..=count).map(Some).collect::<Vec<_>>());

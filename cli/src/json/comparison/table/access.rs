@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ClientId;
-use callboard_sim::trade_off::Measured;
+use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::access::{ClientLocation, MsdbAccess};
 use callboard_sim::trade_off::subject::Ssis;
 
@@ -13,42 +13,42 @@ use super::{run_assumption_inputs, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
 /// Builds the table cell for access to msdb. Its value is the verdict for clients outside the cluster; its
-/// parts cover every client.
-pub(super) fn msdb_access_cell(measured: &Measured) -> CellV1 {
+/// individual measurements cover every client.
+pub(super) fn msdb_access_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let estate = measured.estate();
     let before = &measured.access[0];
     let reasons: BTreeSet<&str> =
-        outside_client_accesses(before).map(|access| access.answer.detail).collect();
+        third_computer_accesses(before).map(|access| access.answer.detail).collect();
     let connects: BTreeSet<&str> =
-        outside_client_accesses(before).map(|access| access.answer.connect.name()).collect();
+        third_computer_accesses(before).map(|access| access.answer.connect.name()).collect();
     let parts = measured.courses.iter().zip(&measured.access).flat_map(|(run, accesses)| {
         let when = run_label(estate, run);
-        accesses.iter().map(move |access| access_part(estate, when.clone(), access))
+        accesses.iter().map(move |access| msdb_access_measurement(estate, when.clone(), access))
     });
     CellV1 {
-        value: ValueV1::Word(outside_client_verdicts(before)),
+        value: ValueV1::Word(third_computer_verdicts(before)),
         unit: "verdict",
         assumed: measured.seats.third_is_assumed,
         detail: format!("connect {}: {}", comma_separated(&connects), comma_separated(&reasons)),
-        conditions: access_conditions(measured),
-        inputs: access_inputs(measured),
+        conditions: msdb_access_conditions(measured),
+        inputs: msdb_access_assumptions(measured),
         parts: parts.collect(),
     }
 }
 
-fn outside_client_accesses(accesses: &[MsdbAccess]) -> impl Iterator<Item = &MsdbAccess> {
+fn third_computer_accesses(accesses: &[MsdbAccess]) -> impl Iterator<Item = &MsdbAccess> {
     accesses.iter().filter(|access| access.seat == ClientLocation::ThirdComputer)
 }
 
-fn outside_client_verdicts(accesses: &[MsdbAccess]) -> String {
-    comma_separated(&outside_client_accesses(accesses).map(|access| access.answer.verdict.name()).collect())
+fn third_computer_verdicts(accesses: &[MsdbAccess]) -> String {
+    comma_separated(&third_computer_accesses(accesses).map(|access| access.answer.verdict.name()).collect())
 }
 
 fn comma_separated(words: &BTreeSet<&str>) -> String {
     words.iter().copied().collect::<Vec<_>>().join(", ")
 }
 
-fn access_part(estate: &Estate, when: String, access: &MsdbAccess) -> PartV1 {
+fn msdb_access_measurement(estate: &Estate, when: String, access: &MsdbAccess) -> PartV1 {
     PartV1 {
         when,
         what: format!("{} {}", access.seat.name(), client_names(estate, &access.clients)),
@@ -75,14 +75,14 @@ fn client_names(estate: &Estate, clients: &[ClientId]) -> String {
     }
 }
 
-fn access_conditions(measured: &Measured) -> Vec<String> {
+fn msdb_access_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
     let estate = measured.estate();
-    let before = outside_client_verdicts(&measured.access[0]);
+    let before = third_computer_verdicts(&measured.access[0]);
     let mut conditions = Vec::new();
     for (run, accesses) in measured.courses.iter().zip(&measured.access).skip(1) {
-        if outside_client_verdicts(accesses) != before {
+        if third_computer_verdicts(accesses) != before {
             let after = comma_separated(
-                &outside_client_accesses(accesses)
+                &third_computer_accesses(accesses)
                     .map(|access| access.answer.verdict.human_readable())
                     .collect(),
             );
@@ -90,7 +90,7 @@ fn access_conditions(measured: &Measured) -> Vec<String> {
         }
     }
     let has =
-        |verdict| outside_client_accesses(&measured.access[0]).any(|access| access.answer.verdict == verdict);
+        |verdict| third_computer_accesses(&measured.access[0]).any(|access| access.answer.verdict == verdict);
     if has(RequestVerdict::Allowed) {
         conditions.push("applies while both are in one role and the user has DCOM access to SSIS".to_owned());
     }
@@ -107,7 +107,7 @@ fn access_conditions(measured: &Measured) -> Vec<String> {
     conditions
 }
 
-fn access_inputs(measured: &Measured) -> Vec<InputV1> {
+fn msdb_access_assumptions(measured: &TradeOffMeasurements) -> Vec<InputV1> {
     let mut inputs = Vec::new();
     let mut assumed = |name: &str, value: String| {
         inputs.push(InputV1 { name: name.to_owned(), value, assumed: true });

@@ -3,7 +3,7 @@
 use callboard_sim::model::capacity::Units;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
-use callboard_sim::trade_off::Measured;
+use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::contention::{
     ASSUMED_CAPACITY, ASSUMED_SQL_LOAD, ASSUMED_SSIS_LOAD, Contention, NodeLoad, is_assumed,
 };
@@ -12,15 +12,15 @@ use callboard_sim::trade_off::subject::Ssis;
 use super::{node_name, node_names, run_assumption_inputs, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// Builds the table cell for load above capacity. Its value is the worst overload without a fault; its parts
-/// cover every node in every run.
-pub(super) fn overload_cell(measured: &Measured) -> CellV1 {
+/// Builds the table cell for load above capacity. Its value is the worst overload without a fault; its
+/// individual measurements cover every node in every simulated run.
+pub(super) fn overload_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let estate = measured.estate();
     let parts = measured.courses.iter().zip(&measured.contention).flat_map(|(run, contention)| {
         let when = run_label(estate, run);
-        contention.wanted.iter().map(move |wanted| node_load_part(estate, when.clone(), wanted))
+        contention.wanted.iter().map(move |wanted| node_load_measurement(estate, when.clone(), wanted))
     });
-    let figures = if is_assumed(estate) { assumed_load_inputs() } else { stated_load_inputs(measured) };
+    let figures = if is_assumed(estate) { assumed_load_inputs() } else { configured_load_inputs(measured) };
     CellV1 {
         value: match lacks_capacity(&measured.contention[0]) {
             true => ValueV1::Word("unknown".into()),
@@ -30,12 +30,12 @@ pub(super) fn overload_cell(measured: &Measured) -> CellV1 {
         assumed: figures.iter().any(|figure| figure.assumed),
         detail: describe_overload(measured),
         conditions: overload_conditions(measured),
-        inputs: with_assumptions(measured, figures),
+        inputs: append_run_assumptions(measured, figures),
         parts: parts.collect(),
     }
 }
 
-fn node_load_part(estate: &Estate, when: String, load: &NodeLoad) -> PartV1 {
+fn node_load_measurement(estate: &Estate, when: String, load: &NodeLoad) -> PartV1 {
     PartV1 {
         when,
         what: node_name(estate, load.node).to_owned(),
@@ -54,7 +54,7 @@ fn describe_load_sources(estate: &Estate, load: &NodeLoad) -> String {
     names.join(" and ")
 }
 
-fn describe_overload(measured: &Measured) -> String {
+fn describe_overload(measured: &TradeOffMeasurements) -> String {
     let (estate, contention) = (measured.estate(), &measured.contention[0]);
     let over = contention.wanted.iter().filter(|wanted| wanted.excess() > 0).map(|wanted| {
         format!(
@@ -80,7 +80,7 @@ fn lacks_capacity(contention: &Contention) -> bool {
     !contention.wanted.is_empty() && contention.wanted.iter().all(|wanted| wanted.capacity.is_none())
 }
 
-fn describe_placement(measured: &Measured, contention: &Contention, run: usize) -> String {
+fn describe_placement(measured: &TradeOffMeasurements, contention: &Contention, run: usize) -> String {
     let (estate, world) = (measured.estate(), &measured.courses[run].last);
     let ssis = node_names(estate, measured.subject.ssis_nodes(estate, world));
     let sql = measured.subject.sql_node(estate, world).map_or("", |node| node_name(estate, node));
@@ -92,7 +92,7 @@ fn describe_placement(measured: &Measured, contention: &Contention, run: usize) 
 }
 
 /// Lists the node losses that change the overload, or change whether SSIS and SQL Server share a node.
-fn overload_conditions(measured: &Measured) -> Vec<String> {
+fn overload_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
     let (estate, before) = (measured.estate(), &measured.contention[0]);
     let mut conditions = Vec::new();
     for (index, after) in measured.contention.iter().enumerate().skip(1) {
@@ -111,7 +111,7 @@ fn overload_conditions(measured: &Measured) -> Vec<String> {
     conditions
 }
 
-fn with_assumptions(measured: &Measured, mut inputs: Vec<InputV1>) -> Vec<InputV1> {
+fn append_run_assumptions(measured: &TradeOffMeasurements, mut inputs: Vec<InputV1>) -> Vec<InputV1> {
     inputs.extend(run_assumption_inputs(measured));
     inputs
 }
@@ -129,7 +129,7 @@ fn assumed_load_inputs() -> Vec<InputV1> {
     ]
 }
 
-fn stated_load_inputs(measured: &Measured) -> Vec<InputV1> {
+fn configured_load_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
     let (estate, subject) = (measured.estate(), &measured.subject);
     let amounts = |units: &Units| {
         let amount = |(unit, of): (&'static str, _)| {

@@ -13,7 +13,7 @@ use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::record_text;
-use callboard_sim::trade_off::Measured;
+use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::measured_run::MeasuredRun;
 use callboard_sim::trade_off::subject::Ssis;
 
@@ -25,7 +25,7 @@ pub struct Column {
     /// The path of the estate file.
     pub path: String,
     /// The results of simulating the estate.
-    pub measured: Measured,
+    pub measured: TradeOffMeasurements,
 }
 
 /// The topics that the comparison does not cover.
@@ -36,13 +36,13 @@ const NOT_MODELLED: [&str; 4] = [
     "Kerberos exchanges (double hops follow Microsoft's documented rule here; see `callboard hop`)",
 ];
 
-type RowDefinition = (&'static str, fn(&Measured) -> CellV1);
+type RowDefinition = (&'static str, fn(&TradeOffMeasurements) -> CellV1);
 
-const ROWS: [RowDefinition; 5] = [
+const TRADE_OFF_ROWS: [RowDefinition; 5] = [
     ("msdb packages from a client computer", access::msdb_access_cell),
     ("load above node capacity", contention::overload_cell),
     ("network traffic per package", traffic::traffic_cell),
-    ("SSIS online while SQL Server is offline", overlap::ssis_alone_cell),
+    ("SSIS online while SQL Server is offline", overlap::ssis_without_sql_cell),
     ("time to move SSIS", moving::move_time_cell),
 ];
 
@@ -62,7 +62,7 @@ pub fn table(columns: &ColumnsV1<Column>) -> ComparisonV1 {
         schema: "comparison/1",
         estates: columns.map(estate_to_json),
         notes: comparison_notes(columns).into_iter().chain(timings.iter().cloned()).collect(),
-        rows: (1..).zip(ROWS).map(row).collect(),
+        rows: (1..).zip(TRADE_OFF_ROWS).map(row).collect(),
         not_modelled: NOT_MODELLED.to_vec(),
     }
 }
@@ -90,7 +90,7 @@ fn estate_to_json(column: &Column) -> EstateV1 {
     }
 }
 
-fn ssis_placement_name(measured: &Measured) -> &'static str {
+fn ssis_placement_name(measured: &TradeOffMeasurements) -> &'static str {
     match (&measured.subject.ssis, measured.subject.share_a_group(measured.estate())) {
         (Ssis::StandAlone(_), _) => "stand-alone",
         (Ssis::Clustered(_), true) => "same-group",
@@ -116,7 +116,7 @@ fn comparison_notes(columns: &ColumnsV1<Column>) -> Vec<String> {
     notes
 }
 
-fn unmeasured_resource_notes(measured: &Measured) -> Vec<String> {
+fn unmeasured_resource_notes(measured: &TradeOffMeasurements) -> Vec<String> {
     let (estate, subject) = (measured.estate(), &measured.subject);
     let names = |resources: &[ResourceId]| {
         let names: Vec<&str> = resources.iter().map(|id| estate.resources[*id].name.as_str()).collect();
@@ -160,7 +160,7 @@ fn node_name(estate: &Estate, node: NodeId) -> &str {
     &estate.cluster.nodes[node].name
 }
 
-/// Labels a run: `before`, or "after the loss of NODE".
+/// Labels a simulated run: `before` if it has no fault, or else "after the loss of NODE".
 fn run_label(estate: &Estate, run: &MeasuredRun) -> String {
     match run.lost {
         None => "before".to_owned(),
@@ -175,7 +175,7 @@ fn run_label_with_time(estate: &Estate, run: &MeasuredRun) -> String {
     format!("{}{turned}", run_label(estate, run))
 }
 
-/// Lists assumptions with their values, as inputs of a cell.
+/// Lists the values that callboard assumed, as the inputs that a cell of the comparison table depends on.
 fn assumption_inputs<'a>(
     estate: &Estate,
     sets: impl IntoIterator<Item = &'a BTreeSet<Assumption>>,
@@ -188,7 +188,7 @@ fn assumption_inputs<'a>(
     all.iter().map(input).collect()
 }
 
-/// Lists the assumptions that influenced the baseline run or any node-loss run.
-fn run_assumption_inputs(measured: &Measured) -> Vec<InputV1> {
+/// Lists the assumed values that influenced the run without a fault, or any run in which a node is lost.
+fn run_assumption_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
     assumption_inputs(measured.estate(), measured.courses.iter().map(|run| &run.knobs))
 }

@@ -3,17 +3,17 @@
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::moving::Move;
 use callboard_sim::trade_off::subject::Ssis;
-use callboard_sim::trade_off::{Measured, RUN_LENGTH};
+use callboard_sim::trade_off::{RUN_LENGTH, TradeOffMeasurements};
 
-use super::overlap::timing_inputs;
+use super::overlap::start_stop_time_inputs;
 use super::{assumption_inputs, node_name, service_node_names};
 use crate::json::comparison::{CellV1, PartV1, ValueV1};
 
 /// Builds the table cell for the time to move SSIS. Its value is the time of the first successful move; its
-/// parts cover every target node.
-pub(super) fn move_time_cell(measured: &Measured) -> CellV1 {
+/// individual measurements cover every target node.
+pub(super) fn move_time_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let (value, detail, conditions, parts) = match (&measured.moves, &measured.subject.ssis) {
-        (Some(moves), _) => content_from_moves(measured, moves),
+        (Some(moves), _) => cell_content_from_moves(measured, moves),
         (None, Ssis::StandAlone(services)) => {
             let nodes = service_node_names(measured.estate(), services);
             let several = services.len() > 1;
@@ -29,7 +29,7 @@ pub(super) fn move_time_cell(measured: &Measured) -> CellV1 {
         }
         (None, Ssis::Clustered(_)) => unreachable!("a clustered service is moved"),
     };
-    let mut inputs = timing_inputs(measured);
+    let mut inputs = start_stop_time_inputs(measured);
     let assumed = measured.moves.is_some() && inputs.iter().any(|input| input.assumed);
     inputs
         .extend(assumption_inputs(measured.estate(), measured.moves.iter().flatten().map(|one| &one.knobs)));
@@ -38,7 +38,7 @@ pub(super) fn move_time_cell(measured: &Measured) -> CellV1 {
 
 type CellContent = (ValueV1, String, Vec<String>, Vec<PartV1>);
 
-fn content_from_moves(measured: &Measured, moves: &[Move]) -> CellContent {
+fn cell_content_from_moves(measured: &TradeOffMeasurements, moves: &[Move]) -> CellContent {
     let estate = measured.estate();
     let parts = moves.iter().map(|attempt| PartV1 {
         when: "an administrator moves the role of SSIS".to_owned(),
@@ -74,7 +74,7 @@ fn move_time_value(attempt: &Move) -> ValueV1 {
     }
 }
 
-fn describe_move(measured: &Measured, attempt: &Move) -> String {
+fn describe_move(measured: &TradeOffMeasurements, attempt: &Move) -> String {
     let took = match (attempt.took, &attempt.refused) {
         (Some(took), _) => format!("SSIS is back online after {}", took.human_readable()),
         (None, Some(reason)) => format!("refused: {reason}"),

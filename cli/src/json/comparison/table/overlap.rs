@@ -5,25 +5,25 @@ use callboard_sim::model::resource::RestartAction;
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::overlap::FailureImpact;
 use callboard_sim::trade_off::subject::Ssis;
-use callboard_sim::trade_off::{Measured, RUN_LENGTH};
+use callboard_sim::trade_off::{RUN_LENGTH, TradeOffMeasurements};
 
 use super::{assumption_inputs, node_name};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
 /// Builds the table cell for how long SSIS runs without SQL Server after one SQL Server failure, and why.
-pub(super) fn ssis_alone_cell(measured: &Measured) -> CellV1 {
+pub(super) fn ssis_without_sql_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let overlap = &measured.overlap;
     let value = match overlap.both_worked {
         true => ValueV1::Number(overlap.ssis_alone.0),
         false => ValueV1::Word("not measured".to_owned()),
     };
     let detail = match overlap.both_worked {
-        true => format!("{}; {}", describe_cause(measured), describe_recovery(measured)),
+        true => format!("{}; {}", describe_ssis_dependency(measured), describe_sql_recovery(measured)),
         false => "SSIS or SQL Server is offline even without a fault".to_owned(),
     };
     let estate = measured.estate();
     let sets = std::iter::once(overlap).chain(&measured.reverse).map(|overlap| &overlap.knobs);
-    let mut inputs = timing_inputs(measured);
+    let mut inputs = start_stop_time_inputs(measured);
     let assumed = inputs.iter().any(|input| input.assumed);
     inputs.extend(assumption_inputs(estate, sets));
     CellV1 {
@@ -33,12 +33,12 @@ pub(super) fn ssis_alone_cell(measured: &Measured) -> CellV1 {
         detail,
         conditions: dependency_conditions(measured),
         inputs,
-        parts: failure_parts(measured),
+        parts: single_failure_measurements(measured),
     }
 }
 
 /// Formats the dependency path from SSIS to SQL Server; `None` if there is none.
-fn dependency_path(measured: &Measured) -> Option<String> {
+fn ssis_to_sql_dependency_path(measured: &TradeOffMeasurements) -> Option<String> {
     let Ssis::Clustered(ssis) = measured.subject.ssis else { return None };
     let estate = measured.estate();
     let between = estate.dependency_path(ssis, measured.subject.sql);
@@ -47,9 +47,9 @@ fn dependency_path(measured: &Measured) -> Option<String> {
     (!between.is_empty()).then(|| names.join(" -> "))
 }
 
-fn describe_cause(measured: &Measured) -> String {
+fn describe_ssis_dependency(measured: &TradeOffMeasurements) -> String {
     let together = measured.subject.share_a_group(measured.estate());
-    match (&measured.subject.ssis, dependency_path(measured)) {
+    match (&measured.subject.ssis, ssis_to_sql_dependency_path(measured)) {
         (Ssis::StandAlone(_), _) => "SSIS keeps running because the cluster does not manage it".to_owned(),
         (_, Some(chain)) => format!("SSIS goes offline with SQL Server because it depends on it ({chain})"),
         (_, None) if together => {
@@ -60,7 +60,7 @@ fn describe_cause(measured: &Measured) -> String {
     }
 }
 
-fn describe_recovery(measured: &Measured) -> String {
+fn describe_sql_recovery(measured: &TradeOffMeasurements) -> String {
     let overlap = &measured.overlap;
     let down = overlap.ssis_alone + overlap.neither;
     let back = match (overlap.both_came_back, overlap.sql_went_to) {
@@ -78,15 +78,15 @@ fn describe_recovery(measured: &Measured) -> String {
     format!("{back} (SQL Server downtime {}){meanwhile}", down.human_readable())
 }
 
-fn failure_parts(measured: &Measured) -> Vec<PartV1> {
-    let mut parts = duration_parts("SQL Server fails once", &measured.overlap);
+fn single_failure_measurements(measured: &TradeOffMeasurements) -> Vec<PartV1> {
+    let mut parts = duration_measurements("SQL Server fails once", &measured.overlap);
     if let Some(reverse) = &measured.reverse {
-        parts.extend(duration_parts("SSIS fails once", reverse));
+        parts.extend(duration_measurements("SSIS fails once", reverse));
     }
     parts
 }
 
-fn duration_parts(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
+fn duration_measurements(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
     let part = |what: &str, time: Millis| PartV1 {
         when: when.to_owned(),
         what: what.to_owned(),
@@ -104,13 +104,13 @@ fn duration_parts(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
 
 /// Lists the conditions for SSIS and SQL Server to go offline and online together, each marked as met or
 /// missing.
-fn dependency_conditions(measured: &Measured) -> Vec<String> {
+fn dependency_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
     let Ssis::Clustered(ssis) = measured.subject.ssis else {
         return vec!["missing: SSIS is not a cluster resource, so it cannot depend on SQL Server".to_owned()];
     };
     let estate = measured.estate();
     let resource = &estate.resources[ssis];
-    let mut conditions = vec![match dependency_path(measured) {
+    let mut conditions = vec![match ssis_to_sql_dependency_path(measured) {
         Some(chain) => format!("met: SSIS depends on SQL Server ({chain})"),
         None => "missing: SSIS does not depend on SQL Server".to_owned(),
     }];
@@ -141,7 +141,7 @@ fn dependency_conditions(measured: &Measured) -> Vec<String> {
 }
 
 /// Lists the start and stop times of SQL Server and SSIS, as inputs of a cell.
-pub(super) fn timing_inputs(measured: &Measured) -> Vec<InputV1> {
+pub(super) fn start_stop_time_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
     let estate = measured.estate();
     let input = |id: ResourceId| {
         let resource = &estate.resources[id];

@@ -2,39 +2,39 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::RequestAction;
-use callboard_sim::model::transfer::{Figure, Transfer};
-use callboard_sim::trade_off::Measured;
+use callboard_sim::model::transfer::{NumberOrDefault, Transfer};
+use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::traffic::PackageTransfer;
 
 use super::{node_name, run_assumption_inputs, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
 /// Builds the table cell for network traffic. Its value is the bytes per package load or save without a
-/// fault; its parts cover every run.
-pub(super) fn traffic_cell(measured: &Measured) -> CellV1 {
+/// fault; its individual measurements cover every simulated run.
+pub(super) fn traffic_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let estate = measured.estate();
     let all = measured.courses.iter().zip(&measured.traffic).flat_map(|(run, carried)| {
         let when = run_label(estate, run);
-        carried.iter().flat_map(move |carried| transfer_parts(estate, &when, carried))
+        carried.iter().flat_map(move |carried| transfer_measurements(estate, &when, carried))
     });
     CellV1 {
-        value: traffic_value(&measured.traffic[0]),
+        value: traffic_cell_value(&measured.traffic[0]),
         unit: "bytes",
         assumed: is_traffic_assumed(measured),
         detail: describe_traffic(estate, &measured.traffic[0]),
-        conditions: traffic_conditions(measured),
-        inputs: traffic_inputs(measured),
+        conditions: traffic_caveats(measured),
+        inputs: traffic_measurement_inputs(measured),
         parts: all.collect(),
     }
 }
 
-/// Returns the successful transfer with the most network traffic.
+/// Returns the successful load or save of an SSIS package that causes the most network traffic.
 fn largest_transfer(carried: &[PackageTransfer]) -> Option<&PackageTransfer> {
     let arrived = carried.iter().filter(|carried| carried.sql.is_some());
     arrived.max_by_key(|carried| carried.bytes)
 }
 
-fn traffic_value(carried: &[PackageTransfer]) -> ValueV1 {
+fn traffic_cell_value(carried: &[PackageTransfer]) -> ValueV1 {
     match largest_transfer(carried) {
         Some(carried) => ValueV1::Number(carried.bytes),
         None => ValueV1::Word("unavailable".to_owned()),
@@ -42,14 +42,14 @@ fn traffic_value(carried: &[PackageTransfer]) -> ValueV1 {
 }
 
 /// Returns true if there is network traffic and its size or speed is assumed.
-fn is_traffic_assumed(measured: &Measured) -> bool {
+fn is_traffic_assumed(measured: &TradeOffMeasurements) -> bool {
     let Transfer { package_size, link_speed, round_trips, round_trip_time } = measured.estate().transfer;
     let any = [package_size, link_speed, round_trips, round_trip_time].iter().any(|figure| figure.assumed);
     any && largest_transfer(&measured.traffic[0]).is_some_and(|carried| carried.bytes > 0)
 }
 
-/// Returns the size and duration of a transfer, or the reason why it failed.
-fn transfer_parts(estate: &Estate, when: &str, carried: &PackageTransfer) -> Vec<PartV1> {
+/// Returns the size and duration of loading or saving an SSIS package, or the reason why that failed.
+fn transfer_measurements(estate: &Estate, when: &str, carried: &PackageTransfer) -> Vec<PartV1> {
     let action = match carried.action {
         RequestAction::Save => "save",
         RequestAction::Load | RequestAction::List => "load",
@@ -103,12 +103,12 @@ fn format_size(bytes: u64) -> String {
     format!("{} {name}", bytes / unit)
 }
 
-fn traffic_conditions(measured: &Measured) -> Vec<String> {
+fn traffic_caveats(measured: &TradeOffMeasurements) -> Vec<String> {
     let estate = measured.estate();
-    let before = traffic_value(&measured.traffic[0]);
+    let before = traffic_cell_value(&measured.traffic[0]);
     let mut conditions = Vec::new();
     for (run, carried) in measured.courses.iter().zip(&measured.traffic).skip(1) {
-        let after = traffic_value(carried);
+        let after = traffic_cell_value(carried);
         if after != before {
             let when = run_label_with_time(estate, run);
             conditions.push(format!("changes {when}: {}", describe_traffic(estate, carried)));
@@ -129,10 +129,10 @@ fn traffic_conditions(measured: &Measured) -> Vec<String> {
     conditions
 }
 
-fn traffic_inputs(measured: &Measured) -> Vec<InputV1> {
+fn traffic_measurement_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
     let estate = measured.estate();
     let transfer = &estate.transfer;
-    let input = |name: &str, figure: Figure, unit: &str| InputV1 {
+    let input = |name: &str, figure: NumberOrDefault, unit: &str| InputV1 {
         name: name.to_owned(),
         value: format!("{}{unit}", figure.value),
         assumed: figure.assumed,

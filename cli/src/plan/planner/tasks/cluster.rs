@@ -5,23 +5,23 @@ use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
 use super::disks::DiskChanges;
-use super::regrouping::temporary_nodes;
-use super::{Task, is_simple_setting, setting_task};
+use super::regrouping::temporary_owner_nodes;
+use super::{Task, is_store_only_setting, setting_task};
 use crate::plan::planner::addresses::nodes_of_network;
-use crate::plan::planner::differences::Differences;
-use crate::plan::planner::step::ObjectLifecycle;
+use crate::plan::planner::differences::ClusterDifferences;
+use crate::plan::planner::step::EffectOnObject;
 
-pub(super) fn addition_tasks(differences: &Differences<'_>, disks: &DiskChanges) -> Vec<Task> {
+pub(super) fn addition_tasks(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<Task> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
-        let is_new = differences.current.read(setting) == Value::None;
+        let is_new = differences.current_cluster.read(setting) == Value::None;
         tasks.push(match setting {
             Setting::Node(node) if is_new => Task::new(format!("Add the node {node}"))
                 .with_write(setting.clone(), Value::UP)
                 .with_implied_writes(network_changes_of_node(differences, node))
                 .with_writes(
-                    differences.changes_of_object(Kind::Node, node, &is_simple_setting),
-                    ObjectLifecycle::Created,
+                    differences.changes_of_object(Kind::Node, node, &is_store_only_setting),
+                    EffectOnObject::Created,
                 )
                 .requires_milestone(NetworksConnected, "")
                 .provides_milestone(NodeJoined, node)
@@ -31,25 +31,27 @@ pub(super) fn addition_tasks(differences: &Differences<'_>, disks: &DiskChanges)
                 .provides_milestone(NodesAdded, ""),
             Setting::Role(role) if is_new => {
                 // Windows chooses the first owner, so the plan sets it at once.
-                let node = temporary_nodes(differences, role)
+                let node = temporary_owner_nodes(differences, role)
                     .first()
                     .copied()
-                    .or(differences.desired.owner(role))
+                    .or(differences.desired_cluster.owner(role))
                     .unwrap_or_default();
                 Task::new(format!("Create the role {role} on {node}"))
                     .with_write(setting.clone(), to.clone())
                     .with_writes(
                         vec![(Setting::Owner(role.clone()), Value::Text(node.to_owned()))],
-                        ObjectLifecycle::Created,
+                        EffectOnObject::Created,
                     )
                     .with_writes(
-                        differences.changes_of_object(Kind::Role, role, &is_simple_setting),
-                        ObjectLifecycle::Created,
+                        differences.changes_of_object(Kind::Role, role, &is_store_only_setting),
+                        EffectOnObject::Created,
                     )
                     .requires_milestone(NodesAdded, "")
                     .provides_milestone(RoleCreated, role)
             }
-            Setting::Other { name, key: "", .. } if node_changing_network(differences, name).is_some() => {
+            Setting::Other { name, key: "", .. }
+                if node_adding_or_removing_network(differences, name).is_some() =>
+            {
                 continue;
             }
             Setting::Other { name, key: "", .. } if is_new => {
@@ -60,7 +62,9 @@ pub(super) fn addition_tasks(differences: &Differences<'_>, disks: &DiskChanges)
             Setting::Other { name, key: "", .. } => Task::new(format!("Disconnect the network {name}"))
                 .with_write(setting.clone(), to.clone())
                 .requires_milestone(NodesRemoved, ""),
-            Setting::Other { kind: Kind::Resource, .. } if setting.effect().needs_restart() => continue,
+            Setting::Other { kind: Kind::Resource, .. } if setting.when_effective().needs_restart() => {
+                continue;
+            }
             Setting::Other { name, .. }
                 if setting.key() == Some(Key::Volumes) && disks.changes_letter(name) =>
             {
@@ -70,7 +74,7 @@ pub(super) fn addition_tasks(differences: &Differences<'_>, disks: &DiskChanges)
                 let task = Task::new(setting.to_string().replacen("The", "Change the", 1))
                     .with_write(setting.clone(), to.clone());
                 let cuts_a_node_off = setting.key() == Some(Key::NetworkNodes)
-                    && nodes_of_network(differences.current, name)
+                    && nodes_of_network(differences.current_cluster, name)
                         .iter()
                         .any(|node| !differences.exists_in_both(Kind::Node, node));
                 if cuts_a_node_off { task.requires_milestone(NodesRemoved, "") } else { task }
@@ -84,32 +88,32 @@ pub(super) fn addition_tasks(differences: &Differences<'_>, disks: &DiskChanges)
 
 /// Returns the node whose addition or removal also adds or removes a network. The cluster detects a network
 /// by its adapters, and drops it with the last one.
-fn node_changing_network(differences: &Differences<'_>, network: &str) -> Option<String> {
+fn node_adding_or_removing_network(differences: &ClusterDifferences<'_>, network: &str) -> Option<String> {
     let changing = |cluster: &LiveCluster| {
         let nodes = nodes_of_network(cluster, network);
         let mut in_order = cluster.description().names(Kind::Node);
         in_order.retain(|node| nodes.contains(node) && !differences.exists_in_both(Kind::Node, node));
         (nodes.len(), in_order)
     };
-    if differences.desired.description().has(Kind::Network, network) {
+    if differences.desired_cluster.description().has(Kind::Network, network) {
         let listed =
             Setting::Other { kind: Kind::Network, name: network.to_owned(), key: Key::NetworkNodes.name() };
-        changing(&differences.desired)
+        changing(&differences.desired_cluster)
             .1
             .pop()
-            .filter(|_| !differences.desired.read(&listed).is_equivalent_to(&Value::None))
+            .filter(|_| !differences.desired_cluster.read(&listed).is_equivalent_to(&Value::None))
     } else {
-        let (count, mut leaving) = changing(differences.current);
+        let (count, mut leaving) = changing(differences.current_cluster);
         (leaving.len() == count).then(|| leaving.pop()).flatten()
     }
 }
 
-fn network_changes_of_node(differences: &Differences<'_>, node: &str) -> Vec<(Setting, Value)> {
+fn network_changes_of_node(differences: &ClusterDifferences<'_>, node: &str) -> Vec<(Setting, Value)> {
     let is_carried = |setting: &Setting| {
         matches!(
             setting,
             Setting::Other { name, key: "", .. }
-                if node_changing_network(differences, name).is_some_and(|one| same_name(&one, node))
+                if node_adding_or_removing_network(differences, name).is_some_and(|one| same_name(&one, node))
         )
     };
     differences.pending_changes.iter().filter(|(setting, _)| is_carried(setting)).cloned().collect()
@@ -117,16 +121,16 @@ fn network_changes_of_node(differences: &Differences<'_>, node: &str) -> Vec<(Se
 
 /// Builds the task that sets the witness. Setting a share or cloud witness also creates its resource, and
 /// replacing it removes that.
-fn witness_task(differences: &Differences<'_>, to: &Value) -> Task {
+fn witness_task(differences: &ClusterDifferences<'_>, to: &Value) -> Task {
     let title =
         if *to == Value::None { "Remove the witness".to_owned() } else { format!("Make {to} the witness") };
     let mut task = Task::new(title).requires_milestone(NodesAdded, "").provides_milestone(WitnessSet, "");
     if let Value::Witness(Witness::Share(_) | Witness::Cloud, old) =
-        differences.current.read(&Setting::Witness)
+        differences.current_cluster.read(&Setting::Witness)
         && !differences.exists_in_both(Kind::Resource, &old)
     {
         task = task
-            .with_writes(differences.settings_lost_on_removal(Kind::Resource, &old), ObjectLifecycle::Removed)
+            .with_writes(differences.settings_lost_on_removal(Kind::Resource, &old), EffectOnObject::Removed)
             .provides_milestone(ResourceRemoved, &old);
     }
     task = task.with_write(Setting::Witness, to.clone());
@@ -135,34 +139,34 @@ fn witness_task(differences: &Differences<'_>, to: &Value) -> Task {
             task.requires_milestone(ResourceStarted, disk)
         }
         Value::Witness(_, new) if !differences.exists_in_both(Kind::Resource, new) => task.with_writes(
-            differences.changes_of_object(Kind::Resource, new, &is_simple_setting),
-            ObjectLifecycle::Created,
+            differences.changes_of_object(Kind::Resource, new, &is_store_only_setting),
+            EffectOnObject::Created,
         ),
         _ => task,
     }
 }
 
-pub(super) fn setting_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for kind in [Kind::Cluster, Kind::Network, Kind::Node, Kind::Role] {
         for name in differences
-            .desired
+            .desired_cluster
             .description()
             .names(kind)
             .iter()
             .filter(|name| differences.exists_in_both(kind, name))
         {
             tasks.push(
-                setting_task(name, differences.changes_of_object(kind, name, &is_simple_setting))
+                setting_task(name, differences.changes_of_object(kind, name, &is_store_only_setting))
                     .requires_milestone(NodesAdded, "")
-                    .provides_milestone(NodesVacated, ""),
+                    .provides_milestone(NodesReadyToLeave, ""),
             );
         }
     }
     // Votes are added before others are removed, to protect quorum.
     tasks.sort_by_key(|task| {
         matches!(
-            task.writes[..],
+            task.setting_writes[..],
             [(Setting::Property(_, property), Value::Number(0), _)]
                 if property.of == Kind::Node
         )
@@ -172,17 +176,17 @@ pub(super) fn setting_tasks(differences: &Differences<'_>) -> Vec<Task> {
 
 /// Builds the tasks that move each role to its desired node, or back after a temporary move. Availability
 /// groups are handled in `replicas`.
-pub(super) fn move_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn move_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for role in differences.desired.description().names(Kind::Role) {
-        if differences.current.availability_group_in_role(&role).is_some() {
+    for role in differences.desired_cluster.description().names(Kind::Role) {
+        if differences.current_cluster.availability_group_in_role(&role).is_some() {
             continue;
         }
         let owner = Setting::Owner(role.clone());
         let original_owner = || {
-            temporary_nodes(differences, &role)
+            temporary_owner_nodes(differences, &role)
                 .first()
-                .and(differences.current.owner(&role))
+                .and(differences.current_cluster.owner(&role))
                 .map(|node| Value::Text(node.to_owned()))
         };
         if let Some(node) = differences.desired_value(&owner).cloned().or_else(original_owner) {
@@ -191,27 +195,27 @@ pub(super) fn move_tasks(differences: &Differences<'_>) -> Vec<Task> {
                     .with_write(owner, node)
                     .requires_milestone(RoleCreated, &role)
                     .requires_milestone(RoleResourcesMoved, &role)
-                    .provides_milestone(RolePlaced, &role)
-                    .provides_milestone(NodesVacated, ""),
+                    .provides_milestone(RoleOnFinalNode, &role)
+                    .provides_milestone(NodesReadyToLeave, ""),
             );
         }
     }
     tasks
 }
 
-pub(super) fn removal_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let task = match (setting, to) {
             (Setting::Role(role), Value::None) => Task::new(format!("Remove the role {role}"))
-                .with_writes(differences.settings_lost_on_removal(Kind::Role, role), ObjectLifecycle::Removed)
+                .with_writes(differences.settings_lost_on_removal(Kind::Role, role), EffectOnObject::Removed)
                 .requires_milestone(RoleEmptied, role)
-                .provides_milestone(NodesVacated, ""),
+                .provides_milestone(NodesReadyToLeave, ""),
             (Setting::Node(node), _) if *to != Value::UP => match to {
                 Value::None => Task::new(format!("Evict the node {node}"))
                     .with_writes(
                         differences.settings_lost_on_removal(Kind::Node, node),
-                        ObjectLifecycle::Removed,
+                        EffectOnObject::Removed,
                     )
                     .requires_milestone(InstancesRemoved, node)
                     .provides_milestone(NodesRemoved, ""),
@@ -219,7 +223,7 @@ pub(super) fn removal_tasks(differences: &Differences<'_>) -> Vec<Task> {
                 _ => Task::new(format!("Stop the Cluster service on {node}")),
             }
             .requires_milestone(NodesAdded, "")
-            .requires_milestone(NodesVacated, "")
+            .requires_milestone(NodesReadyToLeave, "")
             .requires_milestone(WitnessSet, ""),
             _ => continue,
         };

@@ -13,7 +13,7 @@ use callboard_validator::words::names::same_name;
 use super::Milestone::*;
 use super::resources::{contains_name, transitive_dependencies};
 use super::{Task, setting_task};
-use crate::plan::planner::differences::{Differences, stored_value};
+use crate::plan::planner::differences::{ClusterDifferences, stored_value};
 use crate::plan::planner::services::is_sql_instance;
 
 /// The file migrations and drive letter changes that a plan needs.
@@ -69,25 +69,33 @@ fn disk_dependents(cluster: &LiveCluster, disk: &str) -> Vec<String> {
 /// Returns true if the desired disk `new` takes over a drive letter or mount point from the current disk
 /// `old`.
 pub(in crate::plan::planner) fn takes_over_letter(
-    differences: &Differences<'_>,
+    differences: &ClusterDifferences<'_>,
     new: &str,
     old: &str,
 ) -> bool {
-    let held = differences.current.description().mount_points(old);
+    let held = differences.current_cluster.description().mount_points(old);
     !same_name(new, old)
-        && !differences.desired.description().mount_points(old).iter().any(|kept| held.contains(kept))
-        && differences.desired.description().mount_points(new).iter().any(|wanted| held.contains(wanted))
+        && !differences.desired_cluster.description().mount_points(old).iter().any(|kept| held.contains(kept))
+        && differences
+            .desired_cluster
+            .description()
+            .mount_points(new)
+            .iter()
+            .any(|wanted| held.contains(wanted))
 }
 
 fn is_database(cluster: &LiveCluster, name: &str) -> bool {
     cluster.resource(name).is_ok_and(|id| is_sql_instance(&cluster.estate().resources[id]))
 }
 
-fn plan_file_migration(differences: &Differences<'_>, disk: &str) -> Option<FileMigration> {
-    let (old, new) = (differences.current.description(), differences.desired.description());
+fn plan_file_migration(differences: &ClusterDifferences<'_>, disk: &str) -> Option<FileMigration> {
+    let (old, new) = (differences.current_cluster.description(), differences.desired_cluster.description());
     let role = old.role_of(disk);
-    let group =
-        differences.current.role(role).ok().filter(|id| !differences.current.estate().groups[*id].core)?;
+    let group = differences
+        .current_cluster
+        .role(role)
+        .ok()
+        .filter(|id| !differences.current_cluster.estate().groups[*id].core)?;
     if same_name(role, AVAILABLE_STORAGE) {
         return None;
     }
@@ -95,21 +103,25 @@ fn plan_file_migration(differences: &Differences<'_>, disk: &str) -> Option<File
         |name: &str| differences.exists_in_both(Kind::Resource, name) && same_name(new.role_of(name), role);
     let is_retired =
         !differences.exists_in_both(Kind::Resource, disk) || same_name(new.role_of(disk), AVAILABLE_STORAGE);
-    let mut added: Vec<String> =
-        disk_names(&differences.desired).filter(|one| same_name(new.role_of(one), role)).cloned().collect();
+    let mut added: Vec<String> = disk_names(&differences.desired_cluster)
+        .filter(|one| same_name(new.role_of(one), role))
+        .cloned()
+        .collect();
     added.retain(|one| !same_name(old.role_of(one), role));
 
-    let mut users = disk_dependents(differences.current, disk);
+    let mut users = disk_dependents(differences.current_cluster, disk);
     let is_undeclared = users.is_empty() && is_retired && !added.is_empty();
     if is_undeclared {
-        let estate = differences.current.estate();
+        let estate = differences.current_cluster.estate();
         let used = services(estate, group).into_iter().map(|id| &estate.resources[id]);
         users.extend(used.filter(|one| !one.is_disk()).map(|one| one.name.clone()));
     }
     users.retain(|user| {
-        stays_in_role(user) && !contains_name(&required_disks(&differences.desired, user), disk)
+        stays_in_role(user) && !contains_name(&required_disks(&differences.desired_cluster, user), disk)
     });
-    if !is_undeclared && !users.iter().any(|user| is_retired || is_database(differences.current, user)) {
+    if !is_undeclared
+        && !users.iter().any(|user| is_retired || is_database(differences.current_cluster, user))
+    {
         return None;
     }
 
@@ -118,17 +130,18 @@ fn plan_file_migration(differences: &Differences<'_>, disk: &str) -> Option<File
     if targets.is_empty() {
         targets = added;
         targets.retain(|one| {
-            !disk_names(differences.current).any(|other| takes_over_letter(differences, one, other))
+            !disk_names(differences.current_cluster).any(|other| takes_over_letter(differences, one, other))
         });
     }
     if targets.is_empty() {
-        targets = users.first().map(|user| required_disks(&differences.desired, user)).unwrap_or_default();
+        targets =
+            users.first().map(|user| required_disks(&differences.desired_cluster, user)).unwrap_or_default();
     }
     Some(FileMigration { disk: disk.to_owned(), target_disks: targets, dependents: users })
 }
 
 impl DiskChanges {
-    pub(super) fn from_differences(differences: &Differences<'_>) -> DiskChanges {
+    pub(super) fn from_differences(differences: &ClusterDifferences<'_>) -> DiskChanges {
         let rearranges = |(setting, _): &(Setting, Value)| {
             matches!(setting, Setting::Resource(_) | Setting::Dependencies(_))
                 || setting.key() == Some(Key::Volumes)
@@ -136,30 +149,35 @@ impl DiskChanges {
         if !differences.pending_changes.iter().any(rearranges) {
             return DiskChanges { migrations: Vec::new(), letter_changes: Vec::new() };
         }
-        let migrations: Vec<FileMigration> = disk_names(differences.current)
+        let migrations: Vec<FileMigration> = disk_names(differences.current_cluster)
             .filter_map(|disk| plan_file_migration(differences, disk))
             .collect();
         let is_relettered = |disk: &&String| match differences.exists_in_both(Kind::Resource, disk) {
             true => {
                 differences.desired_value(&volumes_setting(disk)).is_some()
-                    && !differences.current.description().mount_points(disk).is_empty()
+                    && !differences.current_cluster.description().mount_points(disk).is_empty()
             }
-            false => disk_names(differences.current).any(|old| takes_over_letter(differences, disk, old)),
+            false => {
+                disk_names(differences.current_cluster).any(|old| takes_over_letter(differences, disk, old))
+            }
         };
         let with_users = |disk: &String| {
-            let mut users = disk_dependents(differences.current, disk);
+            let mut users = disk_dependents(differences.current_cluster, disk);
             let replaced =
                 migrations.iter().filter(|migration| takes_over_letter(differences, disk, &migration.disk));
             users.extend(replaced.flat_map(|one| one.dependents.clone()));
             DriveLetterChange { disk: disk.clone(), dependents: users }
         };
         DiskChanges {
-            letter_changes: disk_names(&differences.desired).filter(is_relettered).map(with_users).collect(),
+            letter_changes: disk_names(&differences.desired_cluster)
+                .filter(is_relettered)
+                .map(with_users)
+                .collect(),
             migrations,
         }
     }
 
-    /// Returns the resources that must be offline during the disk work.
+    /// Returns the resources that must be offline while files move to other disks or drive letters change.
     pub(super) fn resources_to_stop(&self) -> impl Iterator<Item = &String> {
         self.migrations
             .iter()
@@ -175,31 +193,34 @@ impl DiskChanges {
         self.migrations.iter().any(|migration| same_name(&migration.disk, disk))
     }
 
-    pub(super) fn build_tasks(&self, differences: &Differences<'_>) -> Vec<Task> {
+    pub(super) fn build_tasks(&self, differences: &ClusterDifferences<'_>) -> Vec<Task> {
         let databases: BTreeSet<&String> =
-            self.resources_to_stop().filter(|user| is_database(differences.current, user)).collect();
+            self.resources_to_stop().filter(|user| is_database(differences.current_cluster, user)).collect();
         let mut tasks: Vec<Task> =
             databases.into_iter().flat_map(|sql| self.database_path_tasks(differences, sql)).collect();
         for FileMigration { disk, target_disks: targets, dependents: users } in &self.migrations {
             let place = if targets.is_empty() { "another place".to_owned() } else { targets.join(" and ") };
             let prepared = users.iter().flat_map(|user| {
-                disk_dependents(differences.current, user).into_iter().chain([user.clone()])
+                disk_dependents(differences.current_cluster, user).into_iter().chain([user.clone()])
             });
             // The dependents stop only after the target disks are ready, to keep the outage short.
             tasks.push(
-                Task::barrier()
-                    .requires_for_each(ResourceStarted, targets)
-                    .requires_for_each(ResourceInFinalRole, targets)
-                    .provides_for_each(ReadyToStop, &Vec::from_iter(prepared)),
+                Task::ordering_barrier()
+                    .requires_milestone_for_each(ResourceStarted, targets)
+                    .requires_milestone_for_each(ResourceInFinalRole, targets)
+                    .provides_milestone_for_each(ResourceReadyToStop, &Vec::from_iter(prepared)),
             );
             tasks.push(
                 Task::new(format!("Move the files from {disk} to {place}"))
-                    .with_write(Setting::Files { from: disk.clone(), to: targets.clone() }, Value::DONE)
-                    .requires_for_each(ResourceStopped, users)
-                    .requires_for_each(ResourceStarted, targets)
-                    .requires_for_each(ResourceInFinalRole, targets)
+                    .with_write(
+                        Setting::DiskFilesMoved { from: disk.clone(), to: targets.clone() },
+                        Value::DONE,
+                    )
+                    .requires_milestone_for_each(ResourceStopped, users)
+                    .requires_milestone_for_each(ResourceStarted, targets)
+                    .requires_milestone_for_each(ResourceInFinalRole, targets)
                     .provides_milestone(FilesMoved, disk)
-                    .provides_for_each(ResourceConfigured, users),
+                    .provides_milestone_for_each(ResourceConfigured, users),
             );
         }
         tasks.extend(
@@ -212,42 +233,47 @@ impl DiskChanges {
 
     /// Builds the tasks that add the new disks as dependencies and then change the database file paths. SQL
     /// Server accepts a path only on a disk that it depends on, and uses it from its next start.
-    fn database_path_tasks(&self, differences: &Differences<'_>, sql: &str) -> Vec<Task> {
-        let (before, after) =
-            (required_disks(differences.current, sql), required_disks(&differences.desired, sql));
-        let kept: Vec<String> =
-            after.iter().flat_map(|disk| differences.desired.description().mount_points(disk)).collect();
-        let loses_paths = |disk: &String| match &differences.current.description().mount_points(disk)[..] {
-            [] => !contains_name(&after, disk),
-            roots => roots.iter().any(|root| !kept.contains(root)),
-        };
+    fn database_path_tasks(&self, differences: &ClusterDifferences<'_>, sql: &str) -> Vec<Task> {
+        let (before, after) = (
+            required_disks(differences.current_cluster, sql),
+            required_disks(&differences.desired_cluster, sql),
+        );
+        let kept: Vec<String> = after
+            .iter()
+            .flat_map(|disk| differences.desired_cluster.description().mount_points(disk))
+            .collect();
+        let loses_paths =
+            |disk: &String| match &differences.current_cluster.description().mount_points(disk)[..] {
+                [] => !contains_name(&after, disk),
+                roots => roots.iter().any(|root| !kept.contains(root)),
+            };
         if !differences.exists_in_both(Kind::Resource, sql) || !before.iter().any(loses_paths) {
             return Vec::new();
         }
         let added: Vec<String> = after.into_iter().filter(|disk| !contains_name(&before, disk)).collect();
-        let mut parts = differences.current.description().dependencies(sql);
+        let mut parts = differences.current_cluster.description().dependencies(sql);
         parts.extend(added.iter().map(|disk| vec![disk.clone()]));
         let stopping: Vec<String> =
-            disk_dependents(differences.current, sql).into_iter().chain([sql.to_owned()]).collect();
+            disk_dependents(differences.current_cluster, sql).into_iter().chain([sql.to_owned()]).collect();
         vec![
             setting_task(sql, vec![(Setting::Dependencies(sql.to_owned()), Value::Dependencies(parts))])
-                .requires_for_each(ResourceStarted, &added)
-                .requires_for_each(ResourceInFinalRole, &added)
+                .requires_milestone_for_each(ResourceStarted, &added)
+                .requires_milestone_for_each(ResourceInFinalRole, &added)
                 .provides_milestone(DisksAdded, sql),
             Task::new(format!("Give {sql} the new paths of its database files"))
-                .with_write(Setting::FilePaths(sql.to_owned()), Value::DONE)
+                .with_write(Setting::SqlFilePathsUpdated(sql.to_owned()), Value::DONE)
                 .requires_milestone(DisksAdded, sql)
-                .provides_for_each(ReadyToStop, &stopping),
+                .provides_milestone_for_each(ResourceReadyToStop, &stopping),
         ]
     }
 
     fn drive_letter_task(
         &self,
-        differences: &Differences<'_>,
+        differences: &ClusterDifferences<'_>,
         DriveLetterChange { disk, dependents: users }: &DriveLetterChange,
     ) -> Task {
-        let to = differences.desired.read(&volumes_setting(disk));
-        let holders: Vec<String> = disk_names(differences.current)
+        let to = differences.desired_cluster.read(&volumes_setting(disk));
+        let holders: Vec<String> = disk_names(differences.current_cluster)
             .filter(|old| takes_over_letter(differences, disk, old))
             .cloned()
             .collect();
@@ -255,25 +281,25 @@ impl DiskChanges {
         // The files that the estate lists have been moved along with all others.
         let contents = replaced
             .iter()
-            .flat_map(|old| differences.current.description().contents(&Volume::Disk(old.clone())));
+            .flat_map(|old| differences.current_cluster.description().contents(&Volume::Disk(old.clone())));
         let moved = contents.map(|content| {
-            let value = stored_value(differences.current, &content);
-            (relocate_to_disk(content, disk), value)
+            let value = stored_value(differences.current_cluster, &content);
+            (with_path_on_disk(content, disk), value)
         });
         Task::new(format!("Give {disk} the drive letter {to}"))
             .with_write(volumes_setting(disk), to)
             .with_implied_writes(moved.collect())
-            .requires_for_each(ResourceStopped, users)
+            .requires_milestone_for_each(ResourceStopped, users)
             .requires_milestone(ResourceStarted, disk)
             .requires_milestone(FilesMoved, disk)
-            .requires_for_each(ResourceRemoved, &holders)
-            .requires_for_each(DriveLetterSet, &replaced)
+            .requires_milestone_for_each(ResourceRemoved, &holders)
+            .requires_milestone_for_each(DriveLetterSet, &replaced)
             .provides_milestone(DriveLetterSet, disk)
-            .provides_for_each(ResourceConfigured, users)
+            .provides_milestone_for_each(ResourceConfigured, users)
     }
 }
 
-fn relocate_to_disk(mut content: Setting, disk: &str) -> Setting {
+fn with_path_on_disk(mut content: Setting, disk: &str) -> Setting {
     if let Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } =
         &mut content
     {

@@ -10,9 +10,9 @@ use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
 use super::Task;
-use crate::plan::planner::differences::{Differences, stored_value};
+use crate::plan::planner::differences::{ClusterDifferences, stored_value};
 use crate::plan::planner::services::{ServiceClass, resources_of_service};
-use crate::plan::planner::step::ObjectLifecycle;
+use crate::plan::planner::step::EffectOnObject;
 
 /// A Windows service on one node.
 #[derive(Clone, Copy)]
@@ -65,47 +65,57 @@ fn services_reading_setting<'a>(cluster: &'a LiveCluster, setting: &Setting) -> 
     readers
 }
 
-fn reconfigured_services<'a>(differences: &'a Differences<'_>) -> impl Iterator<Item = NodeService<'a>> {
+fn reconfigured_services<'a>(
+    differences: &'a ClusterDifferences<'_>,
+) -> impl Iterator<Item = NodeService<'a>> {
     differences.pending_changes.iter().flat_map(|(setting, _)| match setting {
         Setting::ServiceAccount { node, service }
             if differences.service_class(service) != ServiceClass::NotSimulated =>
         {
             vec![NodeService { node, service }]
         }
-        _ => services_reading_setting(differences.current, setting),
+        _ => services_reading_setting(differences.current_cluster, setting),
     })
 }
 
-pub(super) fn resources_to_restart(differences: &Differences<'_>) -> Vec<String> {
+pub(super) fn resources_to_restart(differences: &ClusterDifferences<'_>) -> Vec<String> {
     reconfigured_services(differences)
         .flat_map(|one| {
             // The SQL Server tools stop a clustered instance, no matter which node they run on.
-            let stops_anywhere = differences.service_class(one.service) == ServiceClass::ClusteredInstance;
-            resources_of_service(differences.current, one.service).into_iter().filter(move |resource| {
-                stops_anywhere || node_owns_resource(differences.current, one.node, resource)
-            })
+            let stops_anywhere = differences.service_class(one.service) == ServiceClass::ClusteredSqlInstance;
+            resources_of_service(differences.current_cluster, one.service).into_iter().filter(
+                move |resource| {
+                    stops_anywhere || node_owns_resource(differences.current_cluster, one.node, resource)
+                },
+            )
         })
         .collect()
 }
 
 /// Orders a task after the stop, and before the start, of every service that reads its setting.
-fn schedule_while_stopped(mut task: Task, differences: &Differences<'_>, setting: &Setting) -> Task {
-    for one in services_reading_setting(differences.current, setting) {
-        task = task
-            .requires_milestone(ServiceStopped, &one.label())
-            .requires_for_each(ResourceStopped, &resources_of_service(differences.current, one.service));
+fn schedule_while_services_stopped(
+    mut task: Task,
+    differences: &ClusterDifferences<'_>,
+    setting: &Setting,
+) -> Task {
+    for one in services_reading_setting(differences.current_cluster, setting) {
+        task = task.requires_milestone(ServiceStopped, &one.label()).requires_milestone_for_each(
+            ResourceStopped,
+            &resources_of_service(differences.current_cluster, one.service),
+        );
     }
-    for one in services_reading_setting(&differences.desired, setting) {
-        task = task
-            .provides_milestone(ServiceConfigured, &one.label())
-            .provides_for_each(ResourceConfigured, &resources_of_service(&differences.desired, one.service));
+    for one in services_reading_setting(&differences.desired_cluster, setting) {
+        task = task.provides_milestone(ServiceConfigured, &one.label()).provides_milestone_for_each(
+            ResourceConfigured,
+            &resources_of_service(&differences.desired_cluster, one.service),
+        );
     }
     task.requires_milestone(ServicesInstalled, "")
 }
 
 /// Returns the services that the plan changes. Those on their resource's owner node come last, so that ending
 /// the outage does not depend on another node.
-fn changed_services<'a>(differences: &'a Differences<'_>) -> Vec<NodeService<'a>> {
+fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeService<'a>> {
     let changed = differences.pending_changes.iter().filter_map(|(setting, _)| match setting {
         Setting::StartType { node, service }
         | Setting::ServiceAccount { node, service }
@@ -115,9 +125,9 @@ fn changed_services<'a>(differences: &'a Differences<'_>) -> Vec<NodeService<'a>
     let mut services: Vec<NodeService<'_>> = changed.chain(reconfigured_services(differences)).collect();
     services.sort_by_cached_key(|one| {
         (
-            resources_of_service(&differences.desired, one.service)
+            resources_of_service(&differences.desired_cluster, one.service)
                 .iter()
-                .any(|resource| node_owns_resource(&differences.desired, one.node, resource)),
+                .any(|resource| node_owns_resource(&differences.desired_cluster, one.node, resource)),
             one.label().to_lowercase(),
         )
     });
@@ -125,21 +135,21 @@ fn changed_services<'a>(differences: &'a Differences<'_>) -> Vec<NodeService<'a>
     services
 }
 
-pub(super) fn service_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let (mut tasks, restarted) =
         (Vec::new(), reconfigured_services(differences).map(NodeService::label).collect::<Vec<_>>());
     for one in changed_services(differences) {
         let (name, node, service) = (one.label(), one.node.to_owned(), one.service.to_owned());
         let task = |title| {
-            Task::new(title).provides_milestone(ServiceConfigured, &name).provides_for_each(
+            Task::new(title).provides_milestone(ServiceConfigured, &name).provides_milestone_for_each(
                 ResourceConfigured,
-                &resources_of_service(&differences.desired, one.service),
+                &resources_of_service(&differences.desired_cluster, one.service),
             )
         };
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
         let class = differences.service_class(one.service);
-        let stops = class != ServiceClass::ClusteredInstance
-            && differences.current.read(&one.state_setting()) == Value::RUNNING
+        let stops = class != ServiceClass::ClusteredSqlInstance
+            && differences.current_cluster.read(&one.state_setting()) == Value::RUNNING
             && (differences.desired_value(&one.state_setting()) == Some(&Value::STOPPED)
                 || restarted.iter().any(|other| same_name(other, &name)));
         let mut stop = task(format!("Stop {name}"));
@@ -149,12 +159,12 @@ pub(super) fn service_tasks(differences: &Differences<'_>) -> Vec<Task> {
                 task(format!("Uninstall {name}"))
                     .with_write(start_type, Value::None)
                     .requires_milestone(ServiceStopped, &name)
-                    .requires_for_each(
+                    .requires_milestone_for_each(
                         ResourceStopped,
-                        &resources_of_service(differences.current, one.service),
+                        &resources_of_service(differences.current_cluster, one.service),
                     ),
             ),
-            Some(to) if differences.current.read(&start_type) == Value::None => {
+            Some(to) if differences.current_cluster.read(&start_type) == Value::None => {
                 tasks.push(
                     task(format!("Install {name}"))
                         .with_write(start_type, to)
@@ -167,9 +177,9 @@ pub(super) fn service_tasks(differences: &Differences<'_>) -> Vec<Task> {
             Some(to) => tasks.push(
                 task(format!("Set the start type of {name} to {to}"))
                     .with_write(start_type, to)
-                    .requires_for_each(
+                    .requires_milestone_for_each(
                         ResourceStopped,
-                        &resources_of_service(differences.current, one.service),
+                        &resources_of_service(differences.current_cluster, one.service),
                     ),
             ),
         }
@@ -181,9 +191,9 @@ pub(super) fn service_tasks(differences: &Differences<'_>) -> Vec<Task> {
             let task = task(format!("Run {name} as {to}")).with_write(account.clone(), to.clone());
             match class {
                 ServiceClass::NotSimulated => task,
-                _ => task.requires_milestone(ServiceStopped, &name).requires_for_each(
+                _ => task.requires_milestone(ServiceStopped, &name).requires_milestone_for_each(
                     ResourceStopped,
-                    &resources_of_service(differences.current, one.service),
+                    &resources_of_service(differences.current_cluster, one.service),
                 ),
             }
         }));
@@ -191,12 +201,12 @@ pub(super) fn service_tasks(differences: &Differences<'_>) -> Vec<Task> {
     tasks
 }
 
-pub(super) fn service_start_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let runs = |one: &NodeService<'_>| {
         differences
             .desired_value(&one.state_setting())
             .cloned()
-            .unwrap_or_else(|| differences.current.read(&one.state_setting()))
+            .unwrap_or_else(|| differences.current_cluster.read(&one.state_setting()))
             == Value::RUNNING
     };
     changed_services(differences)
@@ -212,18 +222,21 @@ pub(super) fn service_start_tasks(differences: &Differences<'_>) -> Vec<Task> {
             Task::new(format!("Start {}", one.label()))
                 .with_write(one.state_setting(), Value::RUNNING)
                 .requires_milestone(ServiceConfigured, &one.label())
-                .requires_for_each(ResourceStopped, &resources_of_service(differences.current, one.service))
+                .requires_milestone_for_each(
+                    ResourceStopped,
+                    &resources_of_service(differences.current_cluster, one.service),
+                )
         })
         .collect()
 }
 
-pub(super) fn registry_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let Setting::RegistryValue { node, key, name } = setting else { continue };
         let title = match (
             to,
-            services_reading_setting(&differences.desired, setting).is_empty(),
+            services_reading_setting(&differences.desired_cluster, setting).is_empty(),
             if name.is_empty() { file_name(key) } else { name },
         ) {
             (Value::None, _, name) => format!("Delete the registry value {name} on {node}"),
@@ -240,14 +253,20 @@ pub(super) fn registry_tasks(differences: &Differences<'_>) -> Vec<Task> {
         };
         let task = Task::new(title)
             .with_write(setting.clone(), to.clone())
-            .requires_for_each(CheckpointRemoved, &checkpointing_resources(differences.current))
-            .provides_for_each(RegistryEdited, &checkpointing_resources(&differences.desired));
-        tasks.push(schedule_while_stopped(task, differences, setting));
+            .requires_milestone_for_each(
+                CheckpointRemoved,
+                &checkpointing_resources(differences.current_cluster),
+            )
+            .provides_milestone_for_each(
+                RegistryEdited,
+                &checkpointing_resources(&differences.desired_cluster),
+            );
+        tasks.push(schedule_while_services_stopped(task, differences, setting));
     }
     tasks
 }
 
-pub(super) fn file_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn file_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let (Setting::Folder(volume, path)
@@ -265,29 +284,29 @@ pub(super) fn file_tasks(differences: &Differences<'_>) -> Vec<Task> {
             std::iter::successors(parent_of(path), |folder| parent_of(folder)).map(str::to_owned).collect();
         let create = |title| {
             Task::new(title)
-                .with_writes(missing_folders(differences, volume, &parents), ObjectLifecycle::Kept)
+                .with_writes(missing_folders(differences, volume, &parents), EffectOnObject::Kept)
                 .with_write(setting.clone(), to.clone())
-                .requires_for_each(FolderCreated, &parents)
+                .requires_milestone_for_each(FolderCreated, &parents)
         };
         let task = match (setting, to) {
             (Setting::Folder(..), Value::None) => {
                 let rights = differences
-                    .current
+                    .current_cluster
                     .description()
                     .contents(volume)
                     .into_iter()
                     .filter(is_folder_right)
                     .map(|one| (one, Value::None));
                 Task::new(format!("Delete the empty folder {place}"))
-                    .with_writes(rights.collect(), ObjectLifecycle::Removed)
+                    .with_writes(rights.collect(), EffectOnObject::Removed)
                     .with_write(setting.clone(), Value::None)
                     .requires_milestone(FolderEmptied, path)
-                    .provides_for_each(FolderEmptied, &parents)
+                    .provides_milestone_for_each(FolderEmptied, &parents)
             }
             (Setting::Folder(..), _) => create(format!("Create the folder {place}, with its rights"))
                 .with_writes(
                     differences.changes_of_object(volume.kind(), volume.name(), &is_folder_right),
-                    ObjectLifecycle::Created,
+                    EffectOnObject::Created,
                 )
                 .provides_milestone(FolderCreated, path),
             (Setting::Rights { account, .. }, _) => {
@@ -297,10 +316,10 @@ pub(super) fn file_tasks(differences: &Differences<'_>) -> Vec<Task> {
             }
             (_, Value::None) => Task::new(format!("Delete {place}"))
                 .with_write(setting.clone(), Value::None)
-                .provides_for_each(FolderEmptied, &parents),
+                .provides_milestone_for_each(FolderEmptied, &parents),
             _ => create(format!("Write {place}")),
         };
-        tasks.push(schedule_while_stopped(
+        tasks.push(schedule_while_services_stopped(
             task.requires_milestone(ResourceStarted, volume.name())
                 .requires_milestone(DriveLetterSet, volume.name()),
             differences,
@@ -313,17 +332,17 @@ pub(super) fn file_tasks(differences: &Differences<'_>) -> Vec<Task> {
 /// Returns the parent folders to create, outermost first. Only for cluster disks, because an estate lists too
 /// little of a local drive.
 fn missing_folders(
-    differences: &Differences<'_>,
+    differences: &ClusterDifferences<'_>,
     volume: &Volume,
     parents: &[String],
 ) -> Vec<(Setting, Value)> {
-    let roots = differences.desired.description().mount_points(volume.name());
+    let roots = differences.desired_cluster.description().mount_points(volume.name());
     let inside = parents
         .iter()
         .take_while(|folder| matches!(volume, Volume::Disk(_)) && !roots.contains(&canonical(folder)));
     let mut missing: Vec<_> = inside
         .map(|folder| Setting::Folder(volume.clone(), folder.clone()))
-        .filter(|folder| stored_value(differences.current, folder) == Value::None)
+        .filter(|folder| stored_value(differences.current_cluster, folder) == Value::None)
         .map(|folder| (folder, Value::PRESENT))
         .collect();
     missing.reverse();

@@ -16,8 +16,8 @@ use callboard_validator::words::names::folded;
 use callboard_validator::words::names::same_name;
 
 use self::disks::DiskChanges;
-use super::differences::Differences;
-use super::step::{ObjectLifecycle, owning_object};
+use super::differences::ClusterDifferences;
+use super::step::{EffectOnObject, owning_object};
 
 /// A point of progress that a plan task can wait for. For a given object name, it is reached when all tasks
 /// that provide it are done.
@@ -28,7 +28,7 @@ pub(super) enum Milestone {
     /// Reached when the new nodes have joined the cluster, and have the software for their roles.
     NodesAdded,
     /// Reached when no role or resource needs the nodes that will be drained or evicted.
-    NodesVacated,
+    NodesReadyToLeave,
     /// Reached when SQL Server Setup has removed a node from its failover cluster instances.
     InstancesRemoved,
     NodesRemoved,
@@ -37,24 +37,24 @@ pub(super) enum Milestone {
     /// Reached when all resources that move into or out of a role have moved.
     RoleResourcesMoved,
     /// Reached when a role is on the node where the plan leaves it.
-    RolePlaced,
+    RoleOnFinalNode,
     RoleEmptied,
     ResourceCreated,
     /// Reached when a SQL Server resource depends on its new disks as well as its old ones.
     DisksAdded,
     /// Reached when all tasks are done that must precede taking a resource offline.
-    ReadyToStop,
+    ResourceReadyToStop,
     ResourceStopped,
     FilesMoved,
     DriveLetterSet,
     /// Reached when the dependencies are removed that would drag other resources along into another role.
-    CrossRoleLinksRemoved,
+    CrossRoleDependenciesRemoved,
     /// Reached when a resource has lost the dependencies that the desired estate does not have.
     DependenciesRemoved,
     /// Reached when a resource has moved into the role that the desired estate gives it.
     ResourceInFinalRole,
     /// Reached when each resource's possible owners include all nodes that its role moves to during the plan.
-    OwnersWidened,
+    PossibleOwnersExtended,
     CheckpointRemoved,
     ResourceConfigured,
     ResourceStarted,
@@ -68,7 +68,7 @@ pub(super) enum Milestone {
     FolderEmptied,
     RegistryEdited,
     /// Reached when the task at a given position of a fixed sequence is done.
-    SequencePosition,
+    SequenceTaskDone,
 }
 
 /// A plan step that is not ordered yet: the settings that it writes, and the milestones that it requires and
@@ -76,70 +76,70 @@ pub(super) enum Milestone {
 #[derive(Debug, Clone)]
 pub(super) struct Task {
     pub(super) title: String,
-    pub(super) writes: Vec<(Setting, Value, ObjectLifecycle)>,
+    pub(super) setting_writes: Vec<(Setting, Value, EffectOnObject)>,
     /// The settings that change implicitly, keyed by the index of the write that causes them.
     pub(super) implied_writes: BTreeMap<usize, Vec<(Setting, Value)>>,
-    pub(super) provides: Vec<(Milestone, String)>,
-    pub(super) requires: Vec<(Milestone, String)>,
+    pub(super) provided_milestones: Vec<(Milestone, String)>,
+    pub(super) required_milestones: Vec<(Milestone, String)>,
     /// A setting and value that make the task unnecessary: it is skipped if the setting already has the
     /// value.
-    pub(super) skip_if: Option<(Setting, Value)>,
+    pub(super) skip_if_already_set: Option<(Setting, Value)>,
 }
 
 impl Task {
     fn new(title: String) -> Task {
         Task {
             title,
-            writes: Vec::new(),
+            setting_writes: Vec::new(),
             implied_writes: BTreeMap::new(),
-            provides: Vec::new(),
-            requires: Vec::new(),
-            skip_if: None,
+            provided_milestones: Vec::new(),
+            required_milestones: Vec::new(),
+            skip_if_already_set: None,
         }
     }
 
     /// Creates a task without writes, whose only purpose is to make one milestone wait for others.
-    fn barrier() -> Task {
+    fn ordering_barrier() -> Task {
         Task::new(String::new())
     }
 
     /// Adds settings that change implicitly with the task's most recently added write.
     fn with_implied_writes(mut self, settings: Vec<(Setting, Value)>) -> Task {
-        self.implied_writes.insert(self.writes.len() - 1, settings);
+        self.implied_writes.insert(self.setting_writes.len() - 1, settings);
         self
     }
 
     fn with_write(self, setting: Setting, to: Value) -> Task {
-        self.with_writes(vec![(setting, to)], ObjectLifecycle::Kept)
+        self.with_writes(vec![(setting, to)], EffectOnObject::Kept)
     }
 
-    fn with_writes(mut self, writes: Vec<(Setting, Value)>, lifecycle: ObjectLifecycle) -> Task {
-        self.writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, lifecycle)));
+    fn with_writes(mut self, writes: Vec<(Setting, Value)>, lifecycle: EffectOnObject) -> Task {
+        self.setting_writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, lifecycle)));
         self
     }
 
     fn provides_milestone(mut self, milestone: Milestone, name: &str) -> Task {
-        self.provides.push((milestone, folded(name)));
+        self.provided_milestones.push((milestone, folded(name)));
         self
     }
 
     fn requires_milestone(mut self, milestone: Milestone, name: &str) -> Task {
-        self.requires.push((milestone, folded(name)));
+        self.required_milestones.push((milestone, folded(name)));
         self
     }
 
-    fn provides_for_each(self, milestone: Milestone, names: &[String]) -> Task {
+    fn provides_milestone_for_each(self, milestone: Milestone, names: &[String]) -> Task {
         names.iter().fold(self, |task, name| task.provides_milestone(milestone, name))
     }
 
-    fn requires_for_each(self, milestone: Milestone, names: &[String]) -> Task {
+    fn requires_milestone_for_each(self, milestone: Milestone, names: &[String]) -> Task {
         names.iter().fold(self, |task, name| task.requires_milestone(milestone, name))
     }
 }
 
 /// Builds all tasks, in order of preference. Tasks that end an outage come first. The rest follows
 /// Microsoft's SSIS procedure: the resource, its checkpoint, folders and files, then the registry.
-pub(super) fn build_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn build_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let disks = DiskChanges::from_differences(differences);
     let stopped = resources::resources_to_stop(differences, &disks);
     let mut tasks = [
@@ -163,10 +163,10 @@ pub(super) fn build_tasks(differences: &Differences<'_>) -> Vec<Task> {
         cluster::removal_tasks(differences),
     ]
     .concat();
-    tasks.retain(|task| !task.writes.is_empty() || task.title.is_empty());
+    tasks.retain(|task| !task.setting_writes.is_empty() || task.title.is_empty());
 
     tasks.sort_by_key(|task| {
-        task.writes.last().is_some_and(|(setting, to, _)| differences.should_defer(setting, to))
+        task.setting_writes.last().is_some_and(|(setting, to, _)| differences.should_defer(setting, to))
     });
     tasks
 }
@@ -176,7 +176,7 @@ pub(super) fn build_tasks(differences: &Differences<'_>) -> Vec<Task> {
 /// instead.
 pub(super) fn patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
     if !cluster.estate().availability_groups.is_empty() {
-        return chain_tasks("patch", replicas::rolling_upgrade_tasks(cluster));
+        return order_sequentially("patch", replicas::rolling_upgrade_tasks(cluster));
     }
     let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
     let mut nodes = cluster.description().names(Kind::Node);
@@ -187,7 +187,7 @@ pub(super) fn patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
             .map(|role| role.resources.len())
             .sum::<usize>()
     });
-    chain_tasks("patch", nodes.iter().flat_map(|node| node_patch_tasks(cluster, node)).collect())
+    order_sequentially("patch", nodes.iter().flat_map(|node| node_patch_tasks(cluster, node)).collect())
 }
 
 /// Builds the drain, update and resume tasks for one node; none if the node is down.
@@ -205,18 +205,18 @@ fn node_patch_tasks(cluster: &LiveCluster, node: &str) -> Vec<Task> {
 }
 
 /// Makes each task wait for the one before it. Sequences of different names are independent.
-fn chain_tasks(name: &str, tasks: Vec<Task>) -> Vec<Task> {
+fn order_sequentially(name: &str, tasks: Vec<Task>) -> Vec<Task> {
     tasks
         .into_iter()
         .zip(1..)
         .map(|(task, position)| {
-            task.requires_milestone(Milestone::SequencePosition, &format!("{name} {}", position - 1))
-                .provides_milestone(Milestone::SequencePosition, &format!("{name} {position}"))
+            task.requires_milestone(Milestone::SequenceTaskDone, &format!("{name} {}", position - 1))
+                .provides_milestone(Milestone::SequenceTaskDone, &format!("{name} {position}"))
         })
         .collect()
 }
 
-impl Differences<'_> {
+impl ClusterDifferences<'_> {
     /// Returns the desired changes to those settings of one object that `filter` accepts.
     fn changes_of_object(
         &self,
@@ -238,8 +238,8 @@ impl Differences<'_> {
     /// Returns the settings that are lost when an object is removed and that the undo must restore, in
     /// reverse order.
     fn settings_lost_on_removal(&self, kind: Kind, name: &str) -> Vec<(Setting, Value)> {
-        let all = self.current.settings_of(kind, name).into_iter().rev();
-        all.filter(|setting| is_simple_setting(setting) || matches!(setting, Setting::Owner(_)))
+        let all = self.current_cluster.settings_of(kind, name).into_iter().rev();
+        all.filter(|setting| is_store_only_setting(setting) || matches!(setting, Setting::Owner(_)))
             .map(|setting| (setting, Value::None))
             .collect()
     }
@@ -252,9 +252,12 @@ impl Differences<'_> {
         match setting {
             Setting::State(name) if *to == Value::ONLINE => {
                 self.desired_value(setting).is_some()
-                    && self.desired.resource(name).is_ok_and(|id| self.desired.estate().is_alternative(id))
+                    && self
+                        .desired_cluster
+                        .resource(name)
+                        .is_ok_and(|id| self.desired_cluster.estate().is_alternative(id))
             }
-            Setting::State(name) => !self.desired.description().has(Kind::Resource, name),
+            Setting::State(name) => !self.desired_cluster.description().has(Kind::Resource, name),
             Setting::Node(_)
             | Setting::Role(_)
             | Setting::Resource(_)
@@ -266,7 +269,7 @@ impl Differences<'_> {
 }
 
 /// Returns true for properties, owner lists and dependencies, which are simply stored.
-fn is_simple_setting(setting: &Setting) -> bool {
+fn is_store_only_setting(setting: &Setting) -> bool {
     matches!(
         setting,
         Setting::Property(..)
@@ -293,5 +296,5 @@ fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
         [one, other] => format!("Set {} and {} of {name}", label(one), label(other)),
         all => format!("Change {} settings of {name}", all.len()),
     })
-    .with_writes(writes, ObjectLifecycle::Kept)
+    .with_writes(writes, EffectOnObject::Kept)
 }

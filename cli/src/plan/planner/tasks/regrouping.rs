@@ -7,14 +7,14 @@ use callboard_validator::words::names::same_name;
 use super::Milestone::*;
 use super::disks::DiskChanges;
 use super::resources::witness_kind;
-use super::{Task, chain_tasks};
-use crate::plan::planner::differences::Differences;
+use super::{Task, order_sequentially};
+use crate::plan::planner::differences::ClusterDifferences;
 
 /// The move of a resource from one role to another.
 struct ResourceTransfer<'a> {
     resource: &'a str,
-    from: &'a str,
-    to: &'a str,
+    from_role: &'a str,
+    to_role: &'a str,
     temporary_move: Option<TemporaryMove<'a>>,
 }
 
@@ -22,32 +22,29 @@ struct ResourceTransfer<'a> {
 #[derive(Clone, Copy)]
 struct TemporaryMove<'a> {
     moving_role: &'a str,
-    host_role: &'a str,
+    stationary_role: &'a str,
     node: &'a str,
 }
 
 /// Returns the resources that change their role, in the order of their moves.
-fn resource_transfers<'a>(differences: &'a Differences<'_>) -> Vec<ResourceTransfer<'a>> {
-    let estate = differences.current.estate();
+fn resource_transfers<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<ResourceTransfer<'a>> {
+    let estate = differences.current_cluster.estate();
     let weight = |role: &str| {
-        differences
-            .current
-            .role(role)
-            .ok()
-            .map(|id| &estate.groups[id].resources)
-            .map(|own| (own.iter().any(|one| estate.resources[*one].is_database()), own.len()))
+        differences.current_cluster.role(role).ok().map(|id| &estate.groups[id].resources).map(|own| {
+            (own.iter().any(|one| estate.resources[*one].is_sql_instance_or_availability_group()), own.len())
+        })
     };
     let mut found: Vec<ResourceTransfer<'_>> = Vec::new();
     for wanted in &differences.pending_changes {
         let (Setting::Resource(resource), Value::Resource { role: to, .. }) = wanted else { continue };
         // Set-ClusterQuorum takes its disk from Available Storage, and puts it back there.
         if !differences.exists_in_both(Kind::Resource, resource)
-            || witness_kind(&differences.desired, resource).is_some()
+            || witness_kind(&differences.desired_cluster, resource).is_some()
         {
             continue;
         }
-        let from = witness_kind(differences.current, resource)
-            .map_or(differences.current.description().role_of(resource), |_| AVAILABLE_STORAGE);
+        let from = witness_kind(differences.current_cluster, resource)
+            .map_or(differences.current_cluster.description().role_of(resource), |_| AVAILABLE_STORAGE);
         let mut roles = [to.as_str(), from];
         roles.sort_by_key(|role| (weight(role), role.to_lowercase()));
         let [guest, host] = roles;
@@ -56,17 +53,17 @@ fn resource_transfers<'a>(differences: &'a Differences<'_>) -> Vec<ResourceTrans
             .filter_map(|one| one.temporary_move)
             .rfind(|earlier| same_name(earlier.moving_role, host))
             .map(|earlier| earlier.node)
-            .or(differences.current.owner(host));
+            .or(differences.current_cluster.owner(host));
         let visit = node
             .filter(|_| !roles.iter().any(|role| same_name(role, AVAILABLE_STORAGE)))
-            .map(|node| TemporaryMove { moving_role: guest, host_role: host, node });
-        found.push(ResourceTransfer { resource, from, to, temporary_move: visit });
+            .map(|node| TemporaryMove { moving_role: guest, stationary_role: host, node });
+        found.push(ResourceTransfer { resource, from_role: from, to_role: to, temporary_move: visit });
     }
     found
 }
 
 /// Returns the nodes that a role temporarily moves to, in order to exchange resources with another role.
-pub(super) fn temporary_nodes<'a>(differences: &'a Differences<'_>, role: &str) -> Vec<&'a str> {
+pub(super) fn temporary_owner_nodes<'a>(differences: &'a ClusterDifferences<'_>, role: &str) -> Vec<&'a str> {
     resource_transfers(differences)
         .iter()
         .filter_map(|one| one.temporary_move)
@@ -76,14 +73,16 @@ pub(super) fn temporary_nodes<'a>(differences: &'a Differences<'_>, role: &str) 
 }
 
 /// Returns every node that a resource's old or new role is on during the plan. Empty if there is only one.
-pub(super) fn visited_nodes(differences: &Differences<'_>, resource: &str) -> Vec<String> {
-    let roles =
-        [differences.current, &differences.desired].map(|cluster| cluster.description().role_of(resource));
+pub(super) fn owner_nodes_during_plan(differences: &ClusterDifferences<'_>, resource: &str) -> Vec<String> {
+    let roles = [differences.current_cluster, &differences.desired_cluster]
+        .map(|cluster| cluster.description().role_of(resource));
     let mut nodes: Vec<String> = roles
         .iter()
         .filter(|role| !same_name(role, AVAILABLE_STORAGE))
         .flat_map(|role| {
-            temporary_nodes(differences, role).into_iter().chain(differences.current.owner(role))
+            temporary_owner_nodes(differences, role)
+                .into_iter()
+                .chain(differences.current_cluster.owner(role))
         })
         .map(str::to_owned)
         .collect();
@@ -93,27 +92,27 @@ pub(super) fn visited_nodes(differences: &Differences<'_>, resource: &str) -> Ve
     if nodes.len() > 1 { nodes } else { Vec::new() }
 }
 
-pub(super) fn transfer_tasks(differences: &Differences<'_>, disks: &DiskChanges) -> Vec<Task> {
+pub(super) fn transfer_tasks(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<Task> {
     let mut tasks = Vec::new();
     let mut regroupings = resource_transfers(differences);
     // An old disk leaves the role only after the disk that gets its files has arrived.
     regroupings.sort_by_key(|one| disks.migrates_disk(one.resource));
-    for ResourceTransfer { resource, from, to, temporary_move: visit } in regroupings {
+    for ResourceTransfer { resource, from_role: from, to_role: to, temporary_move: visit } in regroupings {
         let (setting, wanted) = (
             Setting::Resource(resource.to_owned()),
-            differences.desired.read(&Setting::Resource(resource.to_owned())),
+            differences.desired_cluster.read(&Setting::Resource(resource.to_owned())),
         );
         // The resource may already have moved along with one of its dependencies.
         let ready = |title| {
-            Task { skip_if: Some((setting.clone(), wanted.clone())), ..Task::new(title) }
+            Task { skip_if_already_set: Some((setting.clone(), wanted.clone())), ..Task::new(title) }
                 .requires_milestone(RoleCreated, to)
                 .requires_milestone(ResourceStopped, resource)
                 .requires_milestone(FilesMoved, resource)
-                .requires_milestone(CrossRoleLinksRemoved, from)
+                .requires_milestone(CrossRoleDependenciesRemoved, from)
                 .requires_milestone(WitnessSet, "")
-                .requires_milestone(OwnersWidened, "")
+                .requires_milestone(PossibleOwnersExtended, "")
         };
-        if let Some(TemporaryMove { moving_role: guest, host_role: host, node }) = visit {
+        if let Some(TemporaryMove { moving_role: guest, stationary_role: host, node }) = visit {
             tasks.push(
                 ready(format!("Move the role {host} to {node}"))
                     .with_write(Setting::Owner(host.to_owned()), Value::Text(node.to_owned())),
@@ -133,5 +132,5 @@ pub(super) fn transfer_tasks(differences: &Differences<'_>, disks: &DiskChanges)
                 .provides_milestone(RoleResourcesMoved, to),
         );
     }
-    chain_tasks("regrouping", tasks)
+    order_sequentially("regrouping", tasks)
 }

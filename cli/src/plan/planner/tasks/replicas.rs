@@ -9,10 +9,10 @@ use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting, Value};
 
 use super::Milestone::*;
-use super::{Task, chain_tasks, node_patch_tasks};
-use crate::plan::planner::differences::Differences;
+use super::{Task, node_patch_tasks, order_sequentially};
+use crate::plan::planner::differences::ClusterDifferences;
 use crate::plan::planner::replicas::{
-    availability_groups, group_name, group_role_name, keys_to_change, matching_replica,
+    availability_groups, group_name, group_role_name, manually_changed_replica_keys, matching_replica,
 };
 
 const SYNCHRONOUS: ModeChange = ModeChange::Availability(AvailabilityMode::SynchronousCommit);
@@ -29,14 +29,14 @@ fn replica_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, operation:
         ReplicaOperation::Synchronize(_) => {
             format!("Wait until the replica {replica} of {group} is synchronized")
         }
-        ReplicaOperation::SetKey { key, .. } => {
+        ReplicaOperation::SetEstateKey { key, .. } => {
             format!("Change {} of the replica {replica} of {group}", key.name())
         }
         ReplicaOperation::Add(_) => format!("Add the replica {replica} to {group}"),
         ReplicaOperation::Remove(_) => format!("Remove the replica {replica} from {group}"),
     };
     Task::new(title).with_write(
-        Setting::Replica(Box::new(ReplicaTask { availability_group: group, replica, operation })),
+        Setting::ReplicaTaskDone(Box::new(ReplicaTask { availability_group: group, replica, operation })),
         Value::DONE,
     )
 }
@@ -71,22 +71,24 @@ pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
     let (mut tasks, mut failovers) = (Vec::new(), 0);
     for step in rolling_upgrade(estate, world, &[]) {
         match step {
-            UpgradeStep::SetMode(replica, to) => tasks.push(set_mode_task(group_of(replica), replica, to)),
+            UpgradeStep::SetReplicaMode(replica, to) => {
+                tasks.push(set_mode_task(group_of(replica), replica, to));
+            }
             UpgradeStep::FailOver(replica) => {
                 let group = group_of(replica);
                 failovers += 1;
                 tasks.push(replica_task(group, replica, ReplicaOperation::Synchronize(failovers)));
                 tasks.push(failover_task(group, replica_node_name(group, replica)));
             }
-            UpgradeStep::MoveInstance(role, node) => {
+            UpgradeStep::MoveClusteredInstance(role, node) => {
                 let (role, node) = (&estate.groups[role].name, &estate.cluster.nodes[node].name);
                 tasks.push(
                     Task::new(format!("Move the role {role} to {node}"))
                         .with_write(Setting::Owner(role.clone()), Value::Text(node.clone())),
                 );
             }
-            UpgradeStep::Patch(node) => {
-                tasks.extend(node_patch_tasks(cluster, &estate.cluster.nodes[node].name))
+            UpgradeStep::PatchNode(node) => {
+                tasks.extend(node_patch_tasks(cluster, &estate.cluster.nodes[node].name));
             }
         }
     }
@@ -94,10 +96,10 @@ pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
 }
 
 /// Builds the tasks for all availability groups, as one sequence.
-pub(super) fn availability_group_tasks(differences: &Differences<'_>) -> Vec<Task> {
+pub(super) fn availability_group_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for old in availability_groups(differences.current) {
-        if differences.desired.resource(group_name(old)).is_ok() {
+    for old in availability_groups(differences.current_cluster) {
+        if differences.desired_cluster.resource(group_name(old)).is_ok() {
             tasks.extend(AvailabilityGroupChange::new(differences, old).build_tasks());
         } else {
             tasks.extend(
@@ -105,8 +107,8 @@ pub(super) fn availability_group_tasks(differences: &Differences<'_>) -> Vec<Tas
             );
         }
     }
-    for new in availability_groups(&differences.desired)
-        .filter(|new| differences.current.resource(group_name(*new)).is_err())
+    for new in availability_groups(&differences.desired_cluster)
+        .filter(|new| differences.current_cluster.resource(group_name(*new)).is_err())
     {
         tasks.extend(
             [new.primary()]
@@ -115,7 +117,7 @@ pub(super) fn availability_group_tasks(differences: &Differences<'_>) -> Vec<Tas
                 .map(|id| add_replica_task(differences, new, id)),
         );
     }
-    chain_tasks("replicas", tasks)
+    order_sequentially("replicas", tasks)
 }
 
 fn replica_settings(
@@ -130,22 +132,30 @@ fn replica_settings(
 }
 
 fn add_replica_task(
-    differences: &Differences<'_>,
+    differences: &ClusterDifferences<'_>,
     new: AvailabilityGroupView<'_>,
     replica: ReplicaId,
 ) -> Task {
-    replica_task(new, replica, ReplicaOperation::Add(replica_settings(&differences.desired, new, replica)))
-        .requires_milestone(NodesAdded, "")
-        .requires_milestone(ResourceCreated, group_name(new))
+    replica_task(
+        new,
+        replica,
+        ReplicaOperation::Add(replica_settings(&differences.desired_cluster, new, replica)),
+    )
+    .requires_milestone(NodesAdded, "")
+    .requires_milestone(ResourceCreated, group_name(new))
 }
 
 fn remove_replica_task(
-    differences: &Differences<'_>,
+    differences: &ClusterDifferences<'_>,
     old: AvailabilityGroupView<'_>,
     replica: ReplicaId,
 ) -> Task {
-    replica_task(old, replica, ReplicaOperation::Remove(replica_settings(differences.current, old, replica)))
-        .provides_milestone(NodesVacated, "")
+    replica_task(
+        old,
+        replica,
+        ReplicaOperation::Remove(replica_settings(differences.current_cluster, old, replica)),
+    )
+    .provides_milestone(NodesReadyToLeave, "")
 }
 
 /// The planned change of one replica, which may also be new or removed.
@@ -157,8 +167,8 @@ struct ReplicaChange<'a> {
     id: ReplicaId,
     is_new: bool,
     is_removed: bool,
-    from: ReplicaModes,
-    to: ReplicaModes,
+    old_modes: ReplicaModes,
+    new_modes: ReplicaModes,
     /// Whether the replica is the old or the new primary of a planned failover.
     is_in_failover: bool,
 }
@@ -166,13 +176,13 @@ struct ReplicaChange<'a> {
 impl ReplicaChange<'_> {
     /// Returns true if the replica is synchronous at any point of the plan.
     fn is_ever_synchronous(&self) -> bool {
-        self.from.is_synchronous() || self.to.is_synchronous() || self.is_in_failover
+        self.old_modes.is_synchronous() || self.new_modes.is_synchronous() || self.is_in_failover
     }
 }
 
 /// The planned changes of an availability group that exists in both estates.
 struct AvailabilityGroupChange<'a> {
-    differences: &'a Differences<'a>,
+    differences: &'a ClusterDifferences<'a>,
     current_group: AvailabilityGroupView<'a>,
     replicas: Vec<ReplicaChange<'a>>,
     /// The new owner node of the availability group's role; `None` if it does not change.
@@ -183,8 +193,8 @@ struct AvailabilityGroupChange<'a> {
 }
 
 impl<'a> AvailabilityGroupChange<'a> {
-    fn new(differences: &'a Differences<'a>, old: AvailabilityGroupView<'a>) -> Self {
-        let new = differences.desired.availability_group(group_name(old));
+    fn new(differences: &'a ClusterDifferences<'a>, old: AvailabilityGroupView<'a>) -> Self {
+        let new = differences.desired_cluster.availability_group(group_name(old));
         let unchanged = |group: AvailabilityGroupView<'a>, id: ReplicaId| {
             let modes = group.estate.replicas[id].modes;
             ReplicaChange {
@@ -192,16 +202,16 @@ impl<'a> AvailabilityGroupChange<'a> {
                 id,
                 is_new: false,
                 is_removed: false,
-                from: modes,
-                to: modes,
+                old_modes: modes,
+                new_modes: modes,
                 is_in_failover: false,
             }
         };
         let mut replicas: Vec<_> = old.group.replicas.iter().map(|id| unchanged(old, *id)).collect();
         if let Some(new) = new {
             for one in &mut replicas {
-                match matching_replica(old, one.id, &differences.desired) {
-                    Some(id) => one.to = new.estate.replicas[id].modes,
+                match matching_replica(old, one.id, &differences.desired_cluster) {
+                    Some(id) => one.new_modes = new.estate.replicas[id].modes,
                     None => one.is_removed = true,
                 }
             }
@@ -209,20 +219,22 @@ impl<'a> AvailabilityGroupChange<'a> {
                 .group
                 .replicas
                 .iter()
-                .filter(|id| matching_replica(new, **id, differences.current).is_none());
+                .filter(|id| matching_replica(new, **id, differences.current_cluster).is_none());
             replicas.extend(added.map(|id| ReplicaChange { is_new: true, ..unchanged(new, *id) }));
         }
         let owner =
             differences.desired_value(&Setting::Owner(group_role_name(old).to_owned())).map(Value::to_string);
         let is_primary = |one: &ReplicaChange<'_>| !one.is_new && one.id == old.primary();
         let is_desired_primary = |one: &ReplicaChange<'_>, node: &str| match new {
-            Some(new) => matching_replica(one.group, one.id, &differences.desired) == Some(new.primary()),
+            Some(new) => {
+                matching_replica(one.group, one.id, &differences.desired_cluster) == Some(new.primary())
+            }
             None => {
                 differences
-                    .current
+                    .current_cluster
                     .node(node)
                     .ok()
-                    .and_then(|node| old.estate.possible_replica_on(old.group, node))
+                    .and_then(|node| old.estate.replica_able_to_run_on(old.group, node))
                     == Some(one.id)
             }
         };
@@ -245,9 +257,9 @@ impl<'a> AvailabilityGroupChange<'a> {
     fn exceeds_replica_limits(&self) -> bool {
         let limits = ReplicaLimits::for_release(self.current_group.estate.sql_server);
         let count = |counts: fn(&&ReplicaChange<'_>) -> bool| self.replicas.iter().filter(counts).count();
-        self.replicas.len() > limits.replicas
-            || count(|one| one.is_ever_synchronous()) > limits.synchronous
-            || count(|one| one.to.is_automatic()) > limits.automatic
+        self.replicas.len() > limits.max_replicas
+            || count(|one| one.is_ever_synchronous()) > limits.max_synchronous_replicas
+            || count(|one| one.new_modes.is_automatic()) > limits.max_automatic_failover_replicas
     }
 
     /// Orders the group's tasks. Only a synchronous replica can be AUTOMATIC (`ag:AG-04`), so MANUAL is set
@@ -266,40 +278,40 @@ impl<'a> AvailabilityGroupChange<'a> {
         let demote_or_remove = |is_early: bool| -> Vec<Task> {
             let task = |one: &ReplicaChange<'_>| match one.is_removed {
                 true => Some(remove_replica_task(self.differences, one.group, one.id)),
-                false => (one.is_ever_synchronous() && !one.to.is_synchronous())
+                false => (one.is_ever_synchronous() && !one.new_modes.is_synchronous())
                     .then(|| set_mode_task(one.group, one.id, ASYNCHRONOUS)),
             };
             self.replicas.iter().filter(|replica| goes_first(replica) == is_early).filter_map(task).collect()
         };
         [
-            set(MANUAL, |one| one.from.is_automatic() && !one.to.is_automatic()),
+            set(MANUAL, |one| one.old_modes.is_automatic() && !one.new_modes.is_automatic()),
             demote_or_remove(true),
             self.replicas
                 .iter()
                 .filter(|replica| replica.is_new)
                 .map(|replica| add_replica_task(self.differences, replica.group, replica.id))
                 .collect(),
-            self.current_group.group.replicas.iter().flat_map(|id| self.replica_key_tasks(*id)).collect(),
-            set(SYNCHRONOUS, |one| one.is_ever_synchronous() && !one.from.is_synchronous()),
+            self.current_group.group.replicas.iter().flat_map(|id| self.replica_setting_tasks(*id)).collect(),
+            set(SYNCHRONOUS, |one| one.is_ever_synchronous() && !one.old_modes.is_synchronous()),
             self.failover_tasks(),
             demote_or_remove(false),
-            set(AUTOMATIC, |one| !one.from.is_automatic() && one.to.is_automatic()),
+            set(AUTOMATIC, |one| !one.old_modes.is_automatic() && one.new_modes.is_automatic()),
         ]
         .concat()
     }
 
-    fn replica_key_tasks(&self, replica: ReplicaId) -> Vec<Task> {
-        let (old, desired) = (self.current_group, &self.differences.desired);
+    fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<Task> {
+        let (old, desired) = (self.current_group, &self.differences.desired_cluster);
         let Some(id) = matching_replica(old, replica, desired) else { return Vec::new() };
         let (from, to) = (
-            replica_settings(self.differences.current, old, replica),
+            replica_settings(self.differences.current_cluster, old, replica),
             replica_settings(desired, old, replica),
         );
-        keys_to_change(&old.estate.replicas[replica], &desired.estate().replicas[id])
+        manually_changed_replica_keys(&old.estate.replicas[replica], &desired.estate().replicas[id])
             .into_iter()
             // If the replica states no account, it uses that of its service, which has its own task.
             .filter(|key| *key != Key::ReplicaAccount || !to[*key].is_null())
-            .map(|key| ReplicaOperation::SetKey { key, from: from[key].clone(), to: to[key].clone() })
+            .map(|key| ReplicaOperation::SetEstateKey { key, from: from[key].clone(), to: to[key].clone() })
             .map(|operation| replica_task(old, replica, operation))
             .collect()
     }
@@ -320,9 +332,9 @@ impl<'a> AvailabilityGroupChange<'a> {
             .map(|one| replica_task(one.group, one.id, ReplicaOperation::Synchronize(1)))
             .into_iter()
             .chain([failover_task(self.current_group, node)
-                .provides_milestone(RolePlaced, role)
-                .provides_milestone(NodesVacated, "")])
-            .map(|task| task.requires_for_each(RolePlaced, &instances))
+                .provides_milestone(RoleOnFinalNode, role)
+                .provides_milestone(NodesReadyToLeave, "")])
+            .map(|task| task.requires_milestone_for_each(RoleOnFinalNode, &instances))
             .collect()
     }
 }

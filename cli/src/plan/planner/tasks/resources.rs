@@ -9,10 +9,10 @@ use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
 use super::disks::{DiskChanges, volumes_setting};
-use super::regrouping::visited_nodes;
-use super::{Task, is_simple_setting, machines, setting_task};
-use crate::plan::planner::differences::Differences;
-use crate::plan::planner::step::ObjectLifecycle;
+use super::regrouping::owner_nodes_during_plan;
+use super::{Task, is_store_only_setting, machines, setting_task};
+use crate::plan::planner::differences::ClusterDifferences;
+use crate::plan::planner::step::EffectOnObject;
 use crate::plan::planner::{addresses, services};
 
 pub(super) fn contains_name(names: &[String], name: &str) -> bool {
@@ -42,27 +42,31 @@ pub(super) fn transitive_dependencies<'a>(
 
 /// Returns true if an instance loses all network names, or all addresses, that it listens on. It binds new
 /// ones only at startup.
-fn loses_endpoints(differences: &Differences<'_>, instance: &str) -> bool {
+fn loses_all_names_or_addresses(differences: &ClusterDifferences<'_>, instance: &str) -> bool {
     let kinds: [fn(&Resource) -> bool; 2] = [
         |one| matches!(one.kind, ResourceKind::NetworkName { .. }),
         |one| matches!(one.kind, ResourceKind::IpAddress { .. }),
     ];
     let later: Vec<String> =
-        transitive_dependencies(&differences.desired, instance).map(|one| one.name.clone()).collect();
+        transitive_dependencies(&differences.desired_cluster, instance).map(|one| one.name.clone()).collect();
     kinds.iter().any(|is_of_kind| {
-        let used = transitive_dependencies(differences.current, instance)
-            .filter(|one| is_of_kind(one) && is_online(differences.current, &one.name));
+        let used = transitive_dependencies(differences.current_cluster, instance)
+            .filter(|one| is_of_kind(one) && is_online(differences.current_cluster, &one.name));
         used.map(|one| contains_name(&later, &one.name)).max() == Some(false)
     })
 }
 
-/// Returns the instances that must restart to bind new network names or addresses.
-fn instances_to_rebind(differences: &Differences<'_>) -> Vec<String> {
-    let instances =
-        differences.current.estate().resources.iter().filter(|resource| services::is_sql_instance(resource));
+/// Returns the SQL Server instances that must restart to listen on new network names or addresses.
+fn instances_needing_restart(differences: &ClusterDifferences<'_>) -> Vec<String> {
+    let instances = differences
+        .current_cluster
+        .estate()
+        .resources
+        .iter()
+        .filter(|resource| services::is_sql_instance(resource));
     instances
         .map(|instance| instance.name.clone())
-        .filter(|name| loses_endpoints(differences, name))
+        .filter(|name| loses_all_names_or_addresses(differences, name))
         .collect()
 }
 
@@ -85,7 +89,7 @@ pub(super) fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witn
 
 /// Returns the resources that exist only in `cluster`, except the witnesses that `Set-ClusterQuorum` creates
 /// and removes.
-fn resources_only_in(differences: &Differences<'_>, cluster: &LiveCluster) -> Vec<String> {
+fn resources_only_in(differences: &ClusterDifferences<'_>, cluster: &LiveCluster) -> Vec<String> {
     let names = differences
         .pending_changes
         .iter()
@@ -101,32 +105,38 @@ fn resources_only_in(differences: &Differences<'_>, cluster: &LiveCluster) -> Ve
 }
 
 fn needs_restart(setting: &Setting) -> bool {
-    matches!(setting, Setting::Property(..) | Setting::Other { .. }) && setting.effect().needs_restart()
+    matches!(setting, Setting::Property(..) | Setting::Other { .. })
+        && setting.when_effective().needs_restart()
 }
 
 /// Returns true if a resource loses an OR dependency that is online. Windows refuses that while the resource
 /// runs (`wsfc:W-DEP-10`).
-fn loses_or_dependency(differences: &Differences<'_>, name: &str, to: &Value) -> bool {
-    differences.current.description().dependencies(name).iter().filter(|any| any.len() > 1).flatten().any(
-        |one| {
-            is_online(differences.current, one)
+fn loses_online_or_dependency(differences: &ClusterDifferences<'_>, name: &str, to: &Value) -> bool {
+    differences
+        .current_cluster
+        .description()
+        .dependencies(name)
+        .iter()
+        .filter(|any| any.len() > 1)
+        .flatten()
+        .any(|one| {
+            is_online(differences.current_cluster, one)
                 && !(contains_name(&to.names(), one) && differences.exists_in_both(Kind::Resource, one))
-                && !may_stop_first(differences, name, one)
-        },
-    )
+                && !can_stop_before_dependent(differences, name, one)
+        })
 }
 
 /// Returns true if `provider` goes offline permanently while another OR dependency keeps `dependent` online.
-fn may_stop_first(differences: &Differences<'_>, dependent: &str, provider: &str) -> bool {
+fn can_stop_before_dependent(differences: &ClusterDifferences<'_>, dependent: &str, provider: &str) -> bool {
     let stays_online = |other: &String| {
         differences.exists_in_both(Kind::Resource, other)
-            && is_online(differences.current, other)
-            && is_online(&differences.desired, other)
-            && contains_name(&direct_dependencies(&differences.desired, dependent), other)
+            && is_online(differences.current_cluster, other)
+            && is_online(&differences.desired_cluster, other)
+            && contains_name(&direct_dependencies(&differences.desired_cluster, dependent), other)
     };
-    !is_online(&differences.desired, provider)
+    !is_online(&differences.desired_cluster, provider)
         && differences
-            .current
+            .current_cluster
             .description()
             .dependencies(dependent)
             .iter()
@@ -134,64 +144,66 @@ fn may_stop_first(differences: &Differences<'_>, dependent: &str, provider: &str
 }
 
 /// Returns the online resources that must stop, temporarily or permanently, including their dependents.
-pub(super) fn resources_to_stop(differences: &Differences<'_>, disks: &DiskChanges) -> Vec<String> {
-    let mut queue = resources_only_in(differences, differences.current);
+pub(super) fn resources_to_stop(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<String> {
+    let mut queue = resources_only_in(differences, differences.current_cluster);
     queue.extend(machines::resources_to_restart(differences));
     queue.extend(disks.resources_to_stop().cloned());
-    queue.extend(instances_to_rebind(differences));
+    queue.extend(instances_needing_restart(differences));
     for (setting, to) in &differences.pending_changes {
         match setting {
             Setting::State(name) if *to == Value::OFFLINE => queue.push(name.clone()),
             Setting::Property(name, _) | Setting::Other { name, .. } if needs_restart(setting) => {
                 queue.push(name.clone());
             }
-            Setting::Dependencies(name) if loses_or_dependency(differences, name, to) => {
-                queue.push(name.clone())
+            Setting::Dependencies(name) if loses_online_or_dependency(differences, name, to) => {
+                queue.push(name.clone());
             }
             _ => {}
         }
     }
     let mut stopped = Vec::new();
     while let Some(name) = queue.pop() {
-        if !is_online(differences.current, &name) || contains_name(&stopped, &name) {
+        if !is_online(differences.current_cluster, &name) || contains_name(&stopped, &name) {
             continue;
         }
         stopped.push(name.clone());
         let has_no_other = |any: &Vec<String>| {
             contains_name(any, &name)
-                && any.iter().all(|one| contains_name(&stopped, one) || !is_online(differences.current, one))
+                && any
+                    .iter()
+                    .all(|one| contains_name(&stopped, one) || !is_online(differences.current_cluster, one))
         };
-        queue.extend(direct_dependents(differences.current, &name).into_iter().filter(|one| {
-            (contains_name(&direct_dependencies(&differences.desired, one), &name)
-                || may_stop_first(differences, one, &name))
-                && differences.current.description().dependencies(one).iter().any(has_no_other)
+        queue.extend(direct_dependents(differences.current_cluster, &name).into_iter().filter(|one| {
+            (contains_name(&direct_dependencies(&differences.desired_cluster, one), &name)
+                || can_stop_before_dependent(differences, one, &name))
+                && differences.current_cluster.description().dependencies(one).iter().any(has_no_other)
         }));
     }
     stopped
 }
 
-pub(super) fn stop_tasks(differences: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn stop_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<Task> {
     stopped
         .iter()
         .map(|name| {
-            let (stopping, running): (Vec<_>, Vec<_>) = direct_dependents(differences.current, name)
+            let (stopping, running): (Vec<_>, Vec<_>) = direct_dependents(differences.current_cluster, name)
                 .into_iter()
                 .partition(|one| contains_name(stopped, one));
             let detaching: Vec<_> = running
                 .into_iter()
                 .filter(|one| {
-                    !contains_name(&direct_dependencies(&differences.desired, one), name)
-                        && !may_stop_first(differences, one, name)
+                    !contains_name(&direct_dependencies(&differences.desired_cluster, one), name)
+                        && !can_stop_before_dependent(differences, one, name)
                 })
                 .collect();
             let task = Task::new(format!("Take {name} offline"))
                 .with_write(Setting::State(name.clone()), Value::OFFLINE)
-                .requires_for_each(ResourceStopped, &stopping)
-                .requires_milestone(ReadyToStop, name)
+                .requires_milestone_for_each(ResourceStopped, &stopping)
+                .requires_milestone(ResourceReadyToStop, name)
                 .requires_milestone(FilesMoved, name)
-                .requires_for_each(DependenciesRemoved, &detaching)
+                .requires_milestone_for_each(DependenciesRemoved, &detaching)
                 .provides_milestone(ResourceStopped, name);
-            if witness_kind(differences.current, name).is_some() {
+            if witness_kind(differences.current_cluster, name).is_some() {
                 task.requires_milestone(WitnessSet, "")
             } else {
                 task
@@ -200,19 +212,21 @@ pub(super) fn stop_tasks(differences: &Differences<'_>, stopped: &[String]) -> V
         .collect()
 }
 
-pub(super) fn start_tasks(differences: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn start_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<Task> {
     let mut tasks = Vec::new();
     for name in differences
-        .desired
+        .desired_cluster
         .description()
         .names(Kind::Resource)
         .iter()
-        .filter(|name| is_online(&differences.desired, name))
+        .filter(|name| is_online(&differences.desired_cluster, name))
     {
         let state = Setting::State(name.clone());
         if !contains_name(stopped, name) && differences.desired_value(&state).is_none()
-            || matches!(witness_kind(&differences.desired, name), Some(Witness::Share(_) | Witness::Cloud))
-                && !contains_name(stopped, name)
+            || matches!(
+                witness_kind(&differences.desired_cluster, name),
+                Some(Witness::Share(_) | Witness::Cloud)
+            ) && !contains_name(stopped, name)
         {
             continue;
         }
@@ -221,11 +235,14 @@ pub(super) fn start_tasks(differences: &Differences<'_>, stopped: &[String]) -> 
             .requires_milestone(ResourceCreated, name)
             .requires_milestone(ResourceStopped, name)
             .requires_milestone(ResourceConfigured, name)
-            .requires_for_each(ResourceStarted, &direct_dependencies(&differences.desired, name))
+            .requires_milestone_for_each(
+                ResourceStarted,
+                &direct_dependencies(&differences.desired_cluster, name),
+            )
             .provides_milestone(ResourceStarted, name);
         // A stopped resource starts only after its role has moved, to avoid a second outage.
         tasks.push(if contains_name(stopped, name) {
-            task.requires_milestone(RolePlaced, differences.desired.description().role_of(name))
+            task.requires_milestone(RoleOnFinalNode, differences.desired_cluster.description().role_of(name))
         } else {
             task
         });
@@ -235,23 +252,23 @@ pub(super) fn start_tasks(differences: &Differences<'_>, stopped: &[String]) -> 
 
 /// Builds the tasks that create resources. Policies are set in the same step, because by default a failing
 /// resource fails over its whole role.
-pub(super) fn creation_tasks(differences: &Differences<'_>, disks: &DiskChanges) -> Vec<Task> {
-    resources_only_in(differences, &differences.desired)
+pub(super) fn creation_tasks(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<Task> {
+    resources_only_in(differences, &differences.desired_cluster)
         .iter()
         .map(|name| {
-            let role = if witness_kind(&differences.desired, name).is_some() {
+            let role = if witness_kind(&differences.desired_cluster, name).is_some() {
                 AVAILABLE_STORAGE
             } else {
-                differences.desired.description().role_of(name)
+                differences.desired_cluster.description().role_of(name)
             };
             let resource = Value::Resource {
-                kind: differences.desired.description().type_of(name).to_owned(),
+                kind: differences.desired_cluster.description().type_of(name).to_owned(),
                 role: role.to_owned(),
             };
-            let providers = direct_dependencies(&differences.desired, name);
+            let providers = direct_dependencies(&differences.desired_cluster, name);
             let limited_later = !possible_owner_tasks(differences, name).is_empty();
             let is_set_at_once = |setting: &Setting| {
-                is_simple_setting(setting)
+                is_store_only_setting(setting)
                     && !(limited_later && matches!(setting, Setting::PossibleOwners(_)))
             };
             Task::new(format!("Create the resource {name} in the role {role}, offline"))
@@ -262,33 +279,38 @@ pub(super) fn creation_tasks(differences: &Differences<'_>, disks: &DiskChanges)
                 ))
                 .with_writes(
                     differences.changes_of_object(Kind::Resource, name, &is_set_at_once),
-                    ObjectLifecycle::Created,
+                    EffectOnObject::Created,
                 )
                 .requires_milestone(RoleCreated, role)
                 .requires_milestone(ResourceRemoved, name)
                 .requires_milestone(ServicesInstalled, "")
                 .requires_milestone(NodesAdded, "")
-                .requires_for_each(ResourceCreated, &providers)
-                .requires_for_each(ResourceInFinalRole, &providers)
+                .requires_milestone_for_each(ResourceCreated, &providers)
+                .requires_milestone_for_each(ResourceInFinalRole, &providers)
                 .provides_milestone(ResourceCreated, name)
         })
         .collect()
 }
 
-pub(super) fn removal_tasks(differences: &Differences<'_>) -> Vec<Task> {
-    resources_only_in(differences, differences.current)
+pub(super) fn removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+    resources_only_in(differences, differences.current_cluster)
         .iter()
         .map(|name| {
-            let (old, providers) =
-                (differences.current.description(), direct_dependencies(differences.current, name));
+            let (old, providers) = (
+                differences.current_cluster.description(),
+                direct_dependencies(differences.current_cluster, name),
+            );
             let is_in_the_way = providers.iter().any(|provider| {
                 differences.exists_in_both(Kind::Resource, provider)
-                    && !same_name(old.role_of(provider), differences.desired.description().role_of(provider))
+                    && !same_name(
+                        old.role_of(provider),
+                        differences.desired_cluster.description().role_of(provider),
+                    )
             });
             let task = Task::new(format!("Remove the resource {name}"))
                 .with_writes(
                     differences.settings_lost_on_removal(Kind::Resource, name),
-                    ObjectLifecycle::Removed,
+                    EffectOnObject::Removed,
                 )
                 .with_write(Setting::Resource(name.clone()), Value::None)
                 .requires_milestone(ResourceStopped, name)
@@ -296,11 +318,11 @@ pub(super) fn removal_tasks(differences: &Differences<'_>) -> Vec<Task> {
                 .requires_milestone(CheckpointRemoved, name)
                 .requires_milestone(FilesMoved, name)
                 .provides_milestone(ResourceRemoved, name)
-                .provides_for_each(ResourceUnreferenced, &providers)
+                .provides_milestone_for_each(ResourceUnreferenced, &providers)
                 .provides_milestone(RoleEmptied, old.role_of(name))
-                .provides_milestone(NodesVacated, "");
+                .provides_milestone(NodesReadyToLeave, "");
             if is_in_the_way {
-                task.provides_milestone(CrossRoleLinksRemoved, old.role_of(name))
+                task.provides_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
             } else {
                 task
             }
@@ -308,13 +330,13 @@ pub(super) fn removal_tasks(differences: &Differences<'_>) -> Vec<Task> {
         .collect()
 }
 
-pub(super) fn setting_tasks(differences: &Differences<'_>) -> Vec<Task> {
-    let mut tasks: Vec<Task> = resources_only_in(differences, &differences.desired)
+pub(super) fn setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+    let mut tasks: Vec<Task> = resources_only_in(differences, &differences.desired_cluster)
         .iter()
         .flat_map(|name| possible_owner_tasks(differences, name))
         .collect();
     for name in differences
-        .desired
+        .desired_cluster
         .description()
         .names(Kind::Resource)
         .iter()
@@ -324,7 +346,7 @@ pub(super) fn setting_tasks(differences: &Differences<'_>) -> Vec<Task> {
             setting_task(name, differences.changes_of_object(Kind::Resource, name, filter))
         };
         tasks.push(task(&|setting| matches!(setting, Setting::Property(..)) && !needs_restart(setting)));
-        tasks.extend(restart_setting_tasks(differences, name).into_iter().map(|task| {
+        tasks.extend(tasks_effective_on_restart(differences, name).into_iter().map(|task| {
             task.requires_milestone(ResourceStopped, name).provides_milestone(ResourceConfigured, name)
         }));
         tasks.extend(possible_owner_tasks(differences, name));
@@ -334,7 +356,7 @@ pub(super) fn setting_tasks(differences: &Differences<'_>) -> Vec<Task> {
 }
 
 /// Builds the tasks for the settings that take effect only at the resource's next start.
-fn restart_setting_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task> {
+fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Task> {
     let (mut properties, by_person): (Vec<_>, Vec<_>) = differences
         .changes_of_object(Kind::Resource, name, &needs_restart)
         .into_iter()
@@ -361,13 +383,14 @@ fn restart_setting_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task>
 /// If the subnet changes, moves address, network and mask from `properties` into one task. Windows accepts
 /// them only together.
 fn subnet_change_task(
-    differences: &Differences<'_>,
+    differences: &ClusterDifferences<'_>,
     name: &str,
     properties: &mut Vec<(Setting, Value)>,
 ) -> Option<Task> {
     let address = addresses::property_setting(name, Key::Address);
     let to = differences.desired_value(&address)?.clone();
-    let companions = addresses::subnet_changes(differences.current, &differences.desired, name);
+    let companions =
+        addresses::subnet_changes(differences.current_cluster, &differences.desired_cluster, name);
     if companions.is_empty() {
         return None;
     }
@@ -378,12 +401,12 @@ fn subnet_change_task(
         let setting = addresses::property_setting(name, key);
         let value =
             companions.iter().find(|(one, _)| *one == key).map(|(_, value)| Value::Text(value.clone()));
-        let is_stated = [differences.current, &differences.desired]
+        let is_stated = [differences.current_cluster, &differences.desired_cluster]
             .iter()
             .any(|cluster| cluster.read(&setting) != Value::None);
         is_stated.then(|| (setting, value.unwrap_or(Value::None)))
     });
-    let network = addresses::network_of_address(&differences.desired, name)
+    let network = addresses::network_of_address(&differences.desired_cluster, name)
         .map(|network| format!(" in {network}"))
         .unwrap_or_default();
     Some(
@@ -395,79 +418,83 @@ fn subnet_change_task(
 
 /// Returns an instance's service account setting on each node that lists the service. SQL Server
 /// Configuration Manager changes them all at once.
-fn service_account_settings(differences: &Differences<'_>, instance: &str) -> Vec<Setting> {
-    let Some(service) = services::sql_instance_name(differences.current, instance)
+fn service_account_settings(differences: &ClusterDifferences<'_>, instance: &str) -> Vec<Setting> {
+    let Some(service) = services::sql_instance_name(differences.current_cluster, instance)
         .map(|one| services::engine_service_name(&one))
     else {
         return Vec::new();
     };
     let nodes = differences
-        .current
+        .current_cluster
         .description()
         .names(Kind::Node)
         .into_iter()
         .filter(|node| differences.exists_in_both(Kind::Node, node));
     nodes
         .map(|node| Setting::ServiceAccount { node, service: service.clone() })
-        .filter(|account| differences.current.read(account) != Value::None)
+        .filter(|account| differences.current_cluster.read(account) != Value::None)
         .collect()
 }
 
 /// Builds the tasks that set a resource's possible owners. It must be allowed on every node that its role
 /// visits, so the list may first grow and then shrink.
-fn possible_owner_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task> {
-    let (setting, visited) = (Setting::PossibleOwners(name.to_owned()), visited_nodes(differences, name));
-    let (mut widened, wanted) =
-        (differences.current.read(&setting).names(), differences.desired_value(&setting).map(Value::names));
+fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Task> {
+    let (setting, visited) =
+        (Setting::PossibleOwners(name.to_owned()), owner_nodes_during_plan(differences, name));
+    let (mut widened, wanted) = (
+        differences.current_cluster.read(&setting).names(),
+        differences.desired_value(&setting).map(Value::names),
+    );
     let task = |nodes| {
         setting_task(name, vec![(setting.clone(), Value::Set(nodes))])
             .requires_milestone(NodesAdded, "")
-            .provides_milestone(NodesVacated, "")
+            .provides_milestone(NodesReadyToLeave, "")
     };
     if let Some(wanted) =
         wanted.clone().filter(|wanted| visited.iter().all(|node| contains_name(wanted, node)))
     {
         return differences
             .exists_in_both(Kind::Resource, name)
-            .then(|| task(wanted).provides_milestone(OwnersWidened, ""))
+            .then(|| task(wanted).provides_milestone(PossibleOwnersExtended, ""))
             .into_iter()
             .collect();
     }
     let is_limited = differences.exists_in_both(Kind::Resource, name)
-        && differences.current.description().has_explicit_value(name, Key::PossibleOwners);
+        && differences.current_cluster.description().has_explicit_value(name, Key::PossibleOwners);
     let lacking: Vec<String> =
         visited.into_iter().filter(|node| is_limited && !contains_name(&widened, node)).collect();
     let last = wanted.or((!lacking.is_empty()).then(|| widened.clone()));
     let last = last.map(|nodes| {
         task(nodes)
             .requires_milestone(ResourceCreated, name)
-            .requires_milestone(OwnersWidened, "")
+            .requires_milestone(PossibleOwnersExtended, "")
             .requires_milestone(ResourceInFinalRole, name)
-            .requires_milestone(RolePlaced, differences.desired.description().role_of(name))
+            .requires_milestone(RoleOnFinalNode, differences.desired_cluster.description().role_of(name))
     });
     let first = (!lacking.is_empty()).then(|| {
         widened.extend(lacking);
-        task(widened).provides_milestone(OwnersWidened, "")
+        task(widened).provides_milestone(PossibleOwnersExtended, "")
     });
     first.into_iter().chain(last).collect()
 }
 
-fn dependency_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task> {
+fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Task> {
     let (old, new, setting) = (
-        differences.current.description(),
-        differences.desired.description(),
+        differences.current_cluster.description(),
+        differences.desired_cluster.description(),
         Setting::Dependencies(name.to_owned()),
     );
     let task = |parts| {
-        let mut instances = instances_to_rebind(differences);
+        let mut instances = instances_needing_restart(differences);
         instances.retain(|instance| {
-            transitive_dependencies(differences.current, instance).any(|one| same_name(&one.name, name))
+            transitive_dependencies(differences.current_cluster, instance)
+                .any(|one| same_name(&one.name, name))
         });
         setting_task(name, vec![(setting.clone(), Value::Dependencies(parts))])
-            .requires_for_each(ResourceStopped, &instances)
-            .provides_for_each(ResourceConfigured, &instances)
+            .requires_milestone_for_each(ResourceStopped, &instances)
+            .provides_milestone_for_each(ResourceConfigured, &instances)
             .requires_milestone(ResourceStopped, name)
-            .requires_milestone(ReadyToStop, name)
+            .requires_milestone(ResourceReadyToStop, name)
             .provides_milestone(ResourceConfigured, name)
     };
     // Normally one command replaces the expression. Old dependencies are removed first if a resource changes
@@ -479,13 +506,13 @@ fn dependency_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task> {
                 if old.has(Kind::Resource, name) && new.has(Kind::Resource, name)
         )
     });
-    let wanted = direct_dependencies(&differences.desired, name);
+    let wanted = direct_dependencies(&differences.desired_cluster, name);
     let must_be_removed = |provider: &String| {
         is_rearranged
             && !(differences.exists_in_both(Kind::Resource, provider) && contains_name(&wanted, provider))
     };
     let (removed, staying): (Vec<_>, Vec<_>) =
-        direct_dependencies(differences.current, name).into_iter().partition(must_be_removed);
+        direct_dependencies(differences.current_cluster, name).into_iter().partition(must_be_removed);
     let mut tasks = Vec::new();
     if !removed.is_empty() {
         let mut kept = old.dependencies(name);
@@ -494,27 +521,27 @@ fn dependency_tasks(differences: &Differences<'_>, name: &str) -> Vec<Task> {
         tasks.push(
             task(kept)
                 .provides_milestone(DependenciesRemoved, name)
-                .provides_milestone(CrossRoleLinksRemoved, old.role_of(name))
-                .provides_for_each(ResourceUnreferenced, &removed),
+                .provides_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
+                .provides_milestone_for_each(ResourceUnreferenced, &removed),
         );
     }
     if !removed.is_empty() || differences.desired_value(&setting).is_some() {
         let last = task(new.dependencies(name))
-            .requires_milestone(CrossRoleLinksRemoved, old.role_of(name))
+            .requires_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
             .requires_milestone(ResourceInFinalRole, name)
-            .requires_for_each(ResourceCreated, &wanted)
-            .requires_for_each(ResourceInFinalRole, &wanted);
+            .requires_milestone_for_each(ResourceCreated, &wanted)
+            .requires_milestone_for_each(ResourceInFinalRole, &wanted);
         tasks.push(if is_rearranged {
             last
         } else {
             last.provides_milestone(DependenciesRemoved, name)
-                .provides_for_each(ResourceUnreferenced, &staying)
+                .provides_milestone_for_each(ResourceUnreferenced, &staying)
         });
     }
     tasks
 }
 
-pub(super) fn checkpoint_tasks(differences: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn checkpoint_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<Task> {
     let setting =
         |name: &str, key: &str| Setting::Checkpoint { resource: name.to_owned(), key: key.to_owned() };
     let add = |name: &str, key: &str| {
@@ -525,17 +552,17 @@ pub(super) fn checkpoint_tasks(differences: &Differences<'_>, stopped: &[String]
             .provides_milestone(ResourceConfigured, name)
     };
     let mut tasks = Vec::new();
-    for (name, key, _) in differences.current.description().checkpoints() {
+    for (name, key, _) in differences.current_cluster.description().checkpoints() {
         let is_removed = differences.desired_value(&setting(name, key)) == Some(&Value::None)
-            || contains_name(&resources_only_in(differences, differences.current), name);
+            || contains_name(&resources_only_in(differences, differences.current_cluster), name);
         // A checkpoint does not track edits while its resource is offline, so it must be removed and added
         // again.
-        let is_renewed = (contains_name(stopped, name) || !is_online(differences.current, name))
+        let is_renewed = (contains_name(stopped, name) || !is_online(differences.current_cluster, name))
             && differences.pending_changes.iter().any(|(one, _)| {
                 matches!(
                     one,
                     Setting::RegistryValue { key: edited, node, .. }
-                        if is_at_or_below(edited, key) && machines::node_owns_resource(differences.current, node, name)
+                        if is_at_or_below(edited, key) && machines::node_owns_resource(differences.current_cluster, node, name)
                 )
             });
         if is_removed || is_renewed {

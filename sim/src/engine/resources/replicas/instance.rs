@@ -1,5 +1,5 @@
-//! The resource of an availability group watches an instance that the cluster neither starts nor ends
-//! (`ag:AG-20` to `AG-25`, `AG-31`).
+//! The resource of an availability group monitors the health of a SQL Server instance that the cluster
+//! neither starts nor ends (`ag:AG-20` to `AG-25`, `AG-31`).
 
 use super::availability_group_view;
 use crate::engine::context::StepContext;
@@ -27,7 +27,7 @@ pub(crate) fn check_online_call(
         };
     };
     let view = availability_group_view(cx, group);
-    let result = view.check_online_on(node);
+    let result = view.check_may_come_online(node);
     let is_unstated = |replica: ReplicaId| {
         let decides =
             result == Err(Reason::SystemLacksPermissions) || result.is_ok() && replica != view.primary();
@@ -57,11 +57,11 @@ pub(super) fn monitor_primary_instance(cx: &mut StepContext<'_>, group: &Availab
     if (state == ResourceState::Online || state.is_pending())
         && cx.world.is_alive(availability_group_view(cx, group).owner_node())
     {
-        mirror_instance_state(cx, group);
+        copy_instance_health_to_resource(cx, group);
     }
 }
 
-fn mirror_instance_state(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+fn copy_instance_health_to_resource(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let (resource, view) = (group.resource, availability_group_view(cx, group));
     let replica =
         view.replica_on_node(view.owner_node()).filter(|replica| view.is_instance_running(*replica));
@@ -111,7 +111,7 @@ fn interrupt_catalog_packages(cx: &mut StepContext<'_>, group: &AvailabilityGrou
 
 /// Clears the record of crashed SQL Server instances whose machine or service has been restarted, for
 /// availability groups without listed replicas.
-pub(super) fn clear_restarted_instances(cx: &mut StepContext<'_>) {
+pub(super) fn forget_crashes_of_restarted_instances(cx: &mut StepContext<'_>) {
     let (estate, mut stopped) = (cx.estate, std::mem::take(&mut cx.world.replication.stopped_instances));
     let stays_down = |node: &NodeId| {
         let mut services = estate.stand_alone_instances_on(*node).peekable();

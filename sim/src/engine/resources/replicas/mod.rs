@@ -1,6 +1,6 @@
 //! SQL Server's side of availability groups. It reacts to machines, services, networks and the cluster alike,
-//! so [`update_replicas`] compares it with the world after each step, and no other handler needs to know
-//! about replicas.
+//! so [`update_replicas`] compares the replicas with the rest of the simulation state after each step, and no
+//! other handler needs to know about replicas.
 
 pub(crate) mod instance;
 pub(crate) mod primary;
@@ -28,7 +28,7 @@ pub(crate) fn group_of_replica<'a>(cx: &StepContext<'a>, replica: ReplicaId) -> 
 
 /// Updates the replicas of all availability groups with the changes of the current simulation step.
 pub(crate) fn update_replicas(cx: &mut StepContext<'_>) {
-    instance::clear_restarted_instances(cx);
+    instance::forget_crashes_of_restarted_instances(cx);
     for group in &cx.estate.availability_groups {
         primary::promote_if_online(cx, group);
         instance::monitor_primary_instance(cx, group);

@@ -8,12 +8,12 @@ use crate::model::availability_group::{AvailabilityGroup, FailoverKind};
 use crate::model::ids::ReplicaId;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
-use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld, Session};
+use crate::world::replicas::{AvailabilityGroupWorld, ReplicaSessionState, ReplicaWorld};
 
 /// Handles a newly formed cluster. After a forced start, every availability group waits for a forced
 /// failover.
 pub(crate) fn on_cluster_formed(cx: &mut StepContext<'_>, by_force: bool) {
-    for state in cx.world.replication.groups.values_mut() {
+    for state in cx.world.replication.availability_groups.values_mut() {
         state.needs_forced_failover = by_force;
     }
 }
@@ -47,23 +47,23 @@ fn promote_to_primary(
         keeps_stated_possible_owners: false,
         keeps_stated_preferred_owners: false,
         needs_forced_failover: false,
-        request: None,
+        failover_request: None,
         primary_was_available: true,
         returns_to_primary: false,
     };
     let old = cx.world.replica_mut(from);
-    (old.has_diverged, old.is_withdrawn) = (can_lose_data, was_lost);
+    (old.has_diverged, old.is_excluded_from_owners) = (can_lose_data, was_lost);
     sessions::cancel_session_timers(cx, to);
     let new = cx.world.replica_mut(to);
     *new = ReplicaWorld {
-        session: Session::Connected,
+        session: ReplicaSessionState::Connected,
         is_failover_ready: false,
         is_suspended: false,
-        stays_behind: false,
-        state_is_unknown: false,
+        never_synchronizes: false,
+        sync_state_is_unknown: false,
         has_diverged: false,
-        is_withdrawn: false,
-        was_stopped: false,
+        is_excluded_from_owners: false,
+        stopped_since_last_session: false,
         ..*new
     };
     for replica in availability_group_view(cx, group).secondaries().collect::<Vec<_>>() {
@@ -92,7 +92,7 @@ pub(crate) fn record_primary_change(
         FailoverKind::Forced if can_lose_data => Reason::ForcedFailover,
         FailoverKind::Forced => Reason::ForcedFailoverWithoutLoss,
     };
-    let state_is_unknown = cx.world.replica(to).state_is_unknown;
+    let state_is_unknown = cx.world.replica(to).sync_state_is_unknown;
     cx.record(
         Some(node),
         RecordKind::PrimaryChanged { from, to, kind, can_lose_data, state_is_unknown },

@@ -1,5 +1,5 @@
-//! Data movement from the primary to each secondary, and the readiness that follows from it (`ag:AG-05` to
-//! `AG-09`).
+//! Data movement from the primary to each secondary, and whether each secondary is therefore ready for a
+//! failover (`ag:AG-05` to `AG-09`).
 
 use super::{availability_group_view, group_of_replica};
 use crate::engine::context::StepContext;
@@ -10,7 +10,7 @@ use crate::model::ids::ReplicaId;
 use crate::model::time::Millis;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
-use crate::world::replicas::Session;
+use crate::world::replicas::ReplicaSessionState;
 
 /// Starts and ends the data movement sessions between a primary replica and its secondaries. Without an
 /// active primary nothing is committed, so failover readiness stays as it is (`ag:AG-06`).
@@ -20,10 +20,10 @@ pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGrou
     let is_active = availability_group_view(cx, group).has_active_primary() && !cx.world.nodes[owner].cut_off;
     for replica in group.replicas.iter().copied() {
         if !availability_group_view(cx, group).is_instance_running(replica) {
-            cx.world.replica_mut(replica).was_stopped = true;
+            cx.world.replica_mut(replica).stopped_since_last_session = true;
         }
         match (replica == primary, is_active) {
-            (true, true) => cx.world.replica_mut(replica).was_stopped = false,
+            (true, true) => cx.world.replica_mut(replica).stopped_since_last_session = false,
             (true, false) => {}
             (false, true) => {
                 update_session(cx, group, replica);
@@ -31,7 +31,7 @@ pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGrou
             }
             // No commit was confirmed without a replica that is still ready, so it has missed nothing.
             (false, false) if cx.world.replica(replica).is_failover_ready => connect_session(cx, replica),
-            (false, false) if cx.world.replica(replica).session == Session::Connected => {}
+            (false, false) if cx.world.replica(replica).session == ReplicaSessionState::Connected => {}
             (false, false) => disconnect_session(cx, replica),
         }
     }
@@ -50,21 +50,24 @@ fn update_session(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: 
     let state = *cx.world.replica(replica);
     match (state.session, availability_group_view(cx, group).reaches_primary(replica)) {
         _ if state.is_suspended => {}
-        (_, true) if state.was_stopped => begin_catch_up(cx, replica),
-        (Session::Disconnected, true) => begin_catch_up(cx, replica),
-        (Session::Silent, true) => connect_session(cx, replica),
-        (Session::Connected, false) => {
-            cx.world.replica_mut(replica).session = Session::Silent;
+        (_, true) if state.stopped_since_last_session => begin_catch_up(cx, replica),
+        (ReplicaSessionState::Disconnected, true) => begin_catch_up(cx, replica),
+        (ReplicaSessionState::Unresponsive, true) => connect_session(cx, replica),
+        (ReplicaSessionState::Connected, false) => {
+            cx.world.replica_mut(replica).session = ReplicaSessionState::Unresponsive;
             cx.schedule_after(cx.estate.replicas[replica].session_timeout, Event::SessionTimedOut(replica));
         }
-        (Session::CatchingUp, false) => disconnect_session(cx, replica),
-        (Session::Connected | Session::CatchingUp, true)
-        | (Session::Silent | Session::Disconnected, false) => {}
+        (ReplicaSessionState::CatchingUp, false) => disconnect_session(cx, replica),
+        (ReplicaSessionState::Connected | ReplicaSessionState::CatchingUp, true)
+        | (ReplicaSessionState::Unresponsive | ReplicaSessionState::Disconnected, false) => {}
     }
 }
 
 pub(super) fn cancel_session_timers(cx: &mut StepContext<'_>, replica: ReplicaId) {
-    if matches!(cx.world.replica(replica).session, Session::Silent | Session::CatchingUp) {
+    if matches!(
+        cx.world.replica(replica).session,
+        ReplicaSessionState::Unresponsive | ReplicaSessionState::CatchingUp
+    ) {
         cx.world.queue.cancel_all(
             |event| matches!(event, Event::SessionTimedOut(of) | Event::CaughtUp(of) if of == replica),
         );
@@ -73,14 +76,14 @@ pub(super) fn cancel_session_timers(cx: &mut StepContext<'_>, replica: ReplicaId
 
 fn connect_session(cx: &mut StepContext<'_>, replica: ReplicaId) {
     cancel_session_timers(cx, replica);
-    cx.world.replica_mut(replica).session = Session::Connected;
+    cx.world.replica_mut(replica).session = ReplicaSessionState::Connected;
 }
 
 /// Ends a secondary replica's session with the primary. The secondary catches up as soon as it reaches the
 /// primary again.
 pub(crate) fn disconnect_session(cx: &mut StepContext<'_>, replica: ReplicaId) {
     cancel_session_timers(cx, replica);
-    cx.world.replica_mut(replica).session = Session::Disconnected;
+    cx.world.replica_mut(replica).session = ReplicaSessionState::Disconnected;
 }
 
 fn begin_catch_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
@@ -94,9 +97,9 @@ fn begin_catch_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
     };
     connect_session(cx, replica);
     let state = cx.world.replica_mut(replica);
-    state.was_stopped = false;
+    state.stopped_since_last_session = false;
     if time > Millis::ZERO {
-        state.session = Session::CatchingUp;
+        state.session = ReplicaSessionState::CatchingUp;
         cx.schedule_after(time, Event::CaughtUp(replica));
     }
     let node = availability_group_view(cx, group).replica_node(replica);
@@ -111,7 +114,7 @@ fn begin_catch_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
 pub(super) fn suspend_data_movement(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: ReplicaId) {
     disconnect_session(cx, replica);
     let state = cx.world.replica_mut(replica);
-    (state.is_suspended, state.is_failover_ready, state.state_is_unknown) = (true, false, false);
+    (state.is_suspended, state.is_failover_ready, state.sync_state_is_unknown) = (true, false, false);
     let what = RecordKind::DataMovementSuspended { replica, suspended: true };
     cx.record(
         Some(availability_group_view(cx, group).replica_node(replica)),
@@ -121,7 +124,7 @@ pub(super) fn suspend_data_movement(cx: &mut StepContext<'_>, group: &Availabili
 }
 
 pub(crate) fn on_session_timed_out(cx: &mut StepContext<'_>, replica: ReplicaId) {
-    cx.world.replica_mut(replica).session = Session::Disconnected;
+    cx.world.replica_mut(replica).session = ReplicaSessionState::Disconnected;
     let (node, after) = (
         availability_group_view(cx, group_of_replica(cx, replica)).owner_node(),
         cx.estate.replicas[replica].session_timeout,
@@ -131,7 +134,7 @@ pub(crate) fn on_session_timed_out(cx: &mut StepContext<'_>, replica: ReplicaId)
 }
 
 pub(crate) fn on_caught_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
-    cx.world.replica_mut(replica).session = Session::Connected;
+    cx.world.replica_mut(replica).session = ReplicaSessionState::Connected;
 }
 
 /// Updates a secondary's failover readiness, if the primary can write to the cluster database.
@@ -139,16 +142,18 @@ fn update_failover_readiness(cx: &mut StepContext<'_>, group: &AvailabilityGroup
     let (view, state) = (availability_group_view(cx, group), *cx.world.replica(replica));
     let (is_ready, reason) = match state.session {
         _ if !view.is_synchronous(replica) => (false, Reason::CommitsAreAsynchronous),
-        Session::Silent => return,
-        Session::Connected => (!state.stays_behind, Reason::HasCaughtUp),
-        Session::CatchingUp | Session::Disconnected => (false, Reason::PrimaryGoesOnAlone),
+        ReplicaSessionState::Unresponsive => return,
+        ReplicaSessionState::Connected => (!state.never_synchronizes, Reason::HasCaughtUp),
+        ReplicaSessionState::CatchingUp | ReplicaSessionState::Disconnected => {
+            (false, Reason::PrimaryGoesOnAlone)
+        }
     };
     if is_ready == state.is_failover_ready || !view.can_write_to_cluster() {
         return;
     }
     let node = view.replica_node(replica);
     let state = cx.world.replica_mut(replica);
-    (state.is_failover_ready, state.state_is_unknown) = (is_ready, false);
-    state.is_withdrawn &= !is_ready;
+    (state.is_failover_ready, state.sync_state_is_unknown) = (is_ready, false);
+    state.is_excluded_from_owners &= !is_ready;
     cx.record(Some(node), RecordKind::ReadinessChanged { replica, ready: is_ready }, reason);
 }

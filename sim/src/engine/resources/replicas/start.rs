@@ -4,25 +4,26 @@ use crate::decisions::availability::AvailabilityGroupView;
 use crate::model::availability_group::{AvailabilityGroup, Replica, ReplicaInstance, SynchronizationState};
 use crate::model::estate::Estate;
 use crate::model::service::StartType;
-use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld, Session};
+use crate::world::replicas::{AvailabilityGroupWorld, ReplicaSessionState, ReplicaWorld};
 use crate::world::{Machine, RunningService, World};
 
 /// Initializes each availability group and replica. The states of the resources must be initialized already.
 pub(crate) fn initialize_replicas(estate: &Estate, world: &mut World) {
     for group in &estate.availability_groups {
-        world.replication.groups.set(group.resource, initial_group_state(estate, group));
-        let primary = &estate.replicas[group.primary];
+        world.replication.availability_groups.set(group.resource, initial_group_state(estate, group));
+        let primary = &estate.replicas[group.initial_primary];
         for replica in &group.replicas {
             mark_instance_running(estate, world, &estate.replicas[*replica]);
-            let state = initial_replica_state(&estate.replicas[*replica], primary, *replica == group.primary);
+            let state =
+                initial_replica_state(&estate.replicas[*replica], primary, *replica == group.initial_primary);
             world.replication.replicas.set(*replica, state);
         }
         let view = AvailabilityGroupView { estate, world, group };
         let is_disconnected = |replica: &_| view.has_active_primary() && !view.reaches_primary(*replica);
         for replica in view.secondaries().filter(is_disconnected).collect::<Vec<_>>() {
             let state = world.replica_mut(replica);
-            (state.session, state.is_failover_ready, state.state_is_unknown) =
-                (Session::Disconnected, false, false);
+            (state.session, state.is_failover_ready, state.sync_state_is_unknown) =
+                (ReplicaSessionState::Disconnected, false, false);
         }
         let view = AvailabilityGroupView { estate, world, group };
         let (is_available, is_blocked) = (view.is_primary_available(), view.blocks_commits());
@@ -34,11 +35,11 @@ pub(crate) fn initialize_replicas(estate: &Estate, world: &mut World) {
 fn initial_group_state(estate: &Estate, group: &AvailabilityGroup) -> AvailabilityGroupWorld {
     let role = &estate.groups[estate.resources[group.resource].group];
     AvailabilityGroupWorld {
-        primary: group.primary,
-        keeps_stated_possible_owners: group.stated_possible_owners.is_some(),
+        primary: group.initial_primary,
+        keeps_stated_possible_owners: group.initial_possible_owners.is_some(),
         keeps_stated_preferred_owners: !role.preferred_owners.is_empty(),
         needs_forced_failover: false,
-        request: None,
+        failover_request: None,
         primary_was_available: false,
         returns_to_primary: false,
     }
@@ -59,14 +60,18 @@ fn initial_replica_state(replica: &Replica, primary: &Replica, is_primary: bool)
     let is_suspended = !is_primary && state == SynchronizationState::NotSynchronizing;
     ReplicaWorld {
         modes: replica.modes,
-        session: if is_suspended { Session::Disconnected } else { Session::Connected },
+        session: if is_suspended {
+            ReplicaSessionState::Disconnected
+        } else {
+            ReplicaSessionState::Connected
+        },
         is_failover_ready: is_synchronous && state == SynchronizationState::Synchronized,
         is_suspended,
-        stays_behind: is_synchronous && state == SynchronizationState::Synchronizing,
-        state_is_unknown: is_synchronous && replica.state_is_unknown,
+        never_synchronizes: is_synchronous && state == SynchronizationState::Synchronizing,
+        sync_state_is_unknown: is_synchronous && replica.synchronization_state_is_unknown,
         has_diverged: false,
-        is_withdrawn: false,
-        was_stopped: false,
+        is_excluded_from_owners: false,
+        stopped_since_last_session: false,
         hung_as_primary: false,
     }
 }

@@ -29,7 +29,7 @@ pub(in crate::import::read) fn read_ldif(text: &str, export: &mut ParsedExport) 
     });
     for entry in lines.chunk_by(|_, (_, next)| strip_prefix_ignore_case(next, "dn:").is_none()) {
         if entry.iter().any(|(_, line)| strip_prefix_ignore_case(line, "changetype:").is_some()) {
-            export.push_skipped(entry[0].0, "a change to the directory, which may not have been made");
+            export.push_skipped_item(entry[0].0, "a change to the directory, which may not have been made");
         } else {
             read_entry(entry, export);
         }
@@ -53,7 +53,7 @@ fn read_entry(entry: &[(usize, String)], export: &mut ParsedExport) {
         (ExportRecord::new(ObjectKind::Account, entry[0].0), MULTI_VALUED_ATTRIBUTES.map(|_| Vec::new()));
     for (number, line) in entry {
         let Some((description, value)) = line.split_once(':') else {
-            export.push_skipped(*number, "a line that is no attribute");
+            export.push_skipped_item(*number, "a line that is no attribute");
             continue;
         };
         // Options such as `;binary` follow the name of the attribute.
@@ -84,6 +84,6 @@ fn decode_attribute_value(column: &str, written: &str) -> PropertyValue {
         bytes => bytes
             .ok()
             .and_then(|bytes| String::from_utf8(bytes).ok())
-            .map_or(PropertyValue::Lost, PropertyValue::Text),
+            .map_or(PropertyValue::Unreadable, PropertyValue::Text),
     }
 }

@@ -73,7 +73,7 @@ pub(super) fn set_name_from_command(typed: &str, records: &mut [ExportRecord]) {
             record.line,
         );
     }
-    classify_by_container(record);
+    infer_class_from_container(record);
     let name = identity.trim_end_matches('$');
     let host = name.split('.').next().unwrap_or(name);
     let is_computer =
@@ -119,14 +119,14 @@ fn parse_queried_account(typed: &str) -> Option<(String, &str)> {
 pub(super) fn normalize_accounts(export: &mut ParsedExport) {
     for record in export.records.iter_mut().filter(|record| record.infer_kind() == Some(ObjectKind::Account))
     {
-        classify_by_container(record);
-        drop_type_names(record);
+        infer_class_from_container(record);
+        discard_dotnet_type_names(record);
         normalize_encryption_types(record);
     }
     setspn::group_duplicates_by_account(&mut export.records);
 }
 
-fn classify_by_container(record: &mut ExportRecord) {
+fn infer_class_from_container(record: &mut ExportRecord) {
     let name = record.get_text("distinguishedname").unwrap_or_default();
     if record.get("objectclass").is_none()
         && distinguished_name::is_in_container(name, "Managed Service Accounts")
@@ -139,9 +139,9 @@ fn classify_by_container(record: &mut ExportRecord) {
     }
 }
 
-/// Marks a value as lost if PowerShell printed its .NET type instead, and drops it if another property shows
-/// the same attribute readably.
-fn drop_type_names(record: &mut ExportRecord) {
+/// Marks a value as unreadable if PowerShell printed its .NET type instead, and drops it if another property
+/// shows the same attribute readably.
+fn discard_dotnet_type_names(record: &mut ExportRecord) {
     let is_type_name = |text: &String| {
         (text.starts_with("System.") || text.starts_with("Microsoft.")) && !text.contains([' ', '/'])
     };
@@ -149,18 +149,18 @@ fn drop_type_names(record: &mut ExportRecord) {
         if property.normalized_name != "samaccountname"
             && property.value.to_list().is_some_and(|items| items.iter().any(is_type_name))
         {
-            property.value = PropertyValue::Lost;
+            property.value = PropertyValue::Unreadable;
         }
     }
     let readable: Vec<String> = record
         .properties
         .iter()
-        .filter(|field| field.value != PropertyValue::Lost)
+        .filter(|field| field.value != PropertyValue::Unreadable)
         .map(|field| field.normalized_name.clone())
         .collect();
-    record
-        .properties
-        .retain(|field| field.value != PropertyValue::Lost || !readable.contains(&field.normalized_name));
+    record.properties.retain(|field| {
+        field.value != PropertyValue::Unreadable || !readable.contains(&field.normalized_name)
+    });
 }
 
 /// Converts an account's Kerberos encryption types to a number: 0 if they are not set, or the bits for the

@@ -93,7 +93,8 @@ pub(super) fn group_duplicates_by_account(records: &mut [ExportRecord]) {
     }
 }
 
-/// Returns the lines after the first one, for as long as they satisfy `belongs`.
+/// Returns the lines below the first line of `setspn` output, for as long as they satisfy the predicate
+/// `belongs`.
 fn take_following_lines(lines: &[ConsoleLine<'_>], belongs: impl Fn(&str) -> bool) -> Vec<String> {
     lines[1..]
         .iter()

@@ -13,7 +13,7 @@ pub(in crate::import::read) fn read_sharphound(tree: &Tree, lines: &LineIndex, e
     let Some(Tree { node: Node::Array(entries), .. }) =
         kind.and_then(|kind| tree.get("data").or_else(|| tree.get(kind)))
     else {
-        return export.push_skipped(1, "objects other than users and computers");
+        return export.push_skipped_item(1, "objects other than users and computers");
     };
     for entry in entries {
         let mut record = ExportRecord {
