@@ -175,6 +175,11 @@ pub(crate) fn has_extension(name: &str, extensions: &[&str]) -> bool {
     extensions.iter().any(|wanted| extension.eq_ignore_ascii_case(wanted))
 }
 
+/// Returns true if the file's extension is that of an HTML page.
+pub(crate) fn is_html_file(path: &Path) -> bool {
+    has_extension(&name_of(path), &["html", "htm"])
+}
+
 /// Removes the temporary files that interrupted runs left next to these paths, and prints a note for each.
 pub(crate) fn remove_stale_temp_files<'a>(
     paths: impl Iterator<Item = &'a Path>,

@@ -8,8 +8,8 @@ use clap::ValueEnum;
 
 use super::report::prepare_html_file;
 use crate::analysis::lessons::{self, Answer, letter};
+use crate::disk::STANDARD_INPUT;
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{STANDARD_INPUT, name_of};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -58,8 +58,7 @@ enum LessonFormat {
 
 impl Args {
     fn effective_format(&self) -> LessonFormat {
-        let is_page =
-            self.output.as_ref().is_some_and(|path| inputs::has_extension(&name_of(path), &["html", "htm"]));
+        let is_page = self.output.as_deref().is_some_and(inputs::is_html_file);
         let has_lab = self
             .name
             .as_deref()

@@ -54,17 +54,25 @@ pub struct Args {
     /// Exit with 1 if the simulation has this kind of result (default: always 0)
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<FailCondition>,
-    /// Output format
-    #[arg(long, value_enum, default_value_t)]
-    format: WhatIfFormat,
+    /// Output format [default: text; for -o NAME.html, html]
+    #[arg(long, value_enum)]
+    format: Option<WhatIfFormat>,
+    #[arg(from_global)]
+    output: Option<PathBuf>,
     #[command(flatten)]
     view: VerbosityOptions,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+impl Args {
+    fn effective_format(&self) -> WhatIfFormat {
+        let is_page = self.output.as_deref().is_some_and(inputs::is_html_file);
+        self.format.unwrap_or(if is_page { WhatIfFormat::Html } else { WhatIfFormat::Text })
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum WhatIfFormat {
     /// Text for people.
-    #[default]
     Text,
     /// The full result as JSON, for programs.
     Json,
@@ -130,7 +138,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     )?;
     let progress = ProgressLine::start("simulating", io);
     let outcome = simulate_actions(&chain, &verbs, args.seed)?;
-    let is_needed = args.format != WhatIfFormat::Lines || !args.fail_on.is_empty();
+    let is_needed = args.effective_format() != WhatIfFormat::Lines || !args.fail_on.is_empty();
     let mut assessment = is_needed.then(|| assess_outcome(&mut chain, &outcome, args.seed, &report, false));
     if let Some(assessment) =
         assessment.as_mut().filter(|_| new_findings.iter().any(findings::is_blocking_finding))
@@ -142,7 +150,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let build_answer = |assessment| {
         answer::what_if::what_if_answer(&name, &chain, &outcome, assessment, &report, &new_findings)
     };
-    if let Some((format, assessment)) = args.format.answer_format().zip(assessment.as_ref()) {
+    if let Some((format, assessment)) = args.effective_format().answer_format().zip(assessment.as_ref()) {
         let answer = build_answer(assessment);
         let section = |name: &str, out: &mut dyn Write| {
             render::what_if::print_section((&chain, &requested, &outcome), &answer.risks, name, out)
@@ -157,7 +165,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     // A terminal writer flushes every line, and there may be thousands.
     let mut out = BufWriter::with_capacity(1 << 16, &mut *io.out);
-    match (args.format, args.diff) {
+    match (args.effective_format(), args.diff) {
         (WhatIfFormat::Lines, true) => {
             lines::write(&chain.scenario.estate, &lasting_changes(&chain, &outcome), &mut out)?;
         }

@@ -61,9 +61,11 @@ pub(crate) fn print_section(
 ) -> io::Result<()> {
     match name {
         "skipped" => reports.iter().try_for_each(|report| print_skipped_checks(report, out)),
-        _ => sorted_findings(reports)
-            .into_iter()
-            .try_for_each(|(_, finding, report)| print_diagnostic(finding, report, colour, out)),
+        _ => sorted_findings(reports).into_iter().try_for_each(|(_, finding, report)| {
+            let (grade, ids) = (finding.grade.name(), finding.sources.join(", "));
+            let note = format!("{grade}: {ids}; `callboard explain {}`", finding.code);
+            print_diagnostic(build_diagnostic(finding, report, note), colour, out)
+        }),
     }
 }
 
@@ -84,15 +86,18 @@ pub fn diagnostics(report: &Report, from: Severity, colour: bool, out: &mut dyn 
     let mut shown = sorted_findings(std::slice::from_ref(report))
         .into_iter()
         .filter(|(_, finding, _)| finding.severity >= from);
-    shown.try_for_each(|(_, finding, report)| print_diagnostic(finding, report, colour, out))
+    shown.try_for_each(|(_, finding, report)| {
+        let note = format!("for more, run `callboard explain {}`", finding.code);
+        print_diagnostic(build_diagnostic(finding, report, note), colour, out)
+    })
 }
 
-fn print_diagnostic(finding: &Finding, report: &Report, colour: bool, out: &mut dyn Write) -> io::Result<()> {
+fn print_diagnostic(diagnostic: Group<'_>, colour: bool, out: &mut dyn Write) -> io::Result<()> {
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() }.term_width(DIAGNOSTIC_WIDTH);
-    writeln!(out, "{}\n", escape_ci_log_commands(&renderer.render(&build_diagnostic(finding, report))))
+    writeln!(out, "{}\n", escape_ci_log_commands(&renderer.render(&[diagnostic])))
 }
 
-fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'a>> {
+fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, note: String) -> Group<'a> {
     let level = match finding.severity {
         Severity::Error => Level::ERROR,
         Severity::Warning => Level::WARNING,
@@ -110,13 +115,7 @@ fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'
     if let Some(help) = &finding.help {
         group = group.element(Level::HELP.message(printable(help)));
     }
-    let source_note = format!(
-        "{}: {}; `callboard explain {}`",
-        finding.grade.name(),
-        finding.sources.join(", "),
-        finding.code
-    );
-    vec![group.element(Level::NOTE.message(source_note))]
+    group.element(Level::NOTE.message(note))
 }
 
 /// Maximum distance in bytes between two locations that share a snippet.

@@ -38,4 +38,14 @@ pub enum ChainAssumption {
     AccountsInOneDomain,
     /// The estate has no DNS domain, so SPNs have short host names.
     ShortHostNamesInSpns,
+    /// This host alias is an A record in DNS. With a CNAME, the client would request another SPN
+    /// (`chains:C-11`).
+    AliasIsNoCname(String),
+    /// The accounts' domain name, such as `CONTOSO`, stands for a DNS domain that begins differently.
+    SameDomain {
+        /// The domain name in the accounts.
+        netbios_name: String,
+        /// The estate's DNS domain.
+        dns_name: String,
+    },
 }

@@ -81,5 +81,17 @@ fn domain_assumptions(route: &CallRoute) -> BTreeSet<ChainAssumption> {
         .collect();
     let one_domain = (domains.len() > 1).then_some(ChainAssumption::AccountsInOneDomain);
     let short_names = route.context.dns_domain.is_none().then_some(ChainAssumption::ShortHostNamesInSpns);
-    one_domain.into_iter().chain(short_names).collect()
+    // A NetBIOS name may differ from the DNS name, but more often the domain of an example was left in.
+    let same_domain = route.context.dns_domain.as_ref().and_then(|dns_name| {
+        let dns_lowercase = dns_name.to_lowercase();
+        let is_related = |name: &String| {
+            name.ends_with(&dns_lowercase) || dns_lowercase.split('.').any(|label| label == name)
+        };
+        let unrelated = domains.first().filter(|_| !domains.iter().any(is_related))?;
+        Some(ChainAssumption::SameDomain {
+            netbios_name: unrelated.to_uppercase(),
+            dns_name: dns_name.clone(),
+        })
+    });
+    [one_domain, short_names, same_domain].into_iter().flatten().collect()
 }

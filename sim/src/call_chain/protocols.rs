@@ -13,19 +13,24 @@ use crate::delegation::policy::NtlmPolicy;
 use crate::delegation::step::StepKind;
 use crate::delegation::ticket::{Ticket, TicketTarget};
 use crate::model::call::{Authentication, ProcessIdentity, short_host_name};
-use crate::model::service_type::AcceptedProtocols;
+use crate::model::service_type::{AcceptedProtocols, SpnHost};
 
 impl Connection<'_> {
+    /// Returns the host name of the call, if it is neither an IP address nor the target's own name.
+    fn called_alias(&self) -> Option<String> {
+        let is_own_name = |host: &str| {
+            [self.target.computer, &self.target.service.host, "localhost"]
+                .iter()
+                .any(|own| short_host_name(own).eq_ignore_ascii_case(short_host_name(host)))
+        };
+        self.call.target_host.clone().filter(|host| self.outcome.spn.is_some() && !is_own_name(host))
+    }
+
     /// Logs on to a service on the same computer. The session keeps a password or a forwarded TGT, but not
     /// the caller's service ticket (KB2005838).
     pub(super) fn log_on_locally(&mut self, logon: &Logon) -> Logon {
         let host = self.target.called_host(self.call);
-        let is_alias = self.call.target_host.is_some()
-            && self.outcome.spn.is_some()
-            && ![self.target.computer, &self.target.service.host, "localhost"]
-                .iter()
-                .any(|own| short_host_name(own).eq_ignore_ascii_case(short_host_name(&host)));
-        self.assumptions.extend(is_alias.then(|| ChainAssumption::LoopbackAllowed(host.clone())));
+        self.assumptions.extend(self.called_alias().map(ChainAssumption::LoopbackAllowed));
         let name = logon.principal.name.as_str();
         self.auth_exchanges.record_success(
             StepKind::BackLocal,
@@ -193,6 +198,9 @@ impl Connection<'_> {
         let spn = self.outcome.spn.clone().ok_or(NoKerberosReason::CalledByIpAddress)?;
         let key = self.target.decrypting_account().ok_or(NoKerberosReason::ServiceHasNoKey)?;
         self.outcome.rule_ids.extend(self.call.cname_target.as_ref().map(|_| "chains:C-11"));
+        if self.call.cname_target.is_none() && self.target.type_info().spn_host != SpnHost::AsTyped {
+            self.assumptions.extend(self.called_alias().map(ChainAssumption::AliasIsNoCname));
+        }
         if self.spn_problem(&spn).is_some() {
             self.assume_for_unlisted_account(&key, ChainAssumption::OnlyDefaultSpns);
             if let (ProcessIdentity::DomainAccount { name, .. }, true) =

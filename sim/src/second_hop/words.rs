@@ -38,7 +38,7 @@ pub fn describe_kdc_result(path: &CredentialPath) -> String {
 /// protocol step nor the ids of its sources.
 pub(crate) fn summarize_kdc_result(path: &CredentialPath) -> String {
     match path.played.failed().and_then(|step| step.refusal()) {
-        Some(refusal) => format!("delegation fails ({refusal})"),
+        Some(refusal) => format!("Kerberos would refuse it too ({refusal})"),
         None if path.kind == CredentialPathKind::OneMachine => format!("KDC: {KDC_NOT_NEEDED}"),
         None => format!("KDC: {}", describe_hop_result(&path.played)),
     }

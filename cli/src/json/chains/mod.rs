@@ -9,7 +9,9 @@ pub(crate) mod wording;
 
 use std::collections::BTreeMap;
 
-use callboard_sim::call_chain::{CallChainOutcome, CallRoute, ChainAnswer, ChainVerdict, HopOutcome};
+use callboard_sim::call_chain::{
+    CallChainOutcome, CallRoute, ChainAnswer, ChainAssumption, ChainVerdict, HopOutcome,
+};
 use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::placement::RolePlacement;
@@ -57,7 +59,7 @@ pub struct ChainV1 {
     /// Whether the search for fixes was skipped, because too many chains of calls are broken.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fixes_omitted: bool,
-    /// The default settings that callboard assumed, and that decide the chain's result.
+    /// The default settings that callboard assumed, and that decide the chain's result or its first fix.
     pub assumed: Vec<String>,
     /// The chain's result without the domain change of `--kdc-update` or `--ntlm`; missing without those
     /// options.
@@ -148,7 +150,16 @@ impl ChainV1 {
             changes: !before.same_verdict_and_protocols(outcome),
             arrival: before.verdict,
         });
+        // The recommended fix can rely on an SPN that the failing chain never got far enough to need.
+        let best_fix = answer.fixes.iter().flatten().next();
+        let spns_for_fix = best_fix.iter().flat_map(|fix| &fix.outcome.assumptions).filter(|assumption| {
+            matches!(assumption, ChainAssumption::AccountHasServiceSpns { .. })
+                && !outcome.assumptions.contains(assumption)
+        });
+        let wording = ChainDescriber { route, role_placement: placement, outcome };
+        let assumptions = outcome.assumptions.iter().chain(spns_for_fix);
         ChainV1 {
+            assumed: assumptions.map(|assumption| wording.describe_assumption(assumption)).collect(),
             after_failover: !answer.is_stated_placement,
             fixes: answer.fixes.iter().flatten().map(|fix| ChainFixV1::from_fix(answer, fix)).collect(),
             fixes_omitted: answer.fixes.is_none(),

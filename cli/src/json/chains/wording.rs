@@ -154,6 +154,14 @@ impl ChainDescriber<'_> {
             ChainAssumption::ShortHostNamesInSpns => {
                 "SPNs have short host names, because `directory.domain` is not set".to_owned()
             }
+            ChainAssumption::AliasIsNoCname(alias) => {
+                format!("{} is an A record in DNS (for a CNAME, set `cname-of`)", display_host(alias))
+            }
+            ChainAssumption::SameDomain { netbios_name, dns_name } => format!(
+                "the domain {} is {} (if not, correct `directory.domain`)",
+                display_host(netbios_name),
+                display_host(dns_name)
+            ),
         }
     }
 

@@ -2,8 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::callboard;
 use callboard_tests::chains::{ask, chains, estate};
+use callboard_tests::{Overlay, callboard, callboard_on};
 use serde_json::{Value, json};
 
 const SQL: &str = "MSSQLSvc/C2.contoso.example:1433";
@@ -47,6 +47,29 @@ fn the_spn_of_an_alias_goes_to_the_pool_account_whoever_has_it_now() {
         assert_eq!(edits, expected, "{accounts}");
     }
     assert!(chain(&portal(&json!({})))["assumed"].to_string().contains("without useAppPoolCredentials"));
+}
+
+#[test]
+fn the_assumptions_include_what_the_first_fix_relies_on() {
+    let assumed = |edits: &[(&str, &str)]| {
+        let example = callboard(&["explain", "shipped:iis-to-sql-server"]).out;
+        let estate = edits.iter().fold(example, |text, (from, to)| text.replace(from, to));
+        let files = Overlay([("my.toml".to_owned(), estate.into_bytes())].into());
+        let result: Value =
+            serde_json::from_str(&callboard_on(files, &["hop", "my.toml", "--format", "json"]).out).unwrap();
+        result["chains"][0]["assumed"].to_string()
+    };
+    let plain = assumed(&[]);
+    assert!(plain.contains("svc-sql has the SPNs of"), "{plain}");
+    assert!(!plain.contains("A record") && !plain.contains("directory.domain"), "{plain}");
+
+    let host = ("# host = ", "host = ");
+    assert!(assumed(&[host]).contains("shop.contoso.example is an A record"));
+    assert!(!assumed(&[host, ("shop.contoso", "web1.contoso")]).contains("A record"));
+    assert!(!assumed(&[("# host = ", "cname-of = 'WEB1'\nhost = ")]).contains("A record"));
+
+    assert!(assumed(&[("CONTOSO", "FABRIKAM")]).contains("the domain FABRIKAM is contoso.example"));
+    assert!(!assumed(&[("contoso.example", "corp.contoso.example")]).contains("directory.domain"));
 }
 
 #[test]

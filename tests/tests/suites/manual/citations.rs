@@ -5,7 +5,7 @@
 use callboard::disk::{files_below, name_of};
 use callboard::{citations, coverage, fidelity, messages};
 use callboard_tests::fresh::{assert_fresh, read};
-use callboard_tests::{callboard, workspace};
+use callboard_tests::{Overlay, callboard, callboard_on, workspace};
 use callboard_validator::finding::Grade;
 use callboard_validator::rules::RULES;
 
@@ -95,6 +95,15 @@ fn diagrams_lessons_and_message_titles_name_no_id() {
         let said = callboard(&command.split(' ').collect::<Vec<_>>());
         assert_eq!((said.code, ids_in(&said.out)), (0, vec![]), "{command}");
     }
+}
+
+#[test]
+fn the_errors_that_stop_a_command_name_no_id() {
+    let estate = b"windows-server = '2019'\nnode = [{ name = 'N1', node-weight = 'heavy' }]";
+    let files = Overlay([("bad.toml".to_owned(), estate.to_vec())].into());
+    let said = callboard_on(files, &["what-if", "bad.toml", "lose", "N1"]);
+    assert!(said.err.contains("`callboard explain SYN003`"), "{}", said.err);
+    assert_eq!(ids_in(&said.err), [""; 0]);
 }
 
 #[test]

@@ -219,3 +219,9 @@ wc -c < estate.toml
 callboard validate estate.toml --only CLU012 --suggest | grep '^delta'
 #> delta 81
 #> delta 81
+
+## A what-if that is saved under the name of a page is a page, unless a format is given
+callboard what-if shipped:k2d lose N2 -o answer.HTML; head -1 answer.HTML
+#> <!doctype html>
+callboard what-if shipped:k2d lose N2 -o answer.html --format brief; cut -d: -f1 answer.html | head -1
+#> yes-if

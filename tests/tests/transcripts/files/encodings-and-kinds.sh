@@ -95,7 +95,7 @@ callboard what-if n1.reg node-power-off N1
 #> error[SYN001]: `n1.reg` is a registry export; estates and scenarios are TOML
 #> --> n1.reg:1:1
 #>  = help: use the estate that refers to this file, or check the file with `callboard validate`
-#>  = note: documented: format; `callboard explain SYN001`
+#>  = note: for more, run `callboard explain SYN001`
 #>
 #> callboard: fix the errors in `n1.reg` first
 #> [exit 2]

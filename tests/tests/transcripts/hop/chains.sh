@@ -108,7 +108,7 @@ callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
 #> 1    Anna on Anna  Shop on WEB1  HTTP/shop.contoso.example  NTLM  refused
 #>
 #> You would see: HTTP Error 401.1 - Unauthorized
-#> Assumed: nobody has added an SPN to WEB1$.
+#> Assumed: nobody has added an SPN to WEB1$; shop.contoso.example is an A record in DNS (for a CNAME, set `cname-of`).
 #> More: -v, or --show chains,fixes,exchanges
 #> [exit 1]
 

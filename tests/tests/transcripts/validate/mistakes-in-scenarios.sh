@@ -24,7 +24,7 @@ callboard run e.toml | sed -n '/^error\[/,$p'
 #>   | ^
 #>   |
 #>   = help: to check an estate, use `callboard validate`
-#>   = note: documented: format; `callboard explain SYN005`
+#>   = note: for more, run `callboard explain SYN005`
 #>
 #> [exit 2]
 callboard what-if s.toml witness-loss
@@ -35,7 +35,7 @@ callboard what-if s.toml witness-loss
 #>   | ^
 #>   |
 #>   = help: use the estate file that this scenario refers to
-#>   = note: documented: format; `callboard explain SYN005`
+#>   = note: for more, run `callboard explain SYN005`
 #>
 #> callboard: fix the errors in `s.toml` first
 #> [exit 2]
