@@ -67,6 +67,7 @@ function Invoke-Plan {
     if ($unknown.Count -gt 0 -and -not $Undo) { Stop-Run 2 $unknown[0].Problem }
     $needs = @($Plan.Needs | Where-Object { $made -eq 0 -or -not $_.OnlyAtStart })
     if ($made -lt $Changes.Count -and -not $Undo) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' }
+    if ($made -gt 0 -and -not $Undo) { Resume-Change $Changes[$made - 1] }
     $last = $Steps | Where-Object { $_.Changes[-1].Number -eq $made -and -not $Undo }
     Assert-Fact $last.Results 3 "Step $($last.Id) does not have the result that was rehearsed."
     Say $Plan.Title
@@ -128,6 +129,17 @@ function Invoke-Change($Change, [scriptblock]$Command, [string]$From, [string]$T
     $Result.changed = $true         # with -WhatIf: would change
     $Report.before += "$($Change.What): $From"
     $Report.after += "$($Change.What): $To"
+}
+
+function Resume-Change($Change) {
+    # A run can be killed between the commands of one change. If it is Resumable, its Do skips what is done.
+    if ($Preview -or -not $Change.Resumable) { return }
+    $s = $Steps | Where-Object { $_.Changes[-1].Number -ge $Change.Number } | Select-Object -First 1
+    if (-not (Compare-Fact $s.Results)) { return }
+    $ConfirmPreference = $Confirmation
+    if (-not $PSCmdlet.ShouldProcess($Change.What, "$($Change.What)`n$($Change.Do)", 'Finish this change?')) { return }
+    $ConfirmPreference = 'None'
+    if (& $Change.Do) { $script:Began = $true; $script:Current = $s; $Result.changed = $true }
 }
 
 function Set-Setting($Change, [scriptblock]$Command, [string]$From, [string]$To) {
@@ -243,12 +255,16 @@ function Test-DrainFailed([string]$Now) {
     $Now -ceq 'Paused, drain Failed'
 }
 
+function Compare-Fact($Facts) {
+    foreach ($fact in $Facts | Where-Object { $_ }) {
+        $now = Read-Setting $fact
+        if ($fact.Is -eq 'Up' -and $Settings[$fact.What] -and (Test-DrainFailed $now)) { continue }
+        if (-not (Test-Same $now $fact.Is)) { [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now } }
+    }
+}
+
 function Assert-Fact($Facts, [int]$Exit, [string]$Why) {
-    $Result.differences = @(foreach ($fact in $Facts | Where-Object { $_ }) {
-            $now = Read-Setting $fact
-            if ($fact.Is -eq 'Up' -and $Settings[$fact.What] -and (Test-DrainFailed $now)) { continue }
-            if (-not (Test-Same $now $fact.Is)) { [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now } }
-        })
+    $Result.differences = @(Compare-Fact $Facts)
     if ($Result.differences.Count -gt 0) { Stop-Run $Exit $Why }
 }
 

@@ -157,8 +157,10 @@ function Read-Witness {
 }
 
 function Set-ShareWitness([string]$Path, [string]$Name) {
-    $witness = (Set-ClusterQuorum -NodeAndFileShareMajority $Path).QuorumResource
-    if (-not (Test-Same $witness.Name $Name)) { $witness.Name = $Name }
+    # Windows chooses the name of the new resource. Returns something only if it has changed something.
+    if (-not (Test-Same (Read-Witness) "the share $Path")) { Set-ClusterQuorum -NodeAndFileShareMajority $Path }
+    $witness = (Get-ClusterQuorum).QuorumResource
+    if ($witness -and -not (Test-Same $witness.Name $Name)) { $witness.Name = $Name; $witness }
 }
 
 # ---- Settings of a node ------------------------------------------------------

@@ -1,5 +1,6 @@
 //! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
+use super::commands::SET_SHARE_WITNESS;
 use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1, ScriptConditionV1};
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 
@@ -145,6 +146,9 @@ fn change_to_powershell(change: &PlanChangeV1) -> String {
     ];
     let calls = [("Read", Some(&change.read)), ("Do", change.make.as_ref()), ("Undo", change.undo.as_ref())];
     lines.extend(calls.into_iter().filter_map(|(key, call)| Some(format!("{key:4} = {{ {} }}", call?))));
+    if change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS) {
+        lines.push("Resumable = $true".to_owned());
+    }
     let also: Vec<String> = change
         .also
         .iter()

@@ -31,10 +31,10 @@ function Invoke-Apply([int] $Exit, [string] $Says, [switch] $Undo, [switch] $Ste
     $result
 }
 
-# The positions of the requests in a state file that change something.
+# The positions of the requests in a state file that change something, and with which a call to the cluster ends.
 function Find-Command([string] $State) {
     $lines = Get-Content $State
-    0..($lines.Count - 1) | Where-Object { $lines[$_] -match '"do":"(?!sync|sleep|events)' }
+    0..($lines.Count - 1) | Where-Object { $lines[$_] -match '"do":"(?!sync|sleep|events)' -and $lines[$_] -notmatch '"continues":true' }
 }
 
 # The script keeps nothing, so all that a kill leaves is the cluster after some command: a beginning of its state file.

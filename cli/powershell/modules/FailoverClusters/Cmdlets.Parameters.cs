@@ -32,7 +32,8 @@ public class SetClusterParameterCommand : PipedCmdlet
         var resource = (given?.ClusterObject ?? Input) as ClusterResource ?? throw new Refusal("The object has no private properties that can be set.");
         var all = Multiple ?? new Hashtable { [Name ?? given?.Name ?? throw new Refusal("Name a parameter.")] = Name != null ? Value : given.Value };
         // All are checked before one is stored.
-        foreach (var (name, value) in all.Cast<DictionaryEntry>().Select(entry => Checked((string)entry.Key, entry.Value)).ToArray()) resource.Store(name, value, true);
+        var values = all.Cast<DictionaryEntry>().Select(entry => Checked((string)entry.Key, entry.Value)).ToArray();
+        for (int at = 0; at < values.Length; at++) resource.Store(values[at].Item1, values[at].Item2, true, continues: at + 1 < values.Length);
         if (resource.State == ClusterResourceState.Online)
             WriteWarning($"The properties were stored, but not all changes will take effect until {resource.Name} is taken offline and then online again.");
 

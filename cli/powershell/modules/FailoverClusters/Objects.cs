@@ -25,8 +25,9 @@ public class ClusterObject
 
     protected void Set(object value, [System.Runtime.CompilerServices.CallerMemberName] string property = null) => Store(property, value, false);
 
-    internal void Store(string property, object value, bool isPrivate) =>
-        Session.Ask("set", new { of = GetType().Name, name = ObjectName, property, value = Plain(value), @private = isPrivate });
+    // `continues` marks a value that Windows stores together with the next one, in a single call.
+    internal void Store(string property, object value, bool isPrivate, bool continues = false) =>
+        Session.Ask("set", new { of = GetType().Name, name = ObjectName, property, value = Plain(value), @private = isPrivate, continues });
 
     private static object Plain(object value) => value switch
     {

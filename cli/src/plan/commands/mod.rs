@@ -426,13 +426,17 @@ fn dependency_expression(to: &Value) -> PowerShellArgument {
     )
 }
 
+/// The only function of the script that still has work to do after its setting has the planned value: it
+/// renames the new witness resource.
+pub(super) const SET_SHARE_WITNESS: &str = "Set-ShareWitness";
+
 /// Returns the call that sets the witness, using the parameter names that every Windows release accepts.
 fn set_witness_call(to: &Value) -> PowerShellCall {
     let quorum = PowerShellCall::new("Set-ClusterQuorum");
     match to {
         Value::Witness(Witness::Disk, disk) => quorum.with_text("NodeAndDiskMajority", disk),
         Value::Witness(Witness::DiskOnly, disk) => quorum.with_text("DiskOnly", disk),
-        Value::Witness(Witness::Share(path), name) => PowerShellCall::new("Set-ShareWitness")
+        Value::Witness(Witness::Share(path), name) => PowerShellCall::new(SET_SHARE_WITNESS)
             .with_text("Path", path.as_deref().unwrap_or_default())
             .with_text("Name", name),
         // This step is manual, because a plan must not contain the access key.

@@ -1,7 +1,7 @@
 //! The change script and the check list, run by a real PowerShell against the simulated cluster.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::changes::{Change, clustering_ssis, estate, everyday};
+use callboard_tests::changes::{Change, SHARE_FOR_DISK, clustering_ssis, estate, everyday};
 use callboard_tests::powershell;
 
 use crate::changes::serve::{holds, session};
@@ -64,6 +64,22 @@ fn slow_everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
             assert_eq!(assert_arrived(change), 4);
         }
     }
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_killed_before_the_new_witness_has_its_name_the_script_finishes() {
+    holds(
+        &Change::of("k2", "", SHARE_FOR_DISK).handed_over(""),
+        r"
+        Open-Cluster
+        $null = Set-ClusterQuorum -NodeAndFileShareMajority '\\FS1\clu1'
+        Invoke-Apply 3 'State of Share' -WhatIf
+        Assert-Same (Get-ClusterQuorum).QuorumResource.Name 'File Share Witness'
+        Assert-Same (Invoke-Apply 0 '^DONE').changed 'True'
+        Assert-Same (Get-ClusterQuorum).QuorumResource.Name 'Share'
+        Assert-Same (Invoke-Apply 0 '^DONE').changed 'False'",
+    );
 }
 
 #[test]
