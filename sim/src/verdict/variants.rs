@@ -59,6 +59,7 @@ enum UnknownSettingValue {
     NodeWithoutVote,
     ServicesNotInstalled,
     ClusterHasWitness,
+    ClusterHasOfflineWitness,
     DiskOnlyQuorum,
     DynamicQuorumOff,
     NoDrainOnShutdown,
@@ -165,7 +166,11 @@ fn alternative_values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Ve
         (Object::Network(_), "nodes") => vec![UnknownSettingValue::AddressesStayOnOwner],
         (Object::Network(_), "role") => vec![UnknownSettingValue::NetworkRoleNone],
         (Object::Cluster, "quorum" | "quorum-resource" | "quorum-type") => {
-            vec![UnknownSettingValue::ClusterHasWitness, UnknownSettingValue::DiskOnlyQuorum]
+            vec![
+                UnknownSettingValue::ClusterHasWitness,
+                UnknownSettingValue::ClusterHasOfflineWitness,
+                UnknownSettingValue::DiskOnlyQuorum,
+            ]
         }
         (Object::Cluster, "dynamic-quorum") => vec![UnknownSettingValue::DynamicQuorumOff],
         (Object::Cluster, "drain-on-shutdown") => vec![UnknownSettingValue::NoDrainOnShutdown],
@@ -244,6 +249,12 @@ impl UnknownSettingValue {
             }
             (UnknownSettingValue::NodePaused, Object::Node(node)) => !fixed_nodes.contains(node),
             (UnknownSettingValue::ClusterHasWitness, _) => witness.is_none() && can_add_witness(estate),
+            // A dynamic witness loses its vote when it is offline, which is the same as having no witness.
+            (UnknownSettingValue::ClusterHasOfflineWitness, _) => {
+                let is_dynamic =
+                    estate.cluster.dynamic_quorum && estate.cluster.windows.has_dynamic_witness();
+                witness.is_none() && can_add_witness(estate) && !is_dynamic
+            }
             (UnknownSettingValue::DiskOnlyQuorum, _) => {
                 witness.is_some_and(|witness| witness.kind == WitnessKind::Disk)
             }
@@ -352,7 +363,12 @@ impl UnknownSettingValue {
 
     fn apply_to_cluster(self, estate: &mut Estate) {
         match self {
-            UnknownSettingValue::ClusterHasWitness if estate.cluster.witness.is_none() => add_witness(estate),
+            UnknownSettingValue::ClusterHasWitness if estate.cluster.witness.is_none() => {
+                add_witness(estate, true);
+            }
+            UnknownSettingValue::ClusterHasOfflineWitness if estate.cluster.witness.is_none() => {
+                add_witness(estate, false);
+            }
             UnknownSettingValue::DiskOnlyQuorum => estate.cluster.disk_only = true,
             UnknownSettingValue::DynamicQuorumOff => estate.cluster.dynamic_quorum = false,
             UnknownSettingValue::NoDrainOnShutdown => estate.cluster.drain_on_shutdown = false,
@@ -412,7 +428,7 @@ pub(super) fn can_add_witness(estate: &Estate) -> bool {
     estate.core_group().is_some() && !estate.resources.is_empty()
 }
 
-fn add_witness(estate: &mut Estate) {
+fn add_witness(estate: &mut Estate, is_online: bool) {
     const WITNESS_ARBITRATION_TIME: Millis = Millis(6_000);
     let Some((core, template)) = estate.core_group().zip(estate.resources.iter().next()) else { return };
     let witness = Resource {
@@ -422,8 +438,8 @@ fn add_witness(estate: &mut Estate) {
         possible_owners: estate.cluster.all_nodes(),
         depends_on: DependencyExpression::default(),
         dependents: Vec::new(),
-        starts_online: true,
-        persistent_state: true,
+        starts_online: is_online,
+        persistent_state: is_online,
         locked: false,
         vetoes_moves: false,
         checkpoints: Vec::new(),

@@ -205,6 +205,27 @@ fn a_wrong_configuration_is_found_on_whichever_node_has_it() {
     }
 }
 
+/// Without dynamic quorum an offline witness still counts: two of three nodes are then only two of four votes.
+#[test]
+fn a_witness_that_was_not_read_may_be_offline() {
+    let held = |dynamic_quorum, hidden| {
+        let cluster = Untidy {
+            nodes: vec![Node { state: "Up", has_vote: true, has_service: true }; 3],
+            witness: Some("Offline"),
+            dynamic_quorum,
+            owner_of_b: 0,
+            barred: None,
+            prefers_last_node: false,
+            fails_over: true,
+            kept_apart: false,
+        };
+        ask(&cluster.text(hidden), &["sweep"], &["--only", "nodes"])["promises"][0]["held"].take()
+    };
+    assert_eq!(held(false, ""), false);
+    assert_eq!(held(false, "quorum-resource"), Value::Null);
+    assert_eq!(held(true, "quorum-resource"), true);
+}
+
 #[test]
 fn an_assumption_counts_in_every_spelling_that_is_accepted() {
     let outage = |assumption: &str| {
