@@ -175,6 +175,7 @@ fn has_reason(answer: &Value, kinds: &[&str]) -> bool {
 const HARMS: [&str; 3] = ["role-offline", "wrong-configuration", "order-failed"];
 
 /// SSIS leaves N2 for one of three nodes at random, and has no checkpoint that would correct its registry.
+/// The client is left out too: with one, the random choice is noticed for another reason.
 #[test]
 fn a_wrong_configuration_is_found_on_whichever_node_has_it() {
     const ESTATE: &str = "scenarios/estates/four.toml";
@@ -194,7 +195,7 @@ fn a_wrong_configuration_is_found_on_whichever_node_has_it() {
         };
         let estate = two
             .replace(first, &[1, 3, 4].map(node).concat())
-            .replace(between("[[checkpoint]]", "[[client]]"), "")
+            .replace(between("[[checkpoint]]", "[timings.online]"), "")
             .replace("2012 R2", "2019")
             .replace("kb3153887 = \"missing\"", "");
         let files = [(ESTATE, estate), ("scenarios/estates/wrong.reg", registry.clone())];
