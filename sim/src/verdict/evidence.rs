@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::availability::unknown_settings_with_replica_states;
 use super::unread::{SettingInfluence, UnknownSetting};
+use super::variants::combinations::{combine_failover_restrictions, list_vote_combinations};
 use super::variants::{
     UnknownSettingVariant, has_alternative_values, is_setting_unknown, list_setting_variants,
 };
@@ -55,53 +56,32 @@ impl SweepUncertainty {
                 || promise_concerns_roles(estate, promise, suspects)
                 || found.starts.iter().any(|start| depends_on_unknown_config(estate, &start.world, promise))
         };
-        let promises = || (0..estate.promises.len()).filter(|promise| found.breach_of(*promise).is_none());
-        let mut open_promises: BTreeSet<usize> =
-            promises().filter(|one| is_uncertain(&estate.promises[*one])).collect();
         let is_list = |fact: &&UnknownFact| {
             fact.of == Object::Cluster && ["node", "group", "resource"].contains(&fact.key)
         };
-        let mut deciding: BTreeSet<UnknownFact> = estate.unknown.iter().filter(is_list).copied().collect();
-
-        let losses = count_permanent_outages(estate, found);
-        let mut sweeps_left = WORK_BUDGET / (found.courses * estate.resources.len() as u64).max(1);
-        let varied_nodes: NodeSet = estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect();
-        for variant in list_setting_variants(estate, varied_nodes, NodeSet::EMPTY) {
-            let has_key = |fact: &UnknownFact| deciding.contains(fact);
-            if variant.varied_settings.iter().any(has_key)
-                && promises().all(|one| open_promises.contains(&one))
-            {
-                continue;
-            }
-            if sweeps_left == 0 || stop.load(Ordering::Relaxed) {
-                deciding.extend(variant.varied_settings);
-                open_promises.extend(promises());
-                continue;
-            }
-            sweeps_left -= 1;
-            let mut varied = fault_list.clone();
-            variant.apply(&mut varied.estate);
-            let other = explore(&varied, settings, stop);
-            if other.starts.iter().all(|start| start.world.working_members().is_empty()) {
-                continue;
-            }
-            let broken: Vec<usize> = promises().filter(|one| other.breach_of(*one).is_some()).collect();
-            let roles = roles_affected_by_variant(
-                &variant,
-                &losses,
-                &count_permanent_outages(&varied.estate, &other),
-            );
-            if !broken.is_empty() || !roles.is_empty() {
-                deciding.extend(variant.settings_of_roles(estate, &roles));
-            }
-            open_promises.extend(broken);
-        }
+        let kept_promises: Vec<usize> =
+            (0..estate.promises.len()).filter(|promise| found.breach_of(*promise).is_none()).collect();
+        let mut comparison = SweepComparison {
+            fault_list,
+            settings,
+            stop,
+            sweeps_left: WORK_BUDGET / (found.courses * estate.resources.len() as u64).max(1),
+            outages_by_role: count_permanent_outages(estate, found),
+            decisive_settings: estate.unknown.iter().filter(is_list).copied().collect(),
+            uncertain_promises: (kept_promises.iter().copied())
+                .filter(|one| is_uncertain(&estate.promises[*one]))
+                .collect(),
+            kept_promises,
+        };
+        comparison.try_single_keys();
+        comparison.try_combinations();
+        let SweepComparison { decisive_settings, uncertain_promises, .. } = comparison;
         let listed =
             unknown_settings_with_replica_states(estate).into_iter().filter(UnknownFact::concerns_clustering);
         let mut unread: Vec<UnknownSetting> = listed
             .map(|fact| UnknownSetting {
                 object_and_key: fact,
-                influence: if deciding.contains(&fact) {
+                influence: if decisive_settings.contains(&fact) {
                     SettingInfluence::DecidesVerdict
                 } else {
                     SettingInfluence::AffectsOnlyDetails
@@ -109,7 +89,7 @@ impl SweepUncertainty {
             })
             .collect();
         unread.sort_by_key(|one| one.influence);
-        SweepUncertainty { unknown_settings: unread, uncertain_promises: open_promises }
+        SweepUncertainty { unknown_settings: unread, uncertain_promises }
     }
 
     /// Returns the unknown settings that can change the result of the sweep.
@@ -118,6 +98,112 @@ impl SweepUncertainty {
             .iter()
             .filter(|one| one.influence == SettingInfluence::DecidesVerdict)
             .map(|one| one.object_and_key)
+    }
+}
+
+/// Accumulates how a sweep differs from sweeps with other values of unknown settings.
+struct SweepComparison<'a> {
+    fault_list: &'a Scenario,
+    settings: &'a Settings,
+    stop: &'a AtomicBool,
+    sweeps_left: u64,
+    /// The permanent outages that the sweep of the stated estate found.
+    outages_by_role: BTreeMap<GroupId, usize>,
+    /// The indexes of the promises that the sweep of the stated estate did not break.
+    kept_promises: Vec<usize>,
+    decisive_settings: BTreeSet<UnknownFact>,
+    uncertain_promises: BTreeSet<usize>,
+}
+
+/// What a sweep with other values of unknown settings finds, and the sweep of the stated estate does not.
+#[derive(Default, PartialEq)]
+struct SweepDifference {
+    broken_promises: Vec<usize>,
+    affected_roles: BTreeSet<GroupId>,
+}
+
+impl SweepComparison<'_> {
+    fn varied_nodes(&self) -> NodeSet {
+        self.fault_list.estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect()
+    }
+
+    fn is_every_promise_uncertain(&self) -> bool {
+        self.uncertain_promises.len() == self.kept_promises.len()
+    }
+
+    fn try_single_keys(&mut self) {
+        for variant in list_setting_variants(&self.fault_list.estate, self.varied_nodes(), NodeSet::EMPTY) {
+            let is_redundant = self.is_every_promise_uncertain()
+                && variant.varied_settings().any(|fact| self.decisive_settings.contains(&fact));
+            if !is_redundant {
+                let difference = self.sweep_variant(&variant);
+                self.record(&variant, difference);
+            }
+        }
+    }
+
+    /// Tries several keys at once, for as long as the result or one of the promises still looks certain.
+    fn try_combinations(&mut self) {
+        let estate = &self.fault_list.estate;
+        let restrictions = combine_failover_restrictions(estate, NodeSet::EMPTY);
+        let votes = list_vote_combinations(estate, self.varied_nodes(), NodeSet::EMPTY);
+        for combination in restrictions.into_iter().chain(votes) {
+            if !self.decisive_settings.is_empty() && self.is_every_promise_uncertain() {
+                return;
+            }
+            match self.sweep_variant(&combination) {
+                Some(difference) if !self.adds_uncertainty(&difference) => {}
+                Some(difference) => {
+                    let needed = combination.minimize(|smaller| {
+                        self.sweep_variant(smaller).is_some_and(|other| other == difference)
+                    });
+                    self.record(&needed, Some(difference));
+                }
+                None => self.record(&combination, None),
+            }
+        }
+    }
+
+    fn adds_uncertainty(&self, difference: &SweepDifference) -> bool {
+        difference.broken_promises.iter().any(|one| !self.uncertain_promises.contains(one))
+            || self.decisive_settings.is_empty() && *difference != SweepDifference::default()
+    }
+
+    /// Sweeps the estate with other values of unknown settings; `None` if the work budget is used up.
+    fn sweep_variant(&mut self, variant: &UnknownSettingVariant) -> Option<SweepDifference> {
+        if self.stop.load(Ordering::Relaxed) {
+            return None;
+        }
+        self.sweeps_left = self.sweeps_left.checked_sub(1)?;
+        let mut varied = self.fault_list.clone();
+        variant.apply(&mut varied.estate);
+        let other = explore(&varied, self.settings, self.stop);
+        if other.starts.iter().all(|start| start.world.working_members().is_empty()) {
+            return Some(SweepDifference::default());
+        }
+        let outages = count_permanent_outages(&varied.estate, &other);
+        Some(SweepDifference {
+            broken_promises: (self.kept_promises.iter().copied())
+                .filter(|one| other.breach_of(*one).is_some())
+                .collect(),
+            affected_roles: roles_affected_by_variant(variant, &self.outages_by_role, &outages),
+        })
+    }
+
+    /// Records the result of [`Self::sweep_variant`]. A variant that was not tried may change anything.
+    fn record(&mut self, variant: &UnknownSettingVariant, difference: Option<SweepDifference>) {
+        match difference {
+            None => {
+                self.decisive_settings.extend(variant.varied_settings());
+                self.uncertain_promises.extend(&self.kept_promises);
+            }
+            Some(difference) if difference == SweepDifference::default() => {}
+            Some(difference) => {
+                self.decisive_settings
+                    .extend(variant.settings_of_roles(&self.fault_list.estate, &difference.affected_roles));
+                self.uncertain_promises.extend(difference.broken_promises);
+            }
+        }
     }
 }
 
@@ -180,7 +266,7 @@ fn roles_affected_by_variant(
 ) -> BTreeSet<GroupId> {
     let differs = |role: &GroupId| match varied.get(role).cmp(&stated.get(role)) {
         std::cmp::Ordering::Greater => true,
-        std::cmp::Ordering::Less => variant.varied_settings.iter().any(|fact| fact.is_about_votes()),
+        std::cmp::Ordering::Less => variant.varied_settings().any(|fact| fact.is_about_votes()),
         std::cmp::Ordering::Equal => false,
     };
     stated.keys().chain(varied.keys()).copied().filter(differs).collect()

@@ -8,7 +8,7 @@ use crate::model::expectation::Subject;
 use crate::model::ids::GroupId;
 use crate::model::object::Object;
 use crate::model::unknown::UnknownFact;
-use crate::model::verb::Verb;
+use crate::model::verb::{Action, Verb};
 
 /// A setting that was not imported and that affects the result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -101,21 +101,24 @@ impl PartsAffectedByRun {
         };
         for step in run.steps() {
             touched.affects_networks |= step.action.verb() == Verb::NetworkCut;
+            touched.affects_membership |= affects_membership(estate, &step.action);
             match step.action.target().0 {
-                Object::Cluster | Object::Node(_) | Object::Network(_) | Object::Between(..) => {
-                    touched.affects_membership = true;
-                }
                 Object::Group(role) => touched.roles.push(role),
-                Object::Resource(one) => {
-                    touched.affects_membership |=
-                        estate.cluster.witness.is_some_and(|witness| witness.resource == one);
-                    touched.roles.push(estate.resources[one].group);
-                }
+                Object::Resource(one) => touched.roles.push(estate.resources[one].group),
                 _ => {}
             }
         }
         touched.roles.sort_unstable();
         touched
+    }
+}
+
+/// Returns whether an action can change which nodes are members of the cluster, or which votes they have.
+pub(super) fn affects_membership(estate: &Estate, action: &Action) -> bool {
+    match action.target().0 {
+        Object::Cluster | Object::Node(_) | Object::Network(_) | Object::Between(..) => true,
+        Object::Resource(one) => estate.cluster.witness.is_some_and(|witness| witness.resource == one),
+        _ => false,
     }
 }
 

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use callboard_tests::fresh::read;
@@ -33,8 +34,8 @@ struct Node {
     has_service: bool,
 }
 
-/// The keys that can be hidden. Each is hidden for every object that has it.
-const KEYS: [&str; 8] = [
+/// The keys that can be hidden, for every object that has them.
+const KEYS: [&str; 9] = [
     "possible-owners",
     "preferred-owners",
     "service",
@@ -43,7 +44,12 @@ const KEYS: [&str; 8] = [
     "dynamic-quorum",
     "quorum-resource",
     "anti-affinity-class-names",
+    "cluster-enforced-anti-affinity",
 ];
+
+/// The keys that can be hidden for one node or the witness alone.
+const KEYS_OF_ONE_OBJECT: [&str; 7] =
+    ["N2.service", "N3.service", "N2.node-weight", "N3.node-weight", "N3.state", "N4.state", "Witness.state"];
 
 const STEPS: [&[&str]; 6] =
     [&["lose", "N1"], &["lose", "N2"], &["move", "A"], &["drain", "N1"], &["reboot", "N1"], &["patch", "N1"]];
@@ -87,39 +93,53 @@ fn untidy() -> impl Strategy<Value = Untidy> {
         )
 }
 
+/// One to three keys to hide, separated by spaces.
+fn hidden_keys() -> impl Strategy<Value = String> {
+    prop::sample::subsequence([&KEYS[..], &KEYS_OF_ONE_OBJECT].concat(), 1..=3)
+        .prop_map(|keys| keys.join(" "))
+}
+
 impl Untidy {
-    /// The estate, with one key listed as unknown instead of stated.
+    /// The estate, with the keys in `hidden` listed as unknown instead of stated.
     fn text(&self, hidden: &str) -> String {
-        let key = |key: &str, value: String| match key == hidden {
-            true => format!("unknown = ['{key}']\n"),
-            false if value.is_empty() => String::new(),
-            false => format!("{key} = {value}\n"),
+        let is_hidden = |key: &str| hidden.split(' ').any(|one| one == key);
+        let keys = |object: &str, keys: &[(&str, String)]| {
+            let (unknown, stated): (Vec<_>, Vec<_>) =
+                keys.iter().partition(|(key, _)| is_hidden(key) || is_hidden(&format!("{object}.{key}")));
+            let unknown: Vec<_> = unknown.iter().map(|(key, _)| key).collect();
+            let stated = stated.iter().filter(|(_, value)| !value.is_empty());
+            let stated: String = stated.map(|(key, value)| [key, " = ", value, "\n"].concat()).collect();
+            format!("{stated}unknown = {unknown:?}\n")
         };
         let names = |nodes: &mut dyn Iterator<Item = usize>| {
             format!("{:?}", nodes.map(|at| format!("N{}", at + 1)).collect::<Vec<_>>())
         };
         let mut text = format!(
-            "windows-server = '2022'\n[cluster]\ncluster-enforced-anti-affinity = {}\n{}[quorum]\n{}",
-            u8::from(self.kept_apart),
-            key("dynamic-quorum", u8::from(self.dynamic_quorum).to_string()),
-            key("quorum-resource", self.witness.map_or(String::new(), |_| "'Witness'".to_owned())),
+            "windows-server = '2022'\n[cluster]\n{}[quorum]\n{}",
+            keys(
+                "",
+                &[
+                    ("cluster-enforced-anti-affinity", u8::from(self.kept_apart).to_string()),
+                    ("dynamic-quorum", u8::from(self.dynamic_quorum).to_string()),
+                ]
+            ),
+            keys("", &[("quorum-resource", self.witness.map_or(String::new(), |_| "'Witness'".to_owned()))]),
         );
         for (at, node) in self.nodes.iter().enumerate() {
             let service_of_a =
                 if node.has_service { "{ name = 'SvcA', start-type = 'Manual' }, " } else { "" };
-            let _ = write!(
-                text,
-                "[[node]]\nname = 'N{}'\n{}{}{}",
-                at + 1,
-                key("state", format!("'{}'", node.state)),
-                key("node-weight", u8::from(node.has_vote).to_string()),
-                key("service", format!("[{service_of_a}{{ name = 'SvcB', start-type = 'Manual' }}]")),
-            );
+            let name = format!("N{}", at + 1);
+            let settings = [
+                ("state", format!("'{}'", node.state)),
+                ("node-weight", u8::from(node.has_vote).to_string()),
+                ("service", format!("[{service_of_a}{{ name = 'SvcB', start-type = 'Manual' }}]")),
+            ];
+            let _ = write!(text, "[[node]]\nname = '{name}'\n{}", keys(&name, &settings));
         }
         text += "[[group]]\nname = 'Cluster Group'\nowner-node = 'N1'\n";
         text += "[[resource]]\nname = 'Cluster IP'\ntype = 'IP Address'\ngroup = 'Cluster Group'\n";
-        if let Some(state) = self.witness.filter(|_| hidden != "quorum-resource") {
-            let state = key("state", format!("'{state}'"));
+        if let Some(state) = self.witness.filter(|_| !is_hidden("quorum-resource")) {
+            let state = keys("Witness", &[("state", format!("'{state}'"))]);
             let _ = write!(
                 text,
                 "[[resource]]\nname = 'Witness'\ntype = 'Cloud Witness'\ngroup = 'Cluster Group'\n{state}"
@@ -128,6 +148,8 @@ impl Untidy {
         let count = self.nodes.len();
         for (role, owner) in [("A", 0), ("B", self.owner_of_b)] {
             let is_a = role == "A";
+            let classes = if self.kept_apart { "['Apart']".to_owned() } else { String::new() };
+            let owners = names(&mut (0..count).filter(|at| !is_a || Some(*at) != self.barred));
             let preferred = if is_a && self.prefers_last_node {
                 names(&mut [count - 1].into_iter())
             } else {
@@ -135,17 +157,13 @@ impl Untidy {
             };
             let _ = write!(
                 text,
-                "[[group]]\nname = '{role}'\nowner-node = 'N{}'\n{}{}\
+                "[[group]]\nname = '{role}'\nowner-node = 'N{}'\n{}\
                  [[resource]]\nname = '{role} Service'\ntype = 'Generic Service'\ngroup = '{role}'\nservice-name = 'Svc{role}'\n\
                  restart-action = {}\n{}",
                 owner + 1,
-                key("preferred-owners", preferred),
-                key(
-                    "anti-affinity-class-names",
-                    if self.kept_apart { "['Apart']".to_owned() } else { String::new() }
-                ),
+                keys(role, &[("preferred-owners", preferred), ("anti-affinity-class-names", classes)]),
                 if is_a && !self.fails_over { 1 } else { 2 },
-                key("possible-owners", names(&mut (0..count).filter(|at| !is_a || Some(*at) != self.barred))),
+                keys(role, &[("possible-owners", owners)]),
             );
         }
         text + "[[promise]]\ngroup = 'A'\nis = 'Online'\nafter = 'any-one-loss'\n"
@@ -227,6 +245,47 @@ fn a_witness_that_was_not_read_may_be_offline() {
     assert_eq!(held(true, "quorum-resource"), true);
 }
 
+/// Each of two unread facts is harmless alone. The answer names both, and not a third that was unread too.
+#[test]
+fn unread_facts_that_do_harm_only_together_leave_the_answer_unknown() {
+    let cases = [
+        (3, None, ["dynamic-quorum", "quorum-resource"]),
+        (3, Some("Online"), ["dynamic-quorum", "Witness.state"]),
+        (3, Some("Online"), ["N3.node-weight", "Witness.state"]),
+        (3, Some("Online"), ["N2.service", "N3.state"]),
+        (2, Some("Online"), ["anti-affinity-class-names", "cluster-enforced-anti-affinity"]),
+    ];
+    for (nodes, witness, pair) in cases {
+        let cluster = Untidy {
+            nodes: vec![Node { state: "Up", has_vote: true, has_service: true }; nodes],
+            witness,
+            dynamic_quorum: true,
+            owner_of_b: 1,
+            barred: None,
+            prefers_last_node: false,
+            fails_over: true,
+            kept_apart: false,
+        };
+        let held = |hidden| {
+            ask(&cluster.text(hidden), &["sweep"], &["--only", "nodes"])["promises"][0]["held"].take()
+        };
+        for one in pair {
+            assert_eq!(verdict(&what_if(&cluster.text(one), &["lose", "N1"])), "yes-if", "{one}");
+            assert_eq!(held(one), true, "{one}");
+        }
+        let both = format!("{} {} preferred-owners", pair[0], pair[1]);
+        assert_eq!(held(&both), Value::Null, "{pair:?}");
+        let answer = what_if(&cluster.text(&both), &["lose", "N1"]);
+        assert_eq!(verdict(&answer), "unknown", "{pair:?}");
+        let reasons = answer["reasons"].as_array().unwrap().iter();
+        let named: BTreeSet<&str> = reasons
+            .filter(|one| one["kind"] == "missing-fact")
+            .map(|one| one["detail"].as_str().unwrap())
+            .collect();
+        assert_eq!(named, pair.map(|one| one.rsplit('.').next().unwrap()).into(), "{answer:#}");
+    }
+}
+
 #[test]
 fn an_assumption_counts_in_every_spelling_that_is_accepted() {
     let outage = |assumption: &str| {
@@ -248,9 +307,9 @@ proptest! {
 
     #[test]
     fn reading_less_never_improves_a_verdict(
-        cluster in untidy(), hidden in prop::sample::select(&KEYS[..]), steps in prop::sample::select(&STEPS[..]),
+        cluster in untidy(), hidden in hidden_keys(), steps in prop::sample::select(&STEPS[..]),
     ) {
-        let (full, less) = (what_if(&cluster.text(""), steps), what_if(&cluster.text(hidden), steps));
+        let (full, less) = (what_if(&cluster.text(""), steps), what_if(&cluster.text(&hidden), steps));
         let rank = |answer| ["yes", "yes-if", "unknown", "no"].iter().position(|one| *one == verdict(answer)).unwrap();
         // `no` may become `unknown`: that is no improvement, only less knowledge.
         prop_assert!(rank(&less) >= rank(&full).min(2), "{full:#}\n{less:#}\n{}", cluster.text(""));
@@ -299,10 +358,10 @@ proptest! {
     }
 
     #[test]
-    fn reading_less_keeps_no_broken_promise(cluster in untidy(), hidden in prop::sample::select(&KEYS[..])) {
+    fn reading_less_keeps_no_broken_promise(cluster in untidy(), hidden in hidden_keys()) {
         let held = |estate: String| ask(&estate, &["sweep"], &["--only", "nodes"])["promises"][0]["held"].take();
         if held(cluster.text("")) == false {
-            prop_assert_ne!(held(cluster.text(hidden)), true, "{}", cluster.text(hidden));
+            prop_assert_ne!(held(cluster.text(&hidden)), true, "{}", cluster.text(&hidden));
         }
     }
 

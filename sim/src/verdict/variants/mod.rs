@@ -3,7 +3,9 @@
 //! The simulation uses the default for an unknown setting. An [`UnknownSettingVariant`] gives it another
 //! value that Windows allows, so that a caller can simulate again and compare. A key of roles or resources is
 //! varied for all of them at once, because roles rarely affect each other. A key of nodes is varied node by
-//! node, and for several nodes together.
+//! node, and for several nodes together. [`combinations`] varies several keys at once.
+
+pub(super) mod combinations;
 
 use std::collections::BTreeSet;
 
@@ -22,12 +24,17 @@ use crate::model::resource::{Resource, ResourceKind};
 use crate::model::time::Millis;
 use crate::model::unknown::UnknownFact;
 
-/// A value to try instead of the default, for one setting that was not imported, on some nodes, roles or
-/// other objects.
+/// Values to try instead of the defaults, for some settings that were not imported.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct UnknownSettingVariant {
-    /// The unknown settings that get the alternative value. All have the same key.
-    pub(super) varied_settings: Vec<UnknownFact>,
+    /// One entry for each varied key; never empty.
+    varied_keys: Vec<VariedKey>,
+}
+
+/// One alternative value of one estate file key, and the objects that get it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct VariedKey {
+    settings: Vec<UnknownFact>,
     value: UnknownSettingValue,
 }
 
@@ -66,14 +73,22 @@ enum UnknownSettingValue {
     EnforcedAntiAffinity,
 }
 
-/// Lists the alternative values of unknown settings that are worth simulating, the simplest of each key
-/// first. Nodes in `varied_nodes` are tried one by one. The state of those in `fixed_nodes` is not varied,
-/// because the what-if takes it for granted.
+/// Lists the alternative values of unknown settings that are worth simulating, one key at a time and the
+/// simplest of each key first. Nodes in `varied_nodes` are tried one by one. The state of those in
+/// `fixed_nodes` is not varied, because the what-if takes it for granted.
 pub(super) fn list_setting_variants(
     estate: &Estate,
     varied_nodes: NodeSet,
     fixed_nodes: NodeSet,
 ) -> Vec<UnknownSettingVariant> {
+    let all = alternatives_by_key(estate, varied_nodes, fixed_nodes).into_iter().flatten();
+    all.filter(|one| one.value.has_effect_alone(estate))
+        .map(|one| UnknownSettingVariant { varied_keys: vec![one] })
+        .collect()
+}
+
+/// Returns, for each unknown key, every way to vary it that is consistent with the estate.
+fn alternatives_by_key(estate: &Estate, varied_nodes: NodeSet, fixed_nodes: NodeSet) -> Vec<Vec<VariedKey>> {
     let mut by_key: Vec<Vec<UnknownFact>> = Vec::new();
     for fact in &unknown_settings_with_replica_states(estate) {
         let is_alike = |other: &UnknownFact| {
@@ -84,31 +99,29 @@ pub(super) fn list_setting_variants(
             None => by_key.push(vec![*fact]),
         }
     }
-    let mut all = Vec::new();
-    for facts in by_key {
+    let alternatives = |facts: Vec<UnknownFact>| {
+        let mut all = Vec::new();
         for value in alternative_values(estate, &facts[0], varied_nodes) {
             let facts: Vec<UnknownFact> = facts
                 .iter()
                 .copied()
                 .filter(|fact| value.is_consistent_with(estate, fact.of, fixed_nodes))
                 .collect();
-            all.extend(
-                setting_subsets_to_vary(&facts, varied_nodes)
-                    .into_iter()
-                    .map(|facts| UnknownSettingVariant { varied_settings: facts, value }),
-            );
+            let subsets = setting_subsets_to_vary(&facts, varied_nodes);
+            all.extend(subsets.into_iter().map(|settings| VariedKey { settings, value }));
         }
-    }
-    all
+        all
+    };
+    by_key.into_iter().map(alternatives).collect()
 }
 
 /// Returns whether other values of an unknown setting are simulated. Times, names and rarely changed policies
 /// are not.
 pub(super) fn has_alternative_values(estate: &Estate, fact: &UnknownFact) -> bool {
     let nodes = estate.cluster.nodes.ids().take(1).collect();
-    alternative_values(estate, fact, nodes)
-        .iter()
-        .any(|value| value.is_consistent_with(estate, fact.of, NodeSet::EMPTY))
+    alternative_values(estate, fact, nodes).iter().any(|value| {
+        value.has_effect_alone(estate) && value.is_consistent_with(estate, fact.of, NodeSet::EMPTY)
+    })
 }
 
 /// Returns the alternative values to try for an unknown setting; empty for a key that cannot decide a
@@ -157,7 +170,7 @@ fn alternative_values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Ve
         (Object::Group(_), "owner-node") => each_node(UnknownSettingValue::OwnerNode).collect(),
         (Object::Group(_), "preferred-owners") => each_node(UnknownSettingValue::PreferredOwner).collect(),
         (Object::Group(_), "failover-threshold") => vec![UnknownSettingValue::ZeroFailoverThreshold],
-        (Object::Group(_), "anti-affinity-class-names") if estate.cluster.enforced_anti_affinity => {
+        (Object::Group(_), "anti-affinity-class-names") => {
             vec![UnknownSettingValue::InAllAntiAffinityClasses]
         }
         (Object::Node(_), "state") => vec![UnknownSettingValue::NodeDown, UnknownSettingValue::NodePaused],
@@ -205,38 +218,61 @@ fn setting_subsets_to_vary(facts: &[UnknownFact], varied_nodes: NodeSet) -> Vec<
 }
 
 impl UnknownSettingVariant {
-    /// Sets the alternative value in an estate, for the settings that are unknown there.
+    /// Returns the unknown settings that get an alternative value.
+    pub(super) fn varied_settings(&self) -> impl Iterator<Item = UnknownFact> {
+        self.varied_keys.iter().flat_map(|key| key.settings.iter().copied())
+    }
+
+    /// Sets the alternative values in an estate, for the settings that are unknown there.
     pub(super) fn apply(&self, estate: &mut Estate) {
         let unread: BTreeSet<UnknownFact> =
             unknown_settings_with_replica_states(estate).into_iter().collect();
-        let objects: Vec<Object> =
-            self.varied_settings.iter().filter(|fact| unread.contains(*fact)).map(|fact| fact.of).collect();
-        for object in objects {
-            match object {
-                Object::Resource(resource) => self.value.apply_to_resource(estate, resource),
-                Object::Group(role) => self.value.apply_to_role(estate, role),
-                Object::Node(node) => self.value.apply_to_node(estate, node),
-                Object::Network(network) => self.value.apply_to_network(estate, network),
-                _ => self.value.apply_to_cluster(estate),
+        for VariedKey { settings, value } in &self.varied_keys {
+            for fact in settings.iter().filter(|fact| unread.contains(*fact)) {
+                match fact.of {
+                    Object::Resource(resource) => value.apply_to_resource(estate, resource),
+                    Object::Group(role) => value.apply_to_role(estate, role),
+                    Object::Node(node) => value.apply_to_node(estate, node),
+                    Object::Network(network) => value.apply_to_network(estate, network),
+                    _ => value.apply_to_cluster(estate),
+                }
             }
         }
     }
 
-    /// Returns the varied settings that belong to `roles`, or all of them if none does.
+    /// Returns, for each varied key, the settings that belong to `roles`, or all of them if none does.
     pub(super) fn settings_of_roles(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
         let is_of_role = |fact: &UnknownFact| fact.role(estate).is_some_and(|role| roles.contains(&role));
-        let own: Vec<UnknownFact> = self.varied_settings.iter().copied().filter(is_of_role).collect();
-        if own.is_empty() { self.varied_settings.clone() } else { own }
+        let of_key = |key: &VariedKey| {
+            let own: Vec<UnknownFact> = key.settings.iter().copied().filter(is_of_role).collect();
+            if own.is_empty() { key.settings.clone() } else { own }
+        };
+        self.varied_keys.iter().flat_map(of_key).collect()
     }
 
-    /// Returns whether trying this value of an unknown setting changes which services a fault interrupts at
-    /// all, so that an additional interruption counts as worse.
+    /// Returns whether these values of unknown settings change which services a fault interrupts at all, so
+    /// that an additional interruption counts as worse.
     pub(super) fn changes_affected_services(&self) -> bool {
-        matches!(self.value, UnknownSettingValue::OwnerNode(_) | UnknownSettingValue::DependsOnWholeRole)
+        self.varied_keys.iter().any(|key| {
+            matches!(key.value, UnknownSettingValue::OwnerNode(_) | UnknownSettingValue::DependsOnWholeRole)
+        })
     }
 }
 
 impl UnknownSettingValue {
+    /// Returns whether this alternative value can change a result while all other settings keep their values.
+    fn has_effect_alone(self, estate: &Estate) -> bool {
+        let cluster = &estate.cluster;
+        match self {
+            // A dynamic witness loses its vote when it is offline, which is the same as having no witness.
+            UnknownSettingValue::ClusterHasOfflineWitness => {
+                !(cluster.dynamic_quorum && cluster.windows.has_dynamic_witness())
+            }
+            UnknownSettingValue::InAllAntiAffinityClasses => cluster.enforced_anti_affinity,
+            _ => true,
+        }
+    }
+
     /// Returns whether this alternative value is consistent with the rest of the estate.
     fn is_consistent_with(self, estate: &Estate, object: Object, fixed_nodes: NodeSet) -> bool {
         let witness = estate.cluster.witness;
@@ -248,12 +284,8 @@ impl UnknownSettingValue {
                 !fixed_nodes.contains(node) && !is_node_known_to_run(estate, node)
             }
             (UnknownSettingValue::NodePaused, Object::Node(node)) => !fixed_nodes.contains(node),
-            (UnknownSettingValue::ClusterHasWitness, _) => witness.is_none() && can_add_witness(estate),
-            // A dynamic witness loses its vote when it is offline, which is the same as having no witness.
-            (UnknownSettingValue::ClusterHasOfflineWitness, _) => {
-                let is_dynamic =
-                    estate.cluster.dynamic_quorum && estate.cluster.windows.has_dynamic_witness();
-                witness.is_none() && can_add_witness(estate) && !is_dynamic
+            (UnknownSettingValue::ClusterHasWitness | UnknownSettingValue::ClusterHasOfflineWitness, _) => {
+                witness.is_none() && can_add_witness(estate)
             }
             (UnknownSettingValue::DiskOnlyQuorum, _) => {
                 witness.is_some_and(|witness| witness.kind == WitnessKind::Disk)

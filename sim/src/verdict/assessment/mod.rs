@@ -1,14 +1,14 @@
 //! Computes the verdict of a what-if, by comparing its run with all other possible outcomes.
 
+mod unknown_settings;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Verdict;
-use super::availability::{SYNCHRONIZATION_STATE_KEY, unknown_settings_with_replica_states};
 use super::effects::{CompletedRun, HarmedObject, MissingEvidence, RunEffects};
 use super::outcomes::{self, OutcomeEnumerator};
 use super::trial::{EvaluatedOutcome, with_temporary_script};
 use super::unread::{self, SettingInfluence, UnknownSetting};
-use super::variants::{UnknownSettingVariant, list_setting_variants};
 use crate::chain::{
     self, BatchStartTime, InitialState, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
 };
@@ -16,8 +16,7 @@ use crate::impact::{Overload, Risk, RunConsequences};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
 use crate::model::decision::ChoicePoint;
 use crate::model::fault_class::FaultClass;
-use crate::model::ids::{GroupId, NodeSet};
-use crate::model::object::Object;
+use crate::model::ids::GroupId;
 use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
 use crate::model::unknown::UnknownFact;
@@ -400,55 +399,6 @@ impl<'a> RunComparison<'a> {
         }
     }
 
-    fn try_unknown_settings(&mut self, chain: &WhatIfSequence) {
-        let estate = &chain.scenario.estate;
-        if unknown_settings_with_replica_states(estate).is_empty() {
-            return;
-        }
-        let targets = chain.scenario.script.iter().filter_map(|step| match step.action.target().0 {
-            Object::Node(node) => Some(node),
-            _ => None,
-        });
-        let targets: NodeSet = targets.collect();
-        let varied_nodes = match estate.cluster.nodes.len() {
-            ..=MAX_NODES_VARIED => estate.cluster.all_nodes(),
-            _ => {
-                let used =
-                    self.reported_outcome.effects.aftermath.owners.values().flat_map(|nodes| nodes.iter());
-                targets.iter().chain(used).take(MAX_NODES_VARIED).collect()
-            }
-        };
-        let waits = self
-            .reported_outcome
-            .effects
-            .availability_group_effects
-            .rolling_upgrade
-            .as_ref()
-            .is_some_and(|one| one.waits_for_synchronization);
-        for variant in list_setting_variants(estate, varied_nodes, targets) {
-            if waits && variant.varied_settings[0].key == SYNCHRONIZATION_STATE_KEY {
-                continue;
-            }
-            // A variant of several nodes adds nothing if one of those nodes already decides the verdict.
-            let is_of_nodes = matches!(variant.varied_settings[0].of, Object::Node(_));
-            if is_of_nodes
-                && variant.varied_settings.len() > 1
-                && variant
-                    .varied_settings
-                    .iter()
-                    .any(|fact| self.unknown_settings.get(fact) == Some(&SettingInfluence::DecidesVerdict))
-            {
-                continue;
-            }
-            let mut varied = chain.clone();
-            let scenario = &mut varied.scenario;
-            std::iter::once(&mut scenario.estate)
-                .chain(&mut scenario.later)
-                .for_each(|one| variant.apply(one));
-            self.try_setting_variant(&variant, varied);
-        }
-    }
-
     /// Simulates the loss of a site again, assuming that a witness share of unknown location is in it.
     fn try_witness_in_lost_site(&mut self, chain: &WhatIfSequence) {
         let sites = &chain.scenario.estate.cluster.sites;
@@ -468,75 +418,6 @@ impl<'a> RunComparison<'a> {
                 .is_some_and(|other| !other.harmed_objects.is_subset(&reported.harmed_objects));
         });
         self.missing_evidence.extend(is_worse.then_some(MissingEvidence::UnknownWitnessShareSite));
-    }
-
-    fn try_setting_variant(&mut self, variant: &UnknownSettingVariant, mut chain: WhatIfSequence) {
-        let mut trials = Vec::new();
-        // The random choices of the varied estate count too, but the budget allows only one run per node.
-        let max_runs = chain.scenario.estate.cluster.nodes.len().min(MAX_NODES_VARIED);
-        let initial = InitialState::new(&chain.scenario);
-        OutcomeEnumerator::new(&chain.scenario, true).for_each(max_runs, |choices| {
-            trials.extend(self.simulate_other_outcome(&initial, &mut chain, choices));
-        });
-        let reported = self.reported_outcome;
-        for (number, other) in trials.iter().enumerate() {
-            let is_possible_anyway = |role: &GroupId| {
-                self.deciding_random_choice.as_ref().is_some_and(|one| one.affected_roles.contains(role))
-            };
-            let mut roles: BTreeSet<GroupId> = roles_harmed_in_only_one(reported, other).collect();
-            let is_new =
-                roles.iter().any(|role| !is_possible_anyway(role)) || self.deciding_random_choice.is_none();
-            let mut is_worse = is_new
-                && (!other.harmed_objects.is_subset(&reported.harmed_objects)
-                    || other.stops_cluster() && !reported.stops_cluster());
-            if variant.changes_affected_services() {
-                let more = &other.interrupted_services() - &reported.interrupted_services();
-                is_worse |= !more.is_empty();
-                roles.extend(more.iter().map(|one| chain.scenario.estate.resources[*one].group));
-            }
-            let facts = variant.settings_of_roles(&chain.scenario.estate, &roles);
-            let avoided = &reported.harmed_objects - &other.harmed_objects;
-            self.can_end_without_harm |= other.ends_without_harm();
-            if is_worse && reported.ends_without_harm() {
-                self.record_setting_influence(facts, SettingInfluence::DecidesVerdict);
-            } else if other.harmed_objects.is_subset(&reported.harmed_objects)
-                && !avoided.is_subset(&self.harms_avoided_by_chance)
-            {
-                self.harms_avoided_by_settings.extend(avoided);
-                self.harm_avoiding_settings.extend(facts);
-            } else if number == 0
-                && (other.harmed_objects != reported.harmed_objects
-                    || other.final_owners != reported.final_owners)
-            {
-                let moved = reported.effects.interrupted_roles.iter().map(|hit| hit.role);
-                roles.extend(moved.filter(|role| other.final_owners[*role] != reported.final_owners[*role]));
-                if !roles.is_empty() {
-                    self.record_setting_influence(
-                        variant.settings_of_roles(&chain.scenario.estate, &roles),
-                        SettingInfluence::AffectsOnlyDetails,
-                    );
-                }
-            }
-        }
-        let may_be_yes = reported.ends_without_harm()
-            && self.deciding_random_choice.is_none()
-            && self.further_failure_risks.is_empty();
-        if may_be_yes
-            && !self.unknown_settings.values().any(|influence| *influence == SettingInfluence::DecidesVerdict)
-        {
-            trials.iter().for_each(|other| self.add_further_failure_risks(other, &mut chain.scenario));
-            let roles = self
-                .further_failure_risks
-                .iter()
-                .flat_map(|risk| risk.offline.union(&risk.roles_losing_data).copied())
-                .collect();
-            if !self.further_failure_risks.is_empty() {
-                self.record_setting_influence(
-                    variant.settings_of_roles(&chain.scenario.estate, &roles),
-                    SettingInfluence::DecidesFurtherFailureRisk,
-                );
-            }
-        }
     }
 
     fn record_setting_influence(

@@ -1,0 +1,190 @@
+//! Repeats a what-if with other values of the settings that were not imported.
+
+use std::collections::BTreeSet;
+
+use super::{MAX_NODES_VARIED, RunComparison, roles_harmed_in_only_one};
+use crate::chain::{InitialState, WhatIfSequence};
+use crate::model::ids::{GroupId, NodeSet};
+use crate::model::object::Object;
+use crate::verdict::availability::{SYNCHRONIZATION_STATE_KEY, unknown_settings_with_replica_states};
+use crate::verdict::outcomes::OutcomeEnumerator;
+use crate::verdict::trial::EvaluatedOutcome;
+use crate::verdict::unread::{SettingInfluence, affects_membership};
+use crate::verdict::variants::combinations::{combine_failover_restrictions, list_vote_combinations};
+use crate::verdict::variants::{UnknownSettingVariant, list_setting_variants};
+
+impl RunComparison<'_> {
+    pub(super) fn try_unknown_settings(&mut self, chain: &WhatIfSequence) {
+        let estate = &chain.scenario.estate;
+        if unknown_settings_with_replica_states(estate).is_empty() {
+            return;
+        }
+        let targets = chain.scenario.script.iter().filter_map(|step| match step.action.target().0 {
+            Object::Node(node) => Some(node),
+            _ => None,
+        });
+        let targets: NodeSet = targets.collect();
+        let varied_nodes = match estate.cluster.nodes.len() {
+            ..=MAX_NODES_VARIED => estate.cluster.all_nodes(),
+            _ => {
+                let used =
+                    self.reported_outcome.effects.aftermath.owners.values().flat_map(|nodes| nodes.iter());
+                targets.iter().chain(used).take(MAX_NODES_VARIED).collect()
+            }
+        };
+        let waits = self
+            .reported_outcome
+            .effects
+            .availability_group_effects
+            .rolling_upgrade
+            .as_ref()
+            .is_some_and(|one| one.waits_for_synchronization);
+        // A rolling upgrade that waits for the replicas does not depend on their present state.
+        let relevant = |variant: UnknownSettingVariant| match waits {
+            true => variant.without_key(SYNCHRONIZATION_STATE_KEY),
+            false => Some(variant),
+        };
+        for variant in list_setting_variants(estate, varied_nodes, targets).into_iter().filter_map(relevant) {
+            // A variant of several nodes adds nothing if one of those nodes already decides the verdict.
+            let is_redundant = variant.varied_settings().count() > 1
+                && variant.varied_settings().any(|fact| {
+                    matches!(fact.of, Object::Node(_))
+                        && self.unknown_settings.get(&fact) == Some(&SettingInfluence::DecidesVerdict)
+                });
+            if !is_redundant {
+                self.try_setting_variant(&variant, chain);
+            }
+        }
+        if self.may_be_harmless()
+            && let Some(restrictions) = combine_failover_restrictions(estate, targets).and_then(relevant)
+        {
+            self.try_failover_restrictions(restrictions, chain);
+        }
+        self.try_vote_combinations(&list_vote_combinations(estate, varied_nodes, targets), chain);
+    }
+
+    /// Returns whether the reported run does no harm, and no unknown setting is yet known to change that.
+    fn may_be_harmless(&self) -> bool {
+        self.reported_outcome.ends_without_harm()
+            && !self.unknown_settings.values().any(|influence| *influence == SettingInfluence::DecidesVerdict)
+    }
+
+    /// Returns whether the verdict can still be an unconditional yes.
+    fn may_be_yes(&self) -> bool {
+        self.may_be_harmless()
+            && self.deciding_random_choice.is_none()
+            && self.further_failure_risks.is_empty()
+    }
+
+    fn try_failover_restrictions(&mut self, restrictions: UnknownSettingVariant, chain: &WhatIfSequence) {
+        let is_harmful = |variant: &UnknownSettingVariant| {
+            let (_, trials) = self.simulate_variant(variant, chain);
+            trials.iter().any(|other| !other.ends_without_harm())
+        };
+        if is_harmful(&restrictions) {
+            self.try_setting_variant(&restrictions.minimize(is_harmful), chain);
+        } else if self.may_be_yes() {
+            self.try_setting_variant(&restrictions, chain);
+        }
+    }
+
+    /// Tries combinations of unknown votes for as long as one of them could change the verdict.
+    fn try_vote_combinations(&mut self, combinations: &[UnknownSettingVariant], chain: &WhatIfSequence) {
+        let scenario = &chain.scenario;
+        let changes_votes =
+            scenario.script.iter().any(|step| affects_membership(&scenario.estate, &step.action));
+        for (number, combination) in combinations.iter().enumerate() {
+            let may_avoid_stop = self.reported_outcome.stops_cluster() && !self.can_end_without_harm;
+            if !(self.may_be_yes() || changes_votes && (self.may_be_harmless() || may_avoid_stop)) {
+                return;
+            }
+            if number < self.max_runs() {
+                self.try_setting_variant(combination, chain);
+            } else {
+                // What the budget leaves untried is not known to be harmless.
+                self.record_setting_influence(
+                    combination.varied_settings(),
+                    SettingInfluence::DecidesVerdict,
+                );
+                return;
+            }
+        }
+    }
+
+    /// Returns the what-if with other values of unknown settings, and its simulated outcomes.
+    fn simulate_variant(
+        &self,
+        variant: &UnknownSettingVariant,
+        chain: &WhatIfSequence,
+    ) -> (WhatIfSequence, Vec<EvaluatedOutcome>) {
+        let mut chain = chain.clone();
+        let scenario = &mut chain.scenario;
+        std::iter::once(&mut scenario.estate).chain(&mut scenario.later).for_each(|one| variant.apply(one));
+        let mut trials = Vec::new();
+        // The random choices of the varied estate count too, but the budget allows only one run per node.
+        let max_runs = chain.scenario.estate.cluster.nodes.len().min(MAX_NODES_VARIED);
+        let initial = InitialState::new(&chain.scenario);
+        OutcomeEnumerator::new(&chain.scenario, true).for_each(max_runs, |choices| {
+            trials.extend(self.simulate_other_outcome(&initial, &mut chain, choices));
+        });
+        (chain, trials)
+    }
+
+    fn try_setting_variant(&mut self, variant: &UnknownSettingVariant, chain: &WhatIfSequence) {
+        let (mut chain, trials) = self.simulate_variant(variant, chain);
+        let reported = self.reported_outcome;
+        for (number, other) in trials.iter().enumerate() {
+            let is_possible_anyway = |role: &GroupId| {
+                self.deciding_random_choice.as_ref().is_some_and(|one| one.affected_roles.contains(role))
+            };
+            let mut roles: BTreeSet<GroupId> = roles_harmed_in_only_one(reported, other).collect();
+            let is_new =
+                roles.iter().any(|role| !is_possible_anyway(role)) || self.deciding_random_choice.is_none();
+            let mut is_worse = is_new
+                && (!other.harmed_objects.is_subset(&reported.harmed_objects)
+                    || other.stops_cluster() && !reported.stops_cluster());
+            if variant.changes_affected_services() {
+                let more = &other.interrupted_services() - &reported.interrupted_services();
+                is_worse |= !more.is_empty();
+                roles.extend(more.iter().map(|one| chain.scenario.estate.resources[*one].group));
+            }
+            let facts = variant.settings_of_roles(&chain.scenario.estate, &roles);
+            let avoided = &reported.harmed_objects - &other.harmed_objects;
+            self.can_end_without_harm |= other.ends_without_harm();
+            if is_worse && reported.ends_without_harm() {
+                self.record_setting_influence(facts, SettingInfluence::DecidesVerdict);
+            } else if other.harmed_objects.is_subset(&reported.harmed_objects)
+                && !avoided.is_subset(&self.harms_avoided_by_chance)
+            {
+                self.harms_avoided_by_settings.extend(avoided);
+                self.harm_avoiding_settings.extend(facts);
+            } else if number == 0
+                && (other.harmed_objects != reported.harmed_objects
+                    || other.final_owners != reported.final_owners)
+            {
+                let moved = reported.effects.interrupted_roles.iter().map(|hit| hit.role);
+                roles.extend(moved.filter(|role| other.final_owners[*role] != reported.final_owners[*role]));
+                if !roles.is_empty() {
+                    self.record_setting_influence(
+                        variant.settings_of_roles(&chain.scenario.estate, &roles),
+                        SettingInfluence::AffectsOnlyDetails,
+                    );
+                }
+            }
+        }
+        if self.may_be_yes() {
+            trials.iter().for_each(|other| self.add_further_failure_risks(other, &mut chain.scenario));
+            let roles = self
+                .further_failure_risks
+                .iter()
+                .flat_map(|risk| risk.offline.union(&risk.roles_losing_data).copied())
+                .collect();
+            if !self.further_failure_risks.is_empty() {
+                self.record_setting_influence(
+                    variant.settings_of_roles(&chain.scenario.estate, &roles),
+                    SettingInfluence::DecidesFurtherFailureRisk,
+                );
+            }
+        }
+    }
+}
